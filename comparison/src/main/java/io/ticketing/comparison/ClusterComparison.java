@@ -12,16 +12,23 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * Runs {@link ContendedLoad} on our cluster and on another one in turn, and prints the ratios within the rounds. Its arguments are a
- * directory for data, and optionally the other service and the number of measured rounds. It exits with code 1 and prints no ratio if
- * a side was not {@linkplain Steadiness steady}.
+ * Runs {@link ContendedLoad} alternately on a Ticketing cluster and on another lock service, and prints the ratios of
+ * their rounds. The arguments are a directory for data and, optionally, the other service and the number of measured
+ * rounds. It exits with code 1 and prints no ratio if the speed of a side was not {@linkplain Steadiness steady}. Run
+ * it with {@code ./bench cluster}.
  */
 final class ClusterComparison {
     private static final List<String> SERVICES = List.of("hazelcast", "zookeeper", "etcd");
     private static final String DEFAULT_ROUNDS = "11";
-    /** Rounds have a fixed length, so that both sides warm up equally long and a run is no longer beside a slow service. */
+    /**
+     * Rounds have a fixed length, so that both sides warm up for the same time and a slow service does not prolong the
+     * run.
+     */
     private static final Duration ROUND_LENGTH = Duration.ofSeconds(4);
-    /** On two cores, the compilers of three nodes and a client need about two minutes, and progress is uneven before that. */
+    /**
+     * On two cores, the JIT compilers of three nodes and a client need about two minutes. Until then the speed is
+     * uneven.
+     */
     private static final int MIN_WARM_UP_ROUNDS = 16;
 
     private static final int MAX_WARM_UP_ROUNDS = 24;
@@ -80,7 +87,7 @@ final class ClusterComparison {
         return drifts.isEmpty();
     }
 
-    /** Returns the number of rounds that it took. */
+    /** Warms both sides up, and returns the number of rounds that this took. */
     private int warmUp() throws InterruptedException {
         for (int round = 1; round <= MAX_WARM_UP_ROUNDS; round++) {
             runBoth("warm-up " + round);

@@ -3,25 +3,23 @@ package io.ticketing.comparison;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/** A cluster that has locks, as one client sees it. Thread-safe. */
+/** A client of a cluster that provides locks. Implementations are thread-safe. */
 interface ComparedLocks extends AutoCloseable {
-    /** What it is, for the table of results. */
+    /** Returns the description of the cluster that is printed with its results. */
     String name();
 
-    /**
-     * Waits until the key is held by the calling thread.
-     *
-     * @return its fencing token
-     */
+    /** Blocks until the calling thread holds the key, and returns the fencing token. */
     long acquire(int key) throws InterruptedException;
 
-    /** Returns when the release, by the thread that holds the key, is acknowledged. */
+    /** Releases the key and waits for the acknowledgement. Only the thread that holds the key may call it. */
     void release(int key, long fencingToken) throws InterruptedException;
 
     @Override
     void close();
 
-    /** What a client that answers later says. */
+    /**
+     * Waits for the answer of an asynchronous client, and throws {@link IllegalStateException} if the request failed.
+     */
     static <T> T await(CompletableFuture<T> answer) throws InterruptedException {
         try {
             return answer.get();

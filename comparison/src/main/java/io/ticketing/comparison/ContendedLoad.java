@@ -20,9 +20,10 @@ import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
 /**
- * The work of a comparison. Each of 64 virtual threads takes the next of 32 keys from a shuffled list, acquires it, yields, adds one
- * to a plain counter and releases it. An operation is one acquire and its acknowledged release. A round fails if two threads held a
- * key at once, or if a token did not rise. One thread runs the rounds.
+ * The load of a cluster comparison. Each of 64 virtual threads takes the next of 32 keys from a shuffled list, acquires
+ * it, yields, increments an unsynchronized counter and releases the key. An operation is one acquire and its
+ * acknowledged release. A round fails if two threads held a key at once, or if a fencing token did not increase. Only
+ * one thread may call {@link #run}.
  */
 final class ContendedLoad implements AutoCloseable {
     static final int KEYS = 32;
@@ -51,10 +52,11 @@ final class ContendedLoad implements AutoCloseable {
     }
 
     /**
-     * The figures of one round.
+     * The result of one round.
      *
-     * @param opsPerSecond of the operations that ended before the round did; after that, fewer and fewer threads work
-     * @param latency of all operations, in nanoseconds from the acquire to the acknowledgement of the release
+     * @param opsPerSecond the rate of the operations that finished within the round; later ones are left out, because
+     *     fewer threads are working by then
+     * @param latency the nanoseconds from the acquire to the acknowledgement of the release, for all operations
      */
     record Result(double opsPerSecond, Histogram latency) {
         long operations() {
@@ -73,7 +75,7 @@ final class ContendedLoad implements AutoCloseable {
         }
     }
 
-    /** Starts operations for this long, and returns when the last of them has ended. */
+    /** Starts operations for the given duration, and returns when the last one has finished. */
     Result run(Duration length) throws InterruptedException {
         Histogram latency = new ConcurrentHistogram(600_000_000_000L, 3);
         LongAdder endedInTime = new LongAdder();
@@ -92,7 +94,10 @@ final class ContendedLoad implements AutoCloseable {
         return new Result(endedInTime.sum() * 1e9 / length.toNanos(), latency);
     }
 
-    /** Takes the threads in the order in which they end, because one that failed may have left a key locked for the others. */
+    /**
+     * Waits for the threads in the order in which they finish. A thread that failed may have left a key locked, and its
+     * failure must not wait behind the threads that are now blocked.
+     */
     private void awaitAll(CompletionService<Void> running, Duration timeout) throws InterruptedException {
         try {
             for (int i = 0; i < THREADS; i++) {
@@ -121,7 +126,7 @@ final class ContendedLoad implements AutoCloseable {
         return endedInTime;
     }
 
-    @SuppressWarnings("ThreadPriorityCheck") // Yielding only gives a second holder its chance to show.
+    @SuppressWarnings("ThreadPriorityCheck") // Yielding makes it more likely that a second holder is detected.
     private void operate(int key) throws InterruptedException {
         long token = locks.acquire(key);
         if (Long.compareUnsigned(token, tokens[key]) <= 0) {

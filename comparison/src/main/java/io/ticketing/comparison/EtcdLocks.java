@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Three nodes of etcd, each a process, log synced to disk, and the locks of its own lock service. */
+/** Runs three etcd nodes in separate processes, with their logs synced to disk, and uses etcd's lock service. */
 final class EtcdLocks implements ComparedLocks {
     private static final int SIZE = 3;
     private static final int FIRST_CLIENT_PORT = 23_901;
@@ -26,12 +26,12 @@ final class EtcdLocks implements ComparedLocks {
 
     private final Members members;
     private final Client client;
-    /** One for each thread, since a lease has at most one place in a lock's queue. */
+    /** There is one lease for each thread, because a lease can be in a lock's queue only once. */
     private final BlockingQueue<Long> leases = new ArrayBlockingQueue<>(ContendedLoad.THREADS);
 
     private final AtomicReferenceArray<Held> held = new AtomicReferenceArray<>(ContendedLoad.KEYS);
 
-    /** What a release needs. */
+    /** The etcd key that represents a held lock, and its lease. */
     private record Held(ByteSequence place, long lease) {}
 
     private EtcdLocks(Members members, Client client) {
@@ -39,7 +39,7 @@ final class EtcdLocks implements ComparedLocks {
         this.client = client;
     }
 
-    /** Starts the nodes, and returns when a client is served. */
+    /** Starts the nodes, and returns when they answer requests. */
     static EtcdLocks open(Path program, Path directory) throws IOException, InterruptedException {
         Members members = new Members();
         for (int i = 0; i < SIZE; i++) {

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Three members of Hazelcast, each a process, that replicate locks by Raft in memory. */
+/** Runs three Hazelcast members in separate processes. They replicate their locks with Raft, in memory only. */
 final class HazelcastLocks implements ComparedLocks {
     static final String CLUSTER = "comparison";
     private static final int FIRST_PORT = 23_701;
@@ -30,7 +30,7 @@ final class HazelcastLocks implements ComparedLocks {
                 .toList();
     }
 
-    /** Starts the members, and returns when all are there. */
+    /** Starts the members, and returns when all are ready. */
     static HazelcastLocks open() throws IOException {
         Members members = new Members();
         List<Process> started = new ArrayList<>();

@@ -5,7 +5,10 @@ import com.hazelcast.core.Hazelcast;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** One member, until its standard input ends. Wants its port and says "ready". */
+/**
+ * The main class of one Hazelcast member. It takes its port as the argument, prints "ready", and exits when its
+ * standard input is closed.
+ */
 final class HazelcastMember {
     private HazelcastMember() {}
 

@@ -6,13 +6,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The processes of somebody else's cluster, most of them of this program's Java and class path. Used by one thread. */
+/** The processes of the other service's cluster. This class is not thread-safe. */
 final class Members implements AutoCloseable {
     private static final long STOP_SECONDS = 10;
 
     private final List<Process> processes = new ArrayList<>();
 
-    /** Starts one more, whose log is nobody's. */
+    /** Starts a Java member with this program's JDK and class path, and discards its standard error. */
     Process start(ProcessBuilder.Redirect output, List<String> options, Class<?> main, String argument)
             throws IOException {
         List<String> command = new ArrayList<>();
@@ -23,7 +23,7 @@ final class Members implements AutoCloseable {
         return start(new ProcessBuilder(command), output);
     }
 
-    /** The same of a program that is not in Java. */
+    /** Starts a member that is not a Java program, and discards its output. */
     void start(ProcessBuilder program) throws IOException {
         var _ = start(program, ProcessBuilder.Redirect.DISCARD);
     }
@@ -36,7 +36,7 @@ final class Members implements AutoCloseable {
         return started;
     }
 
-    /** Reads what a member says until it says "ready". */
+    /** Reads the member's output until it prints "ready". */
     static void awaitReady(Process member) throws IOException {
         BufferedReader lines = member.inputReader();
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {

@@ -5,7 +5,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One cluster of a comparison, with its load and the rounds that it has run. Used by one thread. */
+/**
+ * One of the two clusters in a comparison, with its load and the rounds that it has run. This class is not thread-safe.
+ */
 final class Side implements AutoCloseable {
     private final ComparedLocks locks;
     private final List<ProcessHandle> nodes;
@@ -27,8 +29,8 @@ final class Side implements AutoCloseable {
     /**
      * One run of the load.
      *
-     * @param nodesMicros processor time for an operation, of all nodes together
-     * @param clientMicros the same of this process, which makes the load
+     * @param nodesMicros the processor time per operation of all nodes together
+     * @param clientMicros the processor time per operation of this process, which generates the load
      */
     record Round(ContendedLoad.Result load, double nodesMicros, double clientMicros) {
         double micros() {
@@ -58,7 +60,7 @@ final class Side implements AutoCloseable {
         return locks.name();
     }
 
-    /** The rounds so far, oldest first, without the first {@code skipped}. */
+    /** Returns the rounds so far, oldest first, without the first {@code skipped} rounds. */
     List<Round> roundsAfter(int skipped) {
         return List.copyOf(rounds.subList(skipped, rounds.size()));
     }

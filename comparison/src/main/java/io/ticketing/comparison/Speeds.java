@@ -3,17 +3,17 @@ package io.ticketing.comparison;
 import java.util.List;
 
 /**
- * How fast one side was in consecutive rounds.
+ * The throughput of one side in consecutive rounds.
  *
- * @param name of the side
- * @param opsPerSecond for each round, oldest first
+ * @param name the name of the side
+ * @param opsPerSecond the throughput of each round, oldest first
  */
 record Speeds(String name, List<Double> opsPerSecond) {
     int rounds() {
         return opsPerSecond.size();
     }
 
-    /** The median of {@code count} rounds, of which the first has the index {@code from}. */
+    /** Returns the median of {@code count} rounds, starting at the index {@code from}. */
     double median(int from, int count) {
         return median(opsPerSecond.subList(from, from + count));
     }

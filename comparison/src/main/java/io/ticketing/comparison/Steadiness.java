@@ -7,24 +7,28 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Decides whether the two sides of a comparison run at a steady speed. If one does not, their ratio depends on when it is taken.
+ * Decides whether the two sides of a comparison run at a steady speed. If one does not, their ratio depends on when it
+ * is measured.
  *
- * <p>A shared machine is noisy in two ways. Single rounds are outliers, so only medians of several rounds are compared. The whole
- * machine also changes its speed, so a side's change counts only as far as the other side did not change with it.
+ * <p>A shared machine is noisy in two ways. Single rounds can be outliers, so only medians of several rounds are
+ * compared. The whole machine also changes its speed, so a change that both sides share is not counted.
  */
 final class Steadiness {
-    /** With fewer, one outlier decides the median of a half. */
+    /** With fewer rounds, one outlier could decide the median of a half. */
     static final int MIN_MEASURED_ROUNDS = 6;
 
     private static final int WINDOW_ROUNDS = 5;
     private static final double MAX_GAIN_WHEN_WARM = 1.1;
     private static final double MAX_CHANGE_BETWEEN_HALVES = 1.3;
-    /** This limit is wider, because the fastest part of a warm-up was also its luckiest. */
+    /** This limit is wider, because the fastest rounds of a warm-up are partly fast by chance. */
     private static final double MAX_LOSS_SINCE_WARM_UP = 1.5;
 
     private Steadiness() {}
 
-    /** Whether the last five rounds were at most a tenth faster than the five before them. Needs ten rounds. */
+    /**
+     * Returns whether the last five rounds were at most 10 % faster than the five before them. The side must have run
+     * at least ten rounds.
+     */
     static boolean isWarm(Speeds side) {
         int last = side.rounds() - WINDOW_ROUNDS;
         return side.median(last, WINDOW_ROUNDS)
@@ -32,9 +36,9 @@ final class Steadiness {
     }
 
     /**
-     * Returns a sentence for each drift of either side, and nothing if both were steady.
+     * Returns a message for each drift of either side, or an empty list if both were steady.
      *
-     * @param warmUpRounds how many of the rounds, at least five, came before the measured ones
+     * @param warmUpRounds the number of rounds before the measured ones, at least five
      */
     static List<String> drifts(Speeds ours, Speeds theirs, int warmUpRounds) {
         return Stream.of(
@@ -57,7 +61,7 @@ final class Steadiness {
                 : Optional.empty();
     }
 
-    /** A side that decays has lost most of its speed before the measured rounds begin, and may look steady in them. */
+    /** Detects a side that slowed down during the warm-up. Such a side may look steady in the measured rounds. */
     private static Optional<String> sinceWarmUp(Speeds side, Speeds other, int warmUpRounds) {
         int fastest = IntStream.rangeClosed(0, warmUpRounds - WINDOW_ROUNDS)
                 .boxed()
@@ -72,13 +76,15 @@ final class Steadiness {
                 : Optional.empty();
     }
 
-    /** Two speeds of one side, in operations a second. */
+    /** An earlier and a later speed of one side, in operations a second. */
     private record Change(double before, double after) {
         boolean isLoss() {
             return after < before;
         }
 
-        /** The factor of this change, without the part that the other side shares. */
+        /**
+         * Returns the factor of this change, divided by the other side's factor if both changed in the same direction.
+         */
         double factorBeyond(Change other) {
             return isLoss() == other.isLoss() ? factor() / other.factor() : factor();
         }

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/** Three nodes of ours, each a process, log on disk and synced. */
+/** Runs three Ticketing nodes in separate processes, with their logs synced to disk. */
 final class TicketingLocks implements ComparedLocks {
     private static final int FIRST_PORT = 23_225;
     private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -40,7 +40,7 @@ final class TicketingLocks implements ComparedLocks {
         this.client = client;
     }
 
-    /** Starts the nodes, and returns when all are there. */
+    /** Starts the nodes, and returns when all have joined the cluster. */
     static TicketingLocks open(Path directory) throws IOException, InterruptedException {
         IdentityFingerprint fingerprint = IdentityFingerprint.parse("5".repeat(64));
         ClusterPlan plan = new ClusterPlan(3, List.of(WireVersion.V0_4), FIRST_PORT, directory, fingerprint);

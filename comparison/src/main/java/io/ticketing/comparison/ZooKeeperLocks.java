@@ -16,7 +16,7 @@ import org.apache.curator.retry.RetryNTimes;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 import org.slf4j.LoggerFactory;
 
-/** Three nodes of ZooKeeper, each a process, log synced to disk, and the locks of Curator. */
+/** Runs three ZooKeeper nodes in separate processes, with their logs synced to disk, and uses Curator's locks. */
 final class ZooKeeperLocks implements ComparedLocks {
     private static final int SIZE = 3;
     private static final int FIRST_CLIENT_PORT = 23_801;
@@ -27,8 +27,9 @@ final class ZooKeeperLocks implements ComparedLocks {
     private final Members members;
     private final CuratorFramework client;
     /**
-     * Each thread has mutexes of its own, as separate processes would. Threads that share one all wake at each release and ask
-     * ZooKeeper again one after the other. A long queue is then served more slowly than a short one, until all wait for one key.
+     * Each thread has its own mutexes, as separate processes would. Threads that share a mutex all wake up at each
+     * release and query ZooKeeper one after another. A long queue is then served more slowly than a short one, until
+     * all threads wait for the same key.
      */
     @SuppressWarnings("ThreadLocalUsage") // The mutexes belong to this client.
     private final ThreadLocal<List<Mutex>> mutexes;
@@ -41,7 +42,10 @@ final class ZooKeeperLocks implements ComparedLocks {
                 .toList());
     }
 
-    /** Tells the number that ZooKeeper gave to the holder's place in the queue, which rises with each. */
+    /**
+     * A mutex that exposes the sequence number of its holder's node. That number increases with each acquire, so it
+     * serves as the fencing token.
+     */
     private static final class Mutex extends InterProcessMutex {
         Mutex(CuratorFramework client, String path) {
             super(client, path);
@@ -53,7 +57,7 @@ final class ZooKeeperLocks implements ComparedLocks {
         }
     }
 
-    /** Starts the nodes, and returns when a client is served. */
+    /** Starts the nodes, and returns when the client is connected. */
     static ZooKeeperLocks open(Path directory) throws IOException, InterruptedException {
         ((Logger) LoggerFactory.getLogger("org.apache")).setLevel(Level.OFF);
         Members members = new Members();
@@ -77,7 +81,10 @@ final class ZooKeeperLocks implements ComparedLocks {
         return new ZooKeeperLocks(members, client);
     }
 
-    /** Curator's own would go whenever they are empty, and the numbers in them begin anew. */
+    /**
+     * Creates a persistent parent node for a lock. ZooKeeper would delete Curator's own parent node when it is empty,
+     * and the sequence numbers would start again.
+     */
     private static void makeFolder(CuratorFramework client, String path) {
         told(() -> client.create().forPath(path).length());
     }

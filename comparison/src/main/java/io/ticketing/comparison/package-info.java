@@ -1,4 +1,4 @@
-/** Clusters of ours and of others, under the same load in one run. */
+/** Compares a Ticketing cluster with Hazelcast, ZooKeeper or etcd under the same load in the same run. */
 @NullMarked
 package io.ticketing.comparison;
 

@@ -18,7 +18,7 @@ class ContendedLoadTest {
 
     private final FakeLocks locks = new FakeLocks();
 
-    /** Grants nothing until 64 threads have asked. Each release moves its clock on by a millisecond. */
+    /** Grants nothing until 64 threads have asked. Each release advances the fake clock by a millisecond. */
     private static final class FakeLocks implements ComparedLocks {
         final Set<Thread> threads = ConcurrentHashMap.newKeySet();
         final AtomicLong nanos = new AtomicLong();

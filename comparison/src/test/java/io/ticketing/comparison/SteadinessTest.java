@@ -26,12 +26,15 @@ class SteadinessTest {
         return Math.min(13_000, 3_000 + 1_000 * round);
     }
 
-    /** Falls from 6,700 to 2,900 during the warm-up, and is flat in the measured rounds. */
+    /** Returns a speed that falls from 6,700 to 2,900 during the warm-up and is constant in the measured rounds. */
     private static double decaying(int round) {
         return 6_700 / (1 + (6_700.0 / 2_900 - 1) * Math.min(round, WARM_UP) / WARM_UP);
     }
 
-    /** The machine's speed wanders by 5 % a round, and each side's round is off by another 9 %. */
+    /**
+     * Counts the simulated runs that report a drift. The machine's speed changes randomly by about 5 % a round, and
+     * each side's round has another 9 % of noise.
+     */
     private static long failuresUnderNoise(IntToDoubleFunction ours, IntToDoubleFunction theirs) {
         Random random = new Random(1);
         long failures = 0;

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Icon files that hold PNGs of many sizes: those of Windows and of macOS. */
+/** Builds the icon files of Windows and macOS, which each contain PNG images of several sizes. */
 final class IconFiles {
     private static final List<Integer> WINDOWS_SIZES = List.of(16, 24, 32, 48, 64, 128, 256);
     private static final int WINDOWS_HEADER = 6;
@@ -17,7 +17,10 @@ final class IconFiles {
 
     private IconFiles() {}
 
-    /** An .ico: a table of sizes, lengths and places, then the images. A size of 256 is written as 0. */
+    /**
+     * Builds an .ico file: a table with the size, length and offset of each image, followed by the images. The format
+     * writes a size of 256 as 0.
+     */
     static byte[] windows(IconImages images) {
         List<byte[]> pngs = WINDOWS_SIZES.stream().map(images::png).toList();
         int place = WINDOWS_HEADER + WINDOWS_ENTRY * pngs.size();
@@ -33,7 +36,10 @@ final class IconFiles {
         return file.array();
     }
 
-    /** An .icns: each image behind its type and length. The types ic11 to ic14 are for screens of double density. */
+    /**
+     * Builds an .icns file, in which each image follows its type and length. The types ic11 to ic14 are for Retina
+     * screens.
+     */
     static byte[] mac(IconImages images) {
         Map<String, byte[]> pngs = new LinkedHashMap<>();
         pngs.put("icp4", images.png(16));

@@ -10,7 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import javax.imageio.ImageIO;
 
-/** The program's icon as a PNG of any size: as it was drawn where there is that size, else made smaller from the largest. */
+/**
+ * Provides the program's icon as a PNG of any size. It uses the icon file of that size if there is one, and otherwise
+ * scales the largest down.
+ */
 final class IconImages {
     private static final int LARGEST = 512;
 

@@ -6,11 +6,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;
 
-/** A JDK or JRE that goes into an archive. It is copied, since jlink cannot link most JDKs of another system. */
+/**
+ * A JDK or JRE that is included in an archive. It is copied, because jlink cannot link most JDKs of another operating
+ * system.
+ */
 record JavaRuntime(Path home, Platform platform) {
     private static final String FOR_DEVELOPERS = "(jmods|include|man|demo|docs)/.*|lib/(src\\.zip|ct\\.sym)";
 
-    /** @throws IOException with a sentence for people, if the folder holds no Java 25 that runs on the platform */
+    /**
+     * Finds the runtime in a directory.
+     *
+     * @throws IOException with a message for the user, if the directory contains no Java 25 for the platform
+     */
     static JavaRuntime in(Path folder, Platform platform) throws IOException {
         Path home = Files.isDirectory(folder.resolve("Contents/Home")) ? folder.resolve("Contents/Home") : folder;
         if (!Files.exists(home.resolve("release"))) {
@@ -28,7 +35,7 @@ record JavaRuntime(Path home, Platform platform) {
         if (!Files.exists(home.resolve(platform.system().fileOfJava))) {
             throw unfit(folder, "is for another operating system");
         }
-        // A runtime that jlink made names none.
+        // A runtime that jlink created does not name its processor.
         if (!processor.isEmpty() && !processor.matches(platform.processorNames())) {
             throw unfit(folder, "is for the processor " + processor);
         }
@@ -40,10 +47,13 @@ record JavaRuntime(Path home, Platform platform) {
                 folder + " " + why + ". Give --runtime an unpacked JDK or JRE 25 for the platform of --for.");
     }
 
-    /** Whether the file of this name below its home, with slashes, goes into the archive. */
+    /**
+     * Returns whether a file belongs in the archive. The name is relative to the runtime's home and uses forward
+     * slashes.
+     */
     boolean ships(String name) {
-        // On Linux that is often a link to the authorities of the machine that builds. Without it the user's system's
-        // count.
+        // On Linux, cacerts is often a link to the build machine's certificate authorities. Without it, the program
+        // uses those of the user's system.
         boolean isOfThisMachine =
                 name.equals("lib/security/cacerts") && platform.system() == Platform.OperatingSystem.LINUX;
         return !isOfThisMachine && !name.matches(FOR_DEVELOPERS);

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The texts of licences and notices that libraries carry in their jars, each text once. */
+/** Collects the licence and notice files in the libraries' jars. Identical texts are listed once. */
 final class LicenceTexts {
-    /** The names of the jars that carry it, by text. */
+    /** Maps each text to the names of the jars that contain it. */
     private final Map<String, String> jarsOfText = new TreeMap<>();
 
     void addFrom(Path jar) throws IOException {

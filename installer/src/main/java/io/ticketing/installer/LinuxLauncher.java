@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The script that takes the place of jpackage's launcher on Linux. That one asks rpm and dpkg at every start which package it is of,
- * and has the same options for every command.
+ * Installs the script that replaces jpackage's launcher on Linux. That launcher queries rpm and dpkg at every start,
+ * and cannot use different JVM options for different commands.
  */
 final class LinuxLauncher {
     private LinuxLauncher() {}
 
     /**
-     * Puts it into the program folder, and takes jpackage's out.
+     * Writes the script into the program directory, and removes jpackage's launcher.
      *
-     * @param options of Java for every command, with {@code $APPDIR} for the folder of the jars
+     * @param options the JVM options for every command, in which {@code $APPDIR} stands for the directory of the jars
      */
     static void install(Path checkout, Path program, List<String> options) throws IOException {
         String quoted = options.stream()
@@ -25,7 +25,7 @@ final class LinuxLauncher {
                 .collect(Collectors.joining(" \\\n  "));
         String script = Files.readString(checkout.resolve("installer/linux/launcher"));
         Files.writeString(program.resolve("bin/ticketing"), script.replace("@OPTIONS@", quoted));
-        // The name that ps and top show.
+        // The script runs this copy of java, so that ps and top show the name "ticketing".
         Path java = program.resolve("lib/runtime/bin/java");
         Files.copy(java, java.resolveSibling("ticketing"), StandardCopyOption.COPY_ATTRIBUTES);
         Files.delete(program.resolve("lib/app/ticketing.cfg"));

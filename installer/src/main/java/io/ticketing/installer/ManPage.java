@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** The manual page of a program, from the model of its command line: what {@code --help} shows of each command, on one page. */
+/** Generates a man page from a picocli command. The page contains what {@code --help} prints for each subcommand. */
 final class ManPage {
     private static final int NEVER_WRAPPED = 10_000;
 
@@ -24,7 +24,7 @@ final class ManPage {
         this.program = program;
     }
 
-    /** The page in roff. */
+    /** Returns the page in roff format. */
     static String of(CommandLine program, String version) {
         return new ManPage(program).write(version);
     }

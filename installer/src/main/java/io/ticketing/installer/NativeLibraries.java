@@ -11,8 +11,9 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * Takes native libraries out of the jars of a folder: those at the top of a jar (JavaFX) are laid beside the jars, where they are
- * found without a copy in the user's home; those for other systems and processors are left out. Argument: the folder.
+ * Removes native libraries from the jars in a directory, which is the only argument. Libraries at the top level of a
+ * jar (those of JavaFX) are moved next to the jars, so that JavaFX need not copy them into the user's home. Libraries
+ * for other operating systems and processors are deleted.
  */
 final class NativeLibraries {
     private static final List<String> ENDINGS = List.of(".so", ".dll", ".dylib", ".jnilib");

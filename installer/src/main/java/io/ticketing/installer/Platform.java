@@ -4,9 +4,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/** What a package is for: an operating system on a processor. */
+/** The operating system and processor that a package is built for. */
 record Platform(OperatingSystem system, Processor processor) {
-    /** Each with a file that only its Javas have, and with patterns of how native libraries name it and end. */
+    /**
+     * Each system has a file that identifies a Java runtime for it, and regular expressions for the system names and
+     * file extensions of its native libraries.
+     */
     enum OperatingSystem {
         WINDOWS("bin/java.exe", "windows", "dll"),
         MACOS("lib/libjava.dylib", "mac|osx|kqueue|darwin", "dylib|jnilib"),
@@ -23,7 +26,7 @@ record Platform(OperatingSystem system, Processor processor) {
         }
     }
 
-    /** Each with a pattern of its spellings. */
+    /** Each processor has a regular expression that matches the ways to spell its name. */
     enum Processor {
         X64("x64|x86_64|amd64"),
         ARM64("aarch64|aarch_64|arm64");
@@ -35,12 +38,12 @@ record Platform(OperatingSystem system, Processor processor) {
         }
     }
 
-    /** The machine that builds. */
+    /** Returns the platform of the build machine. */
     static Platform current() {
         return of(System.getProperty("os.name"), System.getProperty("os.arch"));
     }
 
-    /** By the name that {@code ./package zip --for} takes, such as {@code windows-x64}. */
+    /** Parses a name that {@code ./package zip --for} accepts, such as {@code windows-x64}. */
     static Platform named(String name) {
         String[] parts = name.split("-", 2);
         return of(parts[0], parts[1]);
@@ -55,12 +58,15 @@ record Platform(OperatingSystem system, Processor processor) {
         return new Platform(name.startsWith("mac") ? OperatingSystem.MACOS : OperatingSystem.LINUX, known);
     }
 
-    /** A pattern of the processors whose Java may run the program here. On Windows the console needs that of x64. */
+    /**
+     * Returns a regular expression for the processors whose Java can run the program on this platform. Windows always
+     * includes x64, because JavaFX is not published for Windows on ARM.
+     */
     String processorNames() {
         return system == OperatingSystem.WINDOWS ? processor.names + "|" + Processor.X64.names : processor.names;
     }
 
-    /** Whether a library of this path in a jar may be loaded here. */
+    /** Returns whether this platform can load the native library at this path in a jar. */
     boolean loads(String path) {
         List<String> words = Arrays.asList(path.toLowerCase(Locale.ROOT).split("[/.]"));
         return words.getLast().matches(system.endings)

@@ -2,11 +2,11 @@ package io.ticketing.installer;
 
 import java.util.List;
 
-/** Writes a manual page: the few requests of man(7) that every reader knows, and texts that can hold anything. */
+/** Writes a man page with the basic macros of man(7), and escapes all text. */
 final class Roff {
     private final StringBuilder page = new StringBuilder();
 
-    /** Flush left from there on: a long option cannot be spread over a line's width. */
+    /** Writes the title and turns off justification, which does not work for lines with long options. */
     Roff title(String name, String version) {
         request(".TH", name, "1", "", version, "User Commands");
         page.append(".ad l\n");
@@ -21,19 +21,19 @@ final class Roff {
         return request(".SS", heading);
     }
 
-    /** Words that the reader's screen wraps. */
+    /** Writes a paragraph that is wrapped to the width of the terminal. */
     Roff paragraph(String words) {
         page.append(".PP\n");
         return text(words);
     }
 
-    /** A name in bold, and words about it below. */
+    /** Writes a name in bold, with its description below it. */
     Roff term(String name, String words) {
         page.append(".TP\n.B ").append(escaped(name)).append('\n');
         return text(words);
     }
 
-    /** Lines that stay as they are. */
+    /** Writes lines that are not wrapped. */
     Roff lines(List<String> lines) {
         page.append(".PP\n.nf\n");
         lines.forEach(this::text);
@@ -60,7 +60,10 @@ final class Roff {
         return this;
     }
 
-    /** A point or an apostrophe at the beginning would be a request; a bare hyphen would be typeset as a dash that cannot be copied. */
+    /**
+     * Escapes text for roff. A leading period or apostrophe would start a request, and a plain hyphen would be typeset
+     * as a dash that cannot be pasted into a shell.
+     */
     private static String escaped(String words) {
         String plain = words.replace("\\", "\\e").replace("-", "\\-").replace("…", "...");
         return plain.startsWith(".") || plain.startsWith("'") ? "\\&" + plain : plain;

@@ -9,13 +9,13 @@ import java.util.stream.StreamSupport;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What the program consists of that others made, with the licence of each, out of a bill of materials in CycloneDX's JSON. */
+/** Reads the third-party libraries and their licences from a bill of materials in CycloneDX JSON format. */
 final class ThirdParty {
     private static final String OURS = "io.ticketing";
 
     private ThirdParty() {}
 
-    /** The libraries that the bill of materials has and others made, in its order. */
+    /** Returns the libraries in the order of the file, without Ticketing's own modules. */
     static List<Library> read(Path billOfMaterials) throws IOException {
         JsonNode bill = JsonMapper.builder().build().readTree(Files.readAllBytes(billOfMaterials));
         return StreamSupport.stream(bill.path("components").spliterator(), false)

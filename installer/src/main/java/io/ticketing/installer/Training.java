@@ -13,13 +13,16 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Runs the program's rehearsal from a program folder, keeps what it loaded and how it ran in a cache beside the jars, and has the program
- * start with that. Without a display the demo in it is in the terminal, and windows open no quicker. On Linux the short commands get
- * a cache of their own. Arguments: the folder that jpackage wrote into, and the checkout.
+ * Creates the AOT cache that makes a packaged program start faster. It runs {@link Rehearsal} with the package's own
+ * runtime, stores the cache next to the jars, and configures the launchers to use it. On Linux the short commands get a
+ * separate cache.
+ *
+ * <p>Without a display, the training run shows the demo in the terminal, so the cache does not speed up the console.
+ * The arguments are jpackage's output directory and the checkout.
  */
 final class Training {
     private static final String CACHE = "ticketing.aot";
-    /** A cache that does not fit, such as after a jar was exchanged, is left unused without a word. */
+    /** With this option the JVM silently ignores a cache that does not match, for example after a jar was replaced. */
     private static final String QUIET = "-Xlog:aot*=off,cds*=off";
 
     private static final Set<String> FOLDERS_OF_THE_USER =
@@ -48,7 +51,9 @@ final class Training {
         }
     }
 
-    /** Where they stand is for each system to say. */
+    /**
+     * Finds the directory that contains this file. The layout that jpackage writes differs between operating systems.
+     */
     private static Path parent(Path folder, String file) throws IOException {
         try (Stream<Path> all = Files.walk(folder)) {
             return all.filter(path -> path.endsWith(file))
@@ -59,7 +64,7 @@ final class Training {
         }
     }
 
-    /** It finds and leaves no settings. */
+    /** Runs the training with an empty home directory, so that it neither reads nor changes the user's settings. */
     private void rehearse(Class<?> main, String cache, String... moreOptions) throws IOException, InterruptedException {
         ProcessBuilder rehearsal = new ProcessBuilder(command(main, cache, moreOptions))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
@@ -82,7 +87,7 @@ final class Training {
         }
     }
 
-    /** One for each launcher. */
+    /** Returns the configuration file of each launcher. */
     private List<Path> configurations() throws IOException {
         try (Stream<Path> files = Files.list(app)) {
             return files.filter(file -> file.toString().endsWith(".cfg")).toList();
@@ -100,7 +105,9 @@ final class Training {
         return command;
     }
 
-    /** Of Java, with the class path, and {@code $APPDIR} for the folder of the jars. */
+    /**
+     * Returns the JVM options, including the class path. In them, {@code $APPDIR} stands for the directory of the jars.
+     */
     private List<String> options() throws IOException {
         List<String> config = Files.readAllLines(app.resolve("ticketing.cfg"));
         List<String> options = new ArrayList<>(values(config, "java-options="));

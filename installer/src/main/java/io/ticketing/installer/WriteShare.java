@@ -9,9 +9,9 @@ import java.util.List;
 import picocli.AutoComplete;
 
 /**
- * Writes the files that stand beside the program, laid out as below {@code /usr/share}, and beside that folder the icon files of
- * other systems and the version.
- * Arguments: the folder to write to, the folder of the icons, the version.
+ * Writes the man page, shell completions and icons in the layout of {@code /usr/share}. Next to that directory it
+ * writes the icon files for Windows and macOS, and the version. The arguments are the output directory, the directory
+ * of the icons, and the version.
  */
 final class WriteShare {
     private static final List<Integer> HICOLOR = List.of(16, 22, 24, 32, 36, 48, 64, 72, 96, 128, 192, 256, 512);

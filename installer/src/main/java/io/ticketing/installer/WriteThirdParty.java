@@ -9,8 +9,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Writes which libraries a package brings along, under which licences, and the texts that these carry. Arguments: the bill of materials,
- * the folder of jars, the folder to write to. A library that states no licence ends it: then nobody knows whether it may be shipped.
+ * Writes the list of shipped libraries with their licences and licence texts. It fails if a library states no licence,
+ * because that library may not be shipped. The arguments are the bill of materials, the directory of the jars, and the
+ * output directory.
  */
 final class WriteThirdParty {
     private static final String HEAD =

@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * Java writes permissions into a zip file without the file's type, and some programs that unpack then ignore them. Source of the offsets:
- * PKWARE's APPNOTE, 4.3.12 and 4.3.16.
+ * Adds the Unix file type to the entries of a zip file. Java writes permissions without the type, and some unzip
+ * programs then ignore the permissions. The offsets are from PKWARE's APPNOTE, sections 4.3.12 and 4.3.16.
  */
 final class ZipFileTypes {
     private static final int DIRECTORY_OFFSET_FROM_END = 6;
@@ -18,7 +18,10 @@ final class ZipFileTypes {
 
     private ZipFileTypes() {}
 
-    /** Marks each entry that has permissions, in place. For a zip file without comments. */
+    /**
+     * Marks each entry that has permissions as a regular file. It modifies the array, and works only for a zip file
+     * without comments.
+     */
     static byte[] markRegularFiles(byte[] zip) {
         ByteBuffer bytes = ByteBuffer.wrap(zip).order(ByteOrder.LITTLE_ENDIAN);
         int header = bytes.getInt(zip.length - DIRECTORY_OFFSET_FROM_END);

@@ -14,11 +14,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Makes the zip file for one platform on any other, from what the build left in {@code installer/target}, and prints where it is.
- * Arguments: the checkout, the platform's name, and the folder of a JDK if its runtime is to be inside.
+ * Builds the zip archive for any platform from the files in {@code installer/target}, and prints its path. The
+ * arguments are the checkout, the platform's name and, optionally, the directory of a JDK to include.
  */
 final class ZipPackage {
-    /** By name, since a Windows that builds knows no such permission. */
+    /** Executable files are recognized by name, because a Windows build machine has no executable permission. */
     private static final String EXECUTABLE = "(.*/)?(ticketing|ticketing-console|runtime/bin/[^/]+|jspawnhelper)";
 
     private static final String JAVAFX_OF_A_PLATFORM = "(javafx-[a-z]+-[\\d.]+)-.+\\.jar";
@@ -58,7 +58,7 @@ final class ZipPackage {
         }
         addLibraries(program.resolve("lib"));
         addLaunchers(program);
-        // The bill of materials names the JavaFX of the machine that builds.
+        // The bill of materials is left out, because it names the JavaFX jars of the build machine's platform.
         copy(built.resolve("share/doc/ticketing"), tree, name -> !name.endsWith(".cdx.json"));
         Files.copy(checkout.resolve("LICENSE"), tree.resolve("LICENSE"));
         return pack(built.resolve(
@@ -140,7 +140,10 @@ final class ZipPackage {
         return file;
     }
 
-    /** Of all files below a folder, with slashes. A link counts as what it points to, since Windows unpacks none. */
+    /**
+     * Returns the relative paths of all files in a directory tree, with forward slashes. Links are followed, because
+     * Windows cannot unpack them.
+     */
     private static List<String> names(Path folder) throws IOException {
         try (Stream<Path> all = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
             return all.filter(Files::isRegularFile)

@@ -1,4 +1,7 @@
-/** Makes what a package has beside the program: manual page, completions, icons, and the texts of licences. Not shipped itself. */
+/**
+ * Build tools that generate the contents of packages, such as the man page, completions, icons and licence texts. These
+ * classes are not shipped.
+ */
 @NullMarked
 package io.ticketing.installer;
 

@@ -25,7 +25,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.xml.sax.InputSource;
 
-/** Archives of a made-up build, whose real launchers start a "java" that prints its arguments and fails. */
+/**
+ * Builds archives from a fake build directory, and runs their real launchers. The fake "java" prints its arguments and
+ * exits with code 7.
+ */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "It needs links, permissions and a shell.")
 class ZipPackageTest {
     @TempDir

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Builds the site from a folder of pages into another folder, or says what is wrong with the pages. */
+/**
+ * Builds the HTML manual. The arguments are the directory of the Markdown pages and the output directory. If a link is
+ * broken or a page is not listed, it prints the problems and exits with code 1.
+ */
 final class BuildManual {
     private static final int PAGES_ARE_WRONG = 1;
 

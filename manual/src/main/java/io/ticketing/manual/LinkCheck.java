@@ -7,18 +7,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds links that lead nowhere. */
+/** Finds broken links. */
 final class LinkCheck {
     private final Path root;
     private final Map<Path, Page> pages;
 
-    /** @param pages by their source */
+    /** Creates a check of these pages, which are keyed by their source path. */
     LinkCheck(Path root, Map<Path, Page> pages) {
         this.root = root;
         this.pages = pages;
     }
 
-    /** A sentence for each, with its page and line. */
+    /** Returns a message for each broken link, with its page and line. */
     List<String> broken() {
         List<String> broken = new ArrayList<>();
         for (Page page : pages.values()) {

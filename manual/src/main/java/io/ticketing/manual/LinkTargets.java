@@ -4,18 +4,18 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** What links point to. */
+/** Parses and converts link targets. */
 final class LinkTargets {
     private static final Pattern SCHEME = Pattern.compile("[a-zA-Z][a-zA-Z0-9+.-]*:.*");
 
     private LinkTargets() {}
 
-    /** Whether it points to a place in the same folder tree. */
+    /** Returns whether the target is a path or an anchor, and not a URL with a scheme. */
     static boolean isRelative(String target) {
         return !SCHEME.matcher(target).matches();
     }
 
-    /** A target with pages' sources replaced by their files in the site. */
+    /** Converts a link to a Markdown page into a link to its HTML file, and leaves other targets unchanged. */
     static String inSite(String target) {
         String path = path(target);
         if (!path.endsWith(".md")) {
@@ -25,13 +25,13 @@ final class LinkTargets {
         return anchor(target).map(anchor -> file + "#" + anchor).orElse(file);
     }
 
-    /** What stands before the anchor; empty for one on the same page. */
+    /** Returns the part before {@code #}, which is empty for a link within the same page. */
     static String path(String target) {
         int hash = target.indexOf('#');
         return hash < 0 ? target : target.substring(0, hash);
     }
 
-    /** What stands behind {@code #}. */
+    /** Returns the part after {@code #}. */
     static Optional<String> anchor(String target) {
         int hash = target.indexOf('#');
         return hash < 0 ? Optional.empty() : Optional.of(target.substring(hash + 1));

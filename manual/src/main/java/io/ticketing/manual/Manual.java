@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** All pages of a folder, in their languages. */
+/** All pages of the manual, in all languages. */
 final class Manual {
     private static final String START = "README.md";
 
@@ -22,7 +22,7 @@ final class Manual {
         this.root = root;
     }
 
-    /** Reads every page under the folder. */
+    /** Reads every Markdown file in the directory tree. */
     static Manual read(Path root) throws IOException {
         Manual manual = new Manual(root);
         PageReader reader = new PageReader(root);
@@ -41,7 +41,7 @@ final class Manual {
         }
     }
 
-    /** Sentences about links that lead nowhere and pages that no start page names; empty when all is well. */
+    /** Returns a message for each broken link, and for each page that no README links to. */
     List<String> faults() {
         List<String> faults = new ArrayList<>(new LinkCheck(root, pages).broken());
         for (Page page : pages.values()) {
@@ -68,7 +68,7 @@ final class Manual {
                 .orElseThrow(() -> new IllegalStateException("The manual needs a page " + source + "."));
     }
 
-    /** Writes the site; files of an earlier one are overwritten. */
+    /** Writes the HTML site, and overwrites existing files. */
     void write(Path site) throws IOException {
         PageLayout layout = new PageLayout();
         for (Page page : pages.values()) {
@@ -84,7 +84,7 @@ final class Manual {
         }
     }
 
-    /** Pages in two languages have the same name. */
+    /** Finds the translation of a page, which has the same file name in the other language's directory. */
     private Optional<Page> inOtherLanguage(Page page) {
         Path folder = PageLayout.languageFolder(page.source());
         Path other =

@@ -7,13 +7,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The frame around each page: its head, and the start page of its language as the list of contents. */
+/** Puts a page into the HTML template, which adds the header and the table of contents. */
 final class PageLayout {
     private static final Path ENGLISH = Path.of("");
 
     private final String template = resource("page.html");
 
-    /** @param contents the start page of the page's language; other than it no page is listed twice */
+    /**
+     * Returns the complete HTML of a page.
+     *
+     * @param contents the README of the page's language, which serves as the table of contents
+     */
     String render(Page page, Page contents, Optional<Page> otherLanguage) {
         return template.replace("@language@", languageOf(page.source()))
                 .replace("@title@", escaped(page.title()))
@@ -25,7 +29,10 @@ final class PageLayout {
                 .replace("@body@", page.html());
     }
 
-    /** A folder of two letters at the top holds the pages of a language. */
+    /**
+     * Returns the directory of the page's language. A top-level directory with a two-letter name contains a
+     * translation, and all other pages are English.
+     */
     static Path languageFolder(Path source) {
         Path first = source.getName(0);
         return source.getNameCount() > 1 && first.toString().length() == 2 ? first : ENGLISH;

@@ -22,7 +22,7 @@ import org.commonmark.parser.IncludeSourceSpans;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.HtmlRenderer;
 
-/** Reads pages from one folder. */
+/** Parses Markdown pages and renders them as HTML. */
 final class PageReader {
     private static final List<Extension> EXTENSIONS =
             List.of(TablesExtension.create(), HeadingAnchorExtension.create());
@@ -41,7 +41,7 @@ final class PageReader {
         this.root = root;
     }
 
-    /** Reads the page at this place under the folder. */
+    /** Reads the page at this path, which is relative to the manual's directory. */
     Page read(Path source) throws IOException {
         Node document = parser.parse(Files.readString(root.resolve(source)));
         Finder finder = new Finder();
@@ -50,7 +50,10 @@ final class PageReader {
         return new Page(source, title, renderer.render(document), finder.anchors, finder.links);
     }
 
-    /** Pages refer to each other's sources, which is right where sources are shown. */
+    /**
+     * Makes a link point to the HTML file. The sources link to Markdown files, so that their links also work in a
+     * repository browser.
+     */
     private static void pointIntoTheSite(Node node, String tag, Map<String, String> attributes) {
         String href = attributes.get("href");
         if (href != null && LinkTargets.isRelative(href)) {
@@ -92,7 +95,7 @@ final class PageReader {
         }
     }
 
-    /** As the anchor of a heading is made from. */
+    /** Returns the plain text of a heading, from which its anchor is generated. */
     private static String textOf(Node node) {
         StringBuilder words = new StringBuilder();
         node.accept(new AbstractVisitor() {

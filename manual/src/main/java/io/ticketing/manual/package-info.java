@@ -1,4 +1,4 @@
-/** The manual: the Markdown pages of {@code docs} as a site of plain files. */
+/** Builds a static HTML site from the Markdown pages in {@code docs}. */
 @NullMarked
 package io.ticketing.manual;
 

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 
-/** A blocking client of wire 0.3 that does so little that what is measured is the server. One thread at a time. */
+/**
+ * A minimal blocking client for wire 0.3. It does so little work that a benchmark measures the server and not the
+ * client. This class is not thread-safe.
+ */
 final class BareClient implements AutoCloseable {
     private static final int HOUR_SECONDS = 3_600;
     private static final int BATCH = 500;
@@ -42,7 +45,7 @@ final class BareClient implements AutoCloseable {
         operate(1);
     }
 
-    /** Acquires so many free keys at once, and then releases them; returns that count. */
+    /** Acquires {@code count} free keys in one batch, releases them in another, and returns {@code count}. */
     int operate(int count) throws IOException {
         for (int i = 0; i < count; i++) {
             acquire(freeKey(i), 30);
@@ -64,7 +67,9 @@ final class BareClient implements AutoCloseable {
         return count;
     }
 
-    /** Takes the keys of these numbers for an hour. */
+    /**
+     * Acquires the keys with the numbers {@code from} (inclusive) to {@code to} (exclusive), with a lease of one hour.
+     */
     void hold(int from, int to) throws IOException {
         hold(from, to, () -> HOUR_SECONDS);
     }
@@ -84,7 +89,9 @@ final class BareClient implements AutoCloseable {
         }
     }
 
-    /** Waits for each of the first so many held keys; returns when the server has queued them. */
+    /**
+     * Adds one waiter to each of the first {@code count} held keys, and returns when the server has queued them all.
+     */
     void queue(int count) throws IOException {
         for (int i = 0; i < count; i++) {
             acquire(heldKey(i), HOUR_SECONDS);
@@ -92,7 +99,7 @@ final class BareClient implements AutoCloseable {
         operate(1);
     }
 
-    /** Of 16 bytes, and the end of the line. */
+    /** Returns a key of 16 bytes, followed by the newline that ends a request. */
     private static byte[] heldKey(int number) {
         return ("orders/" + (100_000_000 + number) + "\n").getBytes(StandardCharsets.UTF_8);
     }

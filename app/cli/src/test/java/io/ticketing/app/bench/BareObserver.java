@@ -12,7 +12,10 @@ import java.io.OutputStream;
 import java.net.Socket;
 import java.util.concurrent.FutureTask;
 
-/** Subscribes to all that a console does and drops the bytes: real observers read them with the processors of other machines. */
+/**
+ * An observer that subscribes to the same data as a console and discards the bytes. Real observers parse them on other
+ * machines, so parsing must not use this machine's processors.
+ */
 final class BareObserver implements AutoCloseable {
     private final Socket socket;
     private final FutureTask<Long> reading;
@@ -29,7 +32,10 @@ final class BareObserver implements AutoCloseable {
         reading = new FutureTask<>(() -> socket.getInputStream().transferTo(OutputStream.nullOutputStream()));
     }
 
-    /** Returns when it has its first table: a real observer reads that once, and not for each half second of load. */
+    /**
+     * Waits for the first snapshot, and then discards all further bytes in the background. A real observer receives a
+     * snapshot only once, so its cost must stay out of the short measurement that follows.
+     */
     void follow() throws IOException {
         ObserverReply reply;
         do {

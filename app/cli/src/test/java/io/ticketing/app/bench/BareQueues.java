@@ -7,24 +7,24 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The least that exclusion takes: whoever asks for a key that is taken waits until it is given back. No leases, waits that end,
- * tokens that are checked, limits or observers.
+ * The minimum that mutual exclusion needs: an acquire of a held key waits until the key is released. There are no
+ * leases, wait timeouts, token checks, limits or observers.
  *
- * @param <A> who is answered
+ * @param <A> the type of the connection that receives the grant
  */
 final class BareQueues<A> {
     private final Map<Key, ArrayDeque<Turn<A>>> taken = new HashMap<>();
 
-    /** An acquire and who asked for it. */
+    /** An acquire request and the connection that sent it. */
     record Turn<A>(A asker, Object acquire) {}
 
-    /** Whether the acquire may be answered now; otherwise it waits. */
+    /** Takes the key and returns true if it is free. Otherwise queues the request and returns false. */
     boolean take(Key key, Turn<A> turn) {
         ArrayDeque<Turn<A>> waiting = taken.putIfAbsent(key, new ArrayDeque<>(2));
         return waiting == null || !waiting.add(turn);
     }
 
-    /** The acquire whose turn it is now, or null when the key is free. */
+    /** Releases the key, and returns the waiter that holds it next, or null if there is no waiter. */
     @Nullable
     Turn<A> giveBack(Key key) {
         ArrayDeque<Turn<A>> waiting = taken.get(key);

@@ -16,13 +16,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the network alone can do: answers every A and R at once, without any lock table; or, told to queue, what the network
- * and the least exclusion can do. Prints its port.
+ * A baseline server that shows how fast the network alone is. It answers every acquire and release at once, without a
+ * lock table. In queueing mode it also makes an acquire of a held key wait. It prints its port when it is ready.
  */
 final class BareResponder {
     private BareResponder() {}
 
-    /** With the wire's version as its argument, and "queueing". */
+    /** Takes the wire version ({@code 0.3} or {@code 0.4}) and, optionally, {@code queueing}. */
     public static void main(String[] arguments) throws InterruptedException {
         boolean queueing = arguments.length > 1 && arguments[1].equals("queueing");
         BareWire wire = arguments[0].equals("0.4") ? new BareWire04() : new BareWire03();
@@ -44,7 +44,7 @@ final class BareResponder {
         listening.closeFuture().sync();
     }
 
-    /** Takes any answer to its nonce. */
+    /** Sends the hello and accepts any answer to it, without checking a token. */
     private static final class Greeting extends ChannelInboundHandlerAdapter {
         private final BareWire wire;
         private final boolean queueing;
@@ -78,7 +78,7 @@ final class BareResponder {
         }
     }
 
-    /** What all connections have in common; they are served by one thread. */
+    /** The state that all connections share. One thread serves them all, so it needs no locking. */
     private static final class Shared {
         final BareQueues<Turns> queues = new BareQueues<>();
         private final Set<Answers> answered = new LinkedHashSet<>();
@@ -90,7 +90,7 @@ final class BareResponder {
         }
     }
 
-    /** Yes to everything; one buffer and one flush for each read. */
+    /** Grants every request. It collects the replies to one read in one buffer, and flushes them together. */
     private static class Answers extends ChannelInboundHandlerAdapter {
         private static final int FIRST_BYTES = 512;
 
@@ -129,7 +129,7 @@ final class BareResponder {
         }
     }
 
-    /** Yes to each acquire in its turn. */
+    /** Grants an acquire only when the key's previous holder has released it. */
     private static final class Turns extends Answers {
         Turns(BareWire wire, Shared shared, Channel channel) {
             super(wire, shared, channel);

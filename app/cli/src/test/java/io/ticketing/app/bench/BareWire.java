@@ -4,7 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandler;
 import io.ticketing.protocol.Key;
 
-/** As much of a wire as it takes to say yes. */
+/** The part of a wire protocol that {@link BareResponder} needs to accept clients and grant requests. */
 interface BareWire {
     ChannelHandler handshakeDecoder();
 

@@ -14,7 +14,7 @@ import io.ticketing.wire.v03.request.Release;
 import io.ticketing.wire.v03.request.Request;
 import java.nio.charset.StandardCharsets;
 
-/** Wire 0.3. */
+/** The handshake and replies of wire 0.3. */
 final class BareWire03 implements BareWire {
     @Override
     public ChannelHandler handshakeDecoder() {

@@ -16,7 +16,7 @@ import io.ticketing.wire.v04.request.Malformed;
 import io.ticketing.wire.v04.request.Release;
 import io.ticketing.wire.v04.request.Request;
 
-/** Wire 0.4. */
+/** The handshake and replies of wire 0.4. */
 final class BareWire04 implements BareWire {
     @Override
     public ChannelHandler handshakeDecoder() {

@@ -22,14 +22,20 @@ import javafx.scene.control.ButtonBase;
 import javafx.scene.control.TextField;
 import javafx.stage.Window;
 
-/** The whole console in this process, and a {@link CrowdedServer} in another, so that the memory is the console's. */
+/**
+ * Runs the whole console in this process and a {@link CrowdedServer} in another, so that this process's memory use is
+ * that of the console alone.
+ */
 record BenchedConsole(ConsoleWindow window, String client, String observer) {
-    /** What is done with the console, on a thread of its own. */
+    /** The steps of a benchmark. They run on their own thread, not on the JavaFX thread. */
     interface Measurement {
         void run(BenchedConsole console) throws Exception;
     }
 
-    /** Opens the window once the server holds its keys, and ends the process after the measurement. */
+    /**
+     * Starts the server, opens the console when the server holds all its keys, runs the measurement, and exits the
+     * process.
+     */
     static void launch(int keys, int eventsPerSecond, Measurement measurement) throws IOException {
         String[] ready = awaitReady(start(keys, eventsPerSecond));
         Path settings = Files.createTempDirectory("ticketing-bench-").resolve("console.json");
@@ -51,7 +57,7 @@ record BenchedConsole(ConsoleWindow window, String client, String observer) {
         }
     }
 
-    /** Types the server's addresses. */
+    /** Enters the server's addresses into the connect form. */
     void fillForm() throws Exception {
         onFx(Executors.callable(() -> {
             window.open("connect");
@@ -61,7 +67,7 @@ record BenchedConsole(ConsoleWindow window, String client, String observer) {
         }));
     }
 
-    /** Presses Connect, and returns when the table has its rows. */
+    /** Presses Connect, and returns when the table of keys has rows. */
     void connect() throws Exception {
         FxBridge.later(() -> press("#connect-button"));
         await(() -> onFx(() -> {
@@ -70,7 +76,7 @@ record BenchedConsole(ConsoleWindow window, String client, String observer) {
         }));
     }
 
-    /** For a minute at most. */
+    /** Polls the condition until it is true, and throws {@link TimeoutException} after one minute. */
     static void await(Callable<Boolean> condition) throws Exception {
         long endNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
         while (!condition.call()) {
@@ -86,7 +92,7 @@ record BenchedConsole(ConsoleWindow window, String client, String observer) {
         return at < 0 ? usual : Double.parseDouble(arguments.get(at + 1));
     }
 
-    /** The button of this id, in whichever window shows one. */
+    /** Presses the button with this id in every window that has one. */
     static void press(String id) {
         for (Window window : List.copyOf(Window.getWindows())) {
             if (window.getScene().lookup(id) instanceof ButtonBase button) {

@@ -12,14 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Our servers and {@link BareResponder}s, each in a process of its own that ends with this. */
+/** Starts Ticketing servers and {@link BareResponder}s, each in its own process. {@link #close} stops them all. */
 final class BenchedServers implements AutoCloseable {
 
     static final File LOG = new File("target/bench-servers.log");
 
     private final List<Process> processes = new ArrayList<>();
 
-    /** @param wire 0.3 or 0.4 */
+    /** Starts a Ticketing server for this wire version ({@code 0.3} or {@code 0.4}), and returns its address. */
     HostPort ours(String wire, String... flags) throws IOException {
         Stream<String> serve = Stream.of("serve", "--listen", wire + "=127.0.0.1:0");
         return start(
@@ -39,7 +39,10 @@ final class BenchedServers implements AutoCloseable {
         return new HostPort("127.0.0.1", port(process, beforePort));
     }
 
-    /** With the options of this process, which are those of the product. */
+    /**
+     * Starts a JVM with the same options as this one. {@code ./bench} gives this JVM the options that the product runs
+     * with.
+     */
     static Process java(List<String> arguments) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(ProcessHandle.current().info().command().orElse("java"));

@@ -17,8 +17,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A server whose table never stands still: the demo's load, and keys that were never there before and never come again. Prints
- * where it is, and ends with standard input.
+ * A server whose lock table changes all the time. It runs the demo's load, plus 50 new keys a second that are each used
+ * only once. It prints its addresses, and exits when its standard input is closed.
  */
 final class ChangingServer {
     private static final int NEW_KEYS_EVERY_MILLIS = 20;

@@ -24,8 +24,9 @@ import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 
 /**
- * How busy the console is with a {@link CrowdedServer}, in each of its views, and whether its diagnosis keeps up: the whole program, connected as a person would
- * connect it. Not a test: run {@code ./bench console}.
+ * Measures how busy the console is in each view while it observes a {@link CrowdedServer}, and whether its diagnosis
+ * keeps up with the events. It runs the whole console and connects through the form, as a user does. Run it with
+ * {@code ./bench console}.
  */
 final class ConsoleBenchmark {
 
@@ -130,7 +131,7 @@ final class ConsoleBenchmark {
                 leftOut);
     }
 
-    /** As an operator reads it. */
+    /** Returns the warnings about missed events that the window currently shows. */
     private static String leftOut(ConsoleWindow window) {
         String warnings = window.lookupAll(".warning-text").stream()
                 .filter(Label.class::isInstance)

@@ -5,14 +5,13 @@ import io.ticketing.app.interop.RustClient;
 import io.ticketing.protocol.HostPort;
 
 /**
- * The load of a published crate, in a process of its own.
+ * Runs the load with a published Rust crate, in a separate process.
  *
- * @param workload the word for it of the program in {@code resources/demo/rust}
+ * @param workload the subcommand of the program in {@code resources/demo/rust}
  */
 record CrateLoad(String workload) implements LockLoad {
     private static final int LIMIT_SECONDS = 120;
 
-    /** Builds the program; where cargo is missing this fails and says so. */
     static void build() throws Exception {
         Run built = RustClient.tryBuild();
         if (built.exitCode() != 0) {

@@ -24,8 +24,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * A server with as many held keys and events a second as its two arguments say, and 200 waiters for one key. A change is four
- * events: a key is released and acquired again, each a request and an outcome. Ends when its input ends.
+ * A busy server for the console to observe. Its two arguments are the number of held keys and the number of events a
+ * second. One of the keys always has 200 waiters. The process exits when its standard input is closed.
+ *
+ * <p>Each change releases a key and acquires it again. That makes four events: two requests and their outcomes.
  */
 final class CrowdedServer {
 
@@ -47,7 +49,7 @@ final class CrowdedServer {
     private final TicketingClient client;
 
     private CrowdedServer(HostPort address, int keys, int eventsPerSecond) {
-        // The crowded key is one of them.
+        // The key with the waiters counts as one of the keys.
         this.tokens = new AtomicLongArray(keys - 1);
         this.changesPerSecond = eventsPerSecond / EVENTS_A_CHANGE;
         this.address = address;
@@ -67,7 +69,7 @@ final class CrowdedServer {
 
     private static void awaitEndOfInput() throws IOException {
         while (System.in.read() >= 0) {
-            // Whoever started this says nothing; that it is gone ends the input.
+            // The parent process writes nothing. The input ends when the parent exits.
         }
     }
 
@@ -110,7 +112,9 @@ final class CrowdedServer {
         return KeySet.of(Key.of("bench:" + key));
     }
 
-    /** Each holds for a second and gets in line again, so that as many wait at any moment. */
+    /**
+     * Acquires the contended key, holds it for a second and queues again, so that the number of waiters stays constant.
+     */
     private void want(TicketingClient crowd) {
         var _ = crowd.acquire(new AcquireRequest(KeySet.of(CROWDED), LONG_SECONDS, LONG_SECONDS, owners.next()))
                 .thenAcceptAsync(

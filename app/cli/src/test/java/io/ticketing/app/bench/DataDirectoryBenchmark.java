@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** What a data directory costs a single server, beside one that keeps its locks in memory. Not a test: run {@code ./bench data-dir}. */
+/**
+ * Compares a single server that has a data directory with one that keeps its locks in memory. Run it with
+ * {@code ./bench data-dir}.
+ */
 final class DataDirectoryBenchmark {
     private static final String WIRE = "0.4";
     private static final int KEYS = 32;
@@ -17,7 +20,7 @@ final class DataDirectoryBenchmark {
     private DataDirectoryBenchmark() {}
 
     public static void main(String[] arguments) throws Exception {
-        // Not in the folder for temporary files, which is often kept in memory.
+        // The system's temporary directory is often in memory, where a sync costs nothing.
         Path data = Files.createTempDirectory(Path.of("target"), "bench-data-");
         List<Workload.Result> inMemory = new ArrayList<>();
         List<Workload.Result> onDisk = new ArrayList<>();

@@ -10,7 +10,10 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Watches whether a console's diagnosis keeps up: how many events it takes in and misses, and how old its findings get. */
+/**
+ * Measures whether a console's diagnosis keeps up: how many events it processes and misses, and how old its findings
+ * get.
+ */
 final class DiagnosisPace {
     private static final double SECOND = 1e9;
     private static final long LOOK_EVERY_MILLIS = 50;
@@ -21,7 +24,7 @@ final class DiagnosisPace {
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().factory());
 
-    /** Begins to watch. */
+    /** Starts measuring. */
     DiagnosisPace(Insights insights) {
         this.insights = insights;
         this.first = insights.newest();
@@ -33,7 +36,7 @@ final class DiagnosisPace {
                 System.nanoTime() - insights.newest().diagnosis().scope().heardNanos(), Math::max);
     }
 
-    /** Describes the time since watching began. */
+    /** Formats the results since this object was created. */
     String report() {
         InsightSnapshot last = insights.newest();
         Diagnosis diagnosis = last.diagnosis();

@@ -3,20 +3,25 @@ package io.ticketing.app.bench;
 import java.util.Locale;
 import java.util.stream.DoubleStream;
 
-/** A median with its 95 % confidence interval. By ranks, so that a round which the machine disturbed counts no more than another. */
+/**
+ * A median with its 95 % confidence interval. Both are computed from ranks, so an outlier has no more weight than any
+ * other round.
+ */
 record Estimate(double median, double low, double high) {
-    /** Of six values or more. */
+    /** Computes the estimate. The interval is valid for six or more values. */
     static Estimate of(double... values) {
         double[] sorted = DoubleStream.of(values).sorted().toArray();
         int count = sorted.length;
-        // How many values lie below the true median is binomial, with a standard deviation of half the root of their
-        // number.
+        // The number of values below the true median is binomially distributed, with a standard deviation of
+        // sqrt(count) / 2.
         int outside = Math.max(0, (int) ((count - 1 - 1.96 * Math.sqrt(count)) / 2));
         return new Estimate(
                 (sorted[(count - 1) / 2] + sorted[count / 2]) / 2, sorted[outside], sorted[count - 1 - outside]);
     }
 
-    /** Whether the true value is above this one, in words. */
+    /**
+     * Returns "yes" if the whole interval is above the goal, "no" if it is below, and otherwise asks for more rounds.
+     */
     String verdictOnAbove(double goal) {
         if (low > goal) {
             return "yes";

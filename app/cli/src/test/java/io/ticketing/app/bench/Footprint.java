@@ -7,20 +7,21 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /**
- * What this process holds at an instant.
+ * The resources that this process uses at one moment.
  *
- * @param heapBytes after a collection
- * @param files open ones, sockets among them; 0 where the system does not tell
+ * @param second the time since the run began
+ * @param heapBytes the heap in use after a garbage collection
+ * @param files the number of open files and sockets, or 0 if the operating system does not report it
  */
 record Footprint(long second, long heapBytes, int threads, long files) {
     private static final double BYTES_PER_MB = 1024 * 1024;
-    /** A collection never leaves quite the same: what the screen shows at that moment differs. */
+    /** The live heap varies a little with what the console shows at that moment, so 10 % of growth is tolerated. */
     private static final double TOLERATED_GROWTH = 1.1;
 
     private static final int SLACK_MB = 4;
     private static final int SLACK_COUNT = 4;
 
-    /** Collects garbage and looks. */
+    /** Runs a garbage collection and then measures. */
     static Footprint take(long second) {
         var memory = ManagementFactory.getMemoryMXBean();
         memory.gc();
@@ -38,7 +39,10 @@ record Footprint(long second, long heapBytes, int threads, long files) {
         return heapBytes / BYTES_PER_MB;
     }
 
-    /** What has grown from the first third, once it is warm, to the last; empty when nothing has. */
+    /**
+     * Compares the last third of the samples with the first third, without the very first sample. Returns a message
+     * that names the resource that grew, or empty if none did.
+     */
     static Optional<String> growth(List<Footprint> taken) {
         int third = taken.size() / 3;
         List<Footprint> first = taken.subList(Math.min(1, third), third + 1);

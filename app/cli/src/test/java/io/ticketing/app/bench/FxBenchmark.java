@@ -53,8 +53,9 @@ import javafx.stage.Stage;
 import org.HdrHistogram.Histogram;
 
 /**
- * How busy the JavaFX thread is with 100,000 keys of which 10,000 change each second, the table sorted by a column that
- * changes; and how long it takes from a change to the end of the pulse that shows it. Not a test: run {@code ./bench fx}.
+ * Measures how busy the JavaFX thread is with a table of 100,000 keys, of which 10,000 change each second in the sorted
+ * column. It also measures the time from a change to the end of the next JavaFX pulse. No server is involved. Run it
+ * with {@code ./bench fx}.
  */
 public final class FxBenchmark extends Application {
     private static final int KEYS = 100_000;
@@ -180,7 +181,10 @@ public final class FxBenchmark extends Application {
         return new ObservedKey(key, ObservedKey.Holding.HELD, holder, 0, 0, now, MatrixRow.A1, List.of(), List.of());
     }
 
-    /** What was dispatched before this pulse began is in it, or in the next; counted when the pulse has laid it out. */
+    /**
+     * Records the age of the oldest change since the last pulse. A change that arrived during this pulse may be shown
+     * only by the next one.
+     */
     private void pulseDone() {
         long since = oldestUnshownNanos.getAndSet(0);
         if (since != 0) {
@@ -213,7 +217,10 @@ public final class FxBenchmark extends Application {
         }
     }
 
-    /** Starts it. */
+    /**
+     * The main class. The JVM refuses to launch a subclass of {@link Application} directly when JavaFX is on the class
+     * path.
+     */
     static final class Start {
         public static void main(String[] arguments) {
             Application.launch(FxBenchmark.class, arguments);

@@ -6,7 +6,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A new server that is given more and more of one thing. Its limits are raised to leave room beside the largest size. */
+/**
+ * A new server that is given more and more keys, connections or waiters. Its limits are raised so that the load still
+ * fits at the largest size.
+ */
 final class GrowingServer implements AutoCloseable {
     private static final int WAITED_KEYS = 1_000;
     private static final int IN_FLIGHT = 64;
@@ -17,7 +20,7 @@ final class GrowingServer implements AutoCloseable {
     private final List<BareClient> clients = new ArrayList<>();
     private int size;
 
-    /** What grows, by powers of ten. */
+    /** The quantity that grows, in powers of ten. */
     enum Dimension {
         KEYS("held keys", 1_000, 1_000_000),
         CONNECTIONS("connections", 10, 10_000),
@@ -34,7 +37,7 @@ final class GrowingServer implements AutoCloseable {
         }
     }
 
-    /** At the smallest size. */
+    /** Starts a server and brings it to the smallest size. */
     GrowingServer(MeasuredProcess process, Dimension dimension) throws IOException {
         this.process = process;
         this.dimension = dimension;

@@ -11,8 +11,9 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Time and memory of a server that grows, beside one that stays small, and how long a request waits while a million leases end. Not a
- * test: run {@code ./bench growth}, with {@code --write} to put its table and chart into the manual.
+ * Measures the time per operation and the memory of a growing server, compared with a server that stays small. It also
+ * measures the longest operation while a million leases expire. Run it with {@code ./bench growth}, and add
+ * {@code --write} to update the table and chart in the manual.
  */
 final class GrowthBenchmark {
     private static final Duration WARM_UP = Duration.ofSeconds(2);
@@ -44,7 +45,8 @@ final class GrowthBenchmark {
                 GrowingServer growing = new GrowingServer(large, dimension)) {
             var _ = Rounds.run(1, () -> growing.operate(WARM_UP), () -> staying.operate(WARM_UP));
             long bytesBefore = large.memoryBytes("smallest");
-            // A collection shrinks the heap, which must happen to both.
+            // Measuring the memory runs a garbage collection, which shrinks the heap. Both servers must get the same
+            // treatment.
             var _ = small.memoryBytes("smallest");
             NavigableMap<Integer, Rounds> bySize = new TreeMap<>();
             for (int size = dimension.smallest; size <= dimension.largest; size *= 10) {
@@ -56,7 +58,10 @@ final class GrowthBenchmark {
         }
     }
 
-    /** The nanoseconds of the longest operation, one at a time, from the end of the first lease until the last key is swept. */
+    /**
+     * Lets a million leases expire within a second, and runs one operation after another until the server has removed
+     * all those keys. Returns the duration of the longest operation in nanoseconds.
+     */
     private static long operateWhileLeasesEnd(MeasuredProcess process) throws IOException {
         try (BareClient client = new BareClient(GrowingServer.serveWithRoom(process))) {
             long endNanos = System.nanoTime() + 8 * SECOND;
@@ -66,7 +71,8 @@ final class GrowthBenchmark {
             }
             long longestNanos = 0;
             long lastNanos = System.nanoTime();
-            // The time to ask for the count goes to the next operation, so that no pause can hide there.
+            // The time for querying the key count is added to the next operation, so that a pause during the query is
+            // not missed.
             for (int i = 0; i % 1_000 != 0 || process.counts().keys() > 0; i++) {
                 client.operate(1);
                 long nowNanos = System.nanoTime();

@@ -17,9 +17,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The table and the chart of {@link GrowthBenchmark}.
+ * Formats the results of {@link GrowthBenchmark} as a Markdown table and an SVG chart.
  *
- * @param longestNanos of an operation while a million leases end
+ * @param longestNanos the duration of the longest operation while a million leases expired
  */
 record GrowthReport(List<Series> all, long longestNanos) {
     private static final Pattern IN_THE_MANUAL = Pattern.compile("(?s)\\| what grows .*?at most\\.\n");
@@ -41,7 +41,10 @@ record GrowthReport(List<Series> all, long longestNanos) {
     private static final int EM = 12;
     private static final int GOAL = 2;
 
-    /** At each size, turns of the grown server with those of the smallest. */
+    /**
+     * The results for one quantity. At each size, samples of the growing server are paired with samples of the small
+     * one.
+     */
     record Series(String title, NavigableMap<Integer, Rounds> bySize, long bytesEach) {}
 
     String markdown() {

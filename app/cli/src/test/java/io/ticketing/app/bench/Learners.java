@@ -6,7 +6,10 @@ import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** A class of thirty on wire 0.3, who pass their key on five times a second until closed. */
+/**
+ * Simulates a class of thirty learners on wire 0.3. They pass one key on five times a second until this object is
+ * closed.
+ */
 final class Learners implements AutoCloseable {
     private static final int COUNT = 30;
     private static final Duration TURN = Duration.ofMillis(200);

@@ -7,15 +7,18 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * 40,000 acquires and releases by our client, or by a published crate in its own workload, against our server and against
- * {@link BareResponder} with and without queues in turn. The ratio to the responder with queues is what leases, tokens, limits
- * and rows cost beside network and waiting; that to the one without also what waiting itself costs, which with 32 keys a third
- * of the tasks do at any moment. Not a test: run {@code ./bench locks}.
+ * Compares a Ticketing server with two {@link BareResponder}s, one with queues and one without. Each round runs 40,000
+ * acquires and releases against each of the three, with our client or with a published Rust crate. Run it with
+ * {@code ./bench locks}.
+ *
+ * <p>The ratio to the responder with queues shows what leases, tokens, limits and the lock rules cost. The ratio to the
+ * responder without queues also includes the cost of waiting: with 32 keys, about a third of the tasks are waiting at
+ * any moment.
  */
 final class LockBenchmark {
     private static final int WARM_UP_ROUNDS = 6;
     private static final int ROUNDS = 15;
-    /** Contended, and hardly so. */
+    /** With 32 keys the tasks often wait for each other, and with 8,000 keys they hardly ever do. */
     private static final List<Integer> KEY_COUNTS = List.of(32, 8_000);
 
     private final HostPort ours;

@@ -2,18 +2,19 @@ package io.ticketing.app.bench;
 
 import io.ticketing.protocol.HostPort;
 
-/** One run of 40,000 acquires and releases. */
+/** A load of 40,000 acquires and releases. */
 @FunctionalInterface
 interface LockLoad {
     /**
-     * Runs once.
+     * Runs the load once.
      *
-     * @param keyCount a divisor of 40,000; 32 for contention, many for none
-     * @param exclusive whether the server excludes, so that the plain counters must end exact
+     * @param keyCount the number of keys, which must divide 40,000
+     * @param exclusive whether the server provides mutual exclusion, in which case the counter of each key is checked
+     *     at the end
      */
     Result run(HostPort server, int keyCount, boolean exclusive) throws Exception;
 
-    /** Figures of one run. */
+    /** The result of one run. */
     interface Result {
         double opsPerSecond();
     }

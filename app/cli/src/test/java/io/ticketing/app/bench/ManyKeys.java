@@ -13,7 +13,10 @@ import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** 512 tasks, each with a key of its own, acquire and release it without a pause until so many operations are done. */
+/**
+ * A load without contention: 512 tasks each acquire and release their own key in a loop, until a given number of
+ * operations is done.
+ */
 final class ManyKeys {
     private static final int TASKS = 512;
     private static final int WAIT_SECONDS = 30;
@@ -31,7 +34,7 @@ final class ManyKeys {
         this.left = new AtomicLong(operations);
     }
 
-    /** Runs to the end, and returns the longest time without a grant after the first. */
+    /** Runs the operations, and returns the longest time between two grants. */
     static Duration run(TicketingClient client, long operations) throws InterruptedException {
         ManyKeys load = new ManyKeys(client, operations);
         for (int i = 0; i < TASKS; i++) {

@@ -8,21 +8,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A process that runs one server after the other. They share its compiled code, which differs from process to process by more than
- * some of what is to be measured.
+ * A child process that runs one server after another. The servers share the process's JIT-compiled code. Two separate
+ * JVMs can differ in speed by more than the effects that are measured here.
  */
 final class MeasuredProcess implements AutoCloseable {
     private final Process process;
 
-    /** The ports of a server; clients speak wire 0.3. */
+    /** The addresses of a server. The client port speaks wire 0.3. */
     record Addresses(HostPort clients, HostPort observers) {}
 
-    /** What a server has. */
     record Counts(long keys, long waiters, long connections) {}
 
-    /** Something that a server is given to do. */
+    /** A batch of work for the server. */
     interface Load {
-        /** Returns how many operations it was. */
+        /** Runs the batch and returns the number of operations in it. */
         int run() throws Exception;
     }
 
@@ -30,13 +29,19 @@ final class MeasuredProcess implements AutoCloseable {
         process = BenchedServers.java(List.of("-XX:NativeMemoryTracking=summary", ServerHost.class.getName()));
     }
 
-    /** Ends the server of before, and starts one with default settings but for these flags, each followed by its value. */
+    /**
+     * Stops the previous server and starts a new one. The arguments are pairs of a flag and its value, and all other
+     * settings have their defaults.
+     */
     Addresses serve(String... flags) throws IOException {
         long[] ports = ask("serve", flags);
         return new Addresses(new HostPort("127.0.0.1", (int) ports[0]), new HostPort("127.0.0.1", (int) ports[1]));
     }
 
-    /** The heap after a collection, and direct buffers. Leaves a class histogram of this name in {@code target}. */
+    /**
+     * Returns the size of the live heap plus the direct buffers. It also writes a class histogram to
+     * {@code target/histogram-NAME.txt}.
+     */
     long memoryBytes(String name) throws IOException {
         return ask("memory", "target/histogram-" + name + ".txt")[0];
     }
@@ -46,7 +51,7 @@ final class MeasuredProcess implements AutoCloseable {
         return new Counts(counts[0], counts[1], counts[2]);
     }
 
-    /** Repeats the load for at least so long. */
+    /** Repeats the load for at least the given duration. */
     Turn measure(Duration least, Load load) throws Exception {
         long processorNanos = processorNanos();
         long startNanos = System.nanoTime();

@@ -8,18 +8,19 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * What its history, or ten observers, cost a server: at full load, and at a rate at which no event is left out. Each turn has a new
- * server, so that none works off its turn in the next. Not a test: run {@code ./bench history|observers [ROUNDS]}.
+ * Measures what the history, or ten observers, cost a server. It measures at full load, and at a rate that is low
+ * enough for every event to be delivered. Each sample uses a new server, so that no backlog carries over into the next
+ * sample. Run it with {@code ./bench history} or {@code ./bench observers}.
  */
 final class OverheadBenchmark {
-    /** Longer than the history's pace. */
+    /** A sample must be longer than the interval at which the history collects changes, or it could miss that work. */
     private static final Duration FULL_TURN = Duration.ofMillis(550);
 
     private static final Duration PACED_TURN = Duration.ofMillis(2_200);
     private static final int WARM_UP_ROUNDS = 5;
     private static final int HELD_KEYS = 1_000;
     private static final int FREE_KEYS = 8_000;
-    /** Each operation is four events, which makes 10,000 a second. */
+    /** 25 operations every 10 ms, with four events each, make 10,000 events a second. */
     private static final int PACED_OPERATIONS = 25;
 
     private static final long PACE_NANOS = 10_000_000;

@@ -3,7 +3,7 @@ package io.ticketing.app.bench;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How our server did beside another in each round. */
+/** Collects the ratio of two throughputs in each round. */
 final class Ratios {
     private final List<Double> ratios = new ArrayList<>();
 
@@ -11,7 +11,7 @@ final class Ratios {
         ratios.add(oursPerSecond / otherPerSecond);
     }
 
-    /** Median and range. */
+    /** Formats the median and the range. */
     @Override
     public String toString() {
         ratios.sort(Double::compare);

@@ -27,9 +27,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
 /**
- * How long a node of three needs, from its start after a kill -9 until it has applied all that the others had committed, when the
- * cluster has taken so many acquires and releases: after a thousandth of them and after all; or when it holds a million keys. Not a test: run
- * {@code ./bench restart [MILLIONS|held]}.
+ * Measures how long a killed node of three needs from its restart until it has applied everything that the others
+ * committed. Run it with {@code ./bench restart [MILLIONS|held]}.
+ *
+ * <p>With a number, it measures after a thousandth of that many million operations, and again after all of them. With
+ * {@code held}, it measures with a million held keys, and also times a failover and a node that has lost its data.
  */
 final class RestartBenchmark {
     private static final int FIRST_PORT = 23_325;
@@ -39,7 +41,10 @@ final class RestartBenchmark {
     private static final int AT_ONCE = 1_000;
     private static final int LONGEST_LEASE_SECONDS = 250;
     private static final long MILLION = 1_000_000;
-    /** Their log is longer than a snapshot of a million keys, so that every node writes one meanwhile. */
+    /**
+     * The log of this many operations is larger than a snapshot of a million keys, so every node writes a snapshot
+     * during the load.
+     */
     private static final long OPERATIONS_FOR_A_SNAPSHOT = MILLION;
 
     private final LocalCluster cluster;
@@ -64,7 +69,7 @@ final class RestartBenchmark {
             cluster.awaitWhole(ObserverToken.NONE, PATIENCE);
             if (wanted.equals("held")) {
                 long firstLeaseEnds = System.nanoTime() + TimeUnit.SECONDS.toNanos(LONGEST_LEASE_SECONDS);
-                // A million is the limit of keys, and the load needs some of its own.
+                // The server allows a million keys, and the load needs some of them.
                 hold(0, MILLION - AT_ONCE);
                 load(OPERATIONS_FOR_A_SNAPSHOT);
                 hold(MILLION - AT_ONCE, MILLION);
@@ -121,7 +126,11 @@ final class RestartBenchmark {
                 when, millis, millis.stream().sorted().toList().get(RESTARTS / 2));
     }
 
-    /** A new leader builds its table first. A release of what nobody holds is answered through the log, and needs no free key. */
+    /**
+     * Measures the time from killing the leader to the next leader's first answer, which includes building its lock
+     * table. The probe is the release of a key that nobody holds: it goes through the log, and works although the table
+     * is full.
+     */
     private void failOver() throws IOException, InterruptedException {
         List<Long> millis = new ArrayList<>();
         ReleaseRequest probe = new ReleaseRequest(KeySet.of(Key.of("probe")), 1);
@@ -151,7 +160,7 @@ final class RestartBenchmark {
         }
     }
 
-    /** It gets the leader's snapshot. */
+    /** Restarts the node without its data, so that it needs the leader's snapshot. */
     private void refill(LocalNode node) throws IOException, InterruptedException {
         kill(node);
         Path directory = cluster.plan().directory();

@@ -6,7 +6,10 @@ import java.util.concurrent.Callable;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
-/** Turns with something and without it, in pairs. Which goes first alternates, so that a machine that drifts favours neither. */
+/**
+ * Pairs of samples, one with the measured feature and one without it. The order within a pair alternates, so that a
+ * machine whose speed drifts favours neither.
+ */
 record Rounds(List<Turn> with, List<Turn> without) {
     static Rounds run(int count, Callable<Turn> with, Callable<Turn> without) throws Exception {
         Rounds rounds = new Rounds(new ArrayList<>(), new ArrayList<>());
@@ -22,7 +25,7 @@ record Rounds(List<Turn> with, List<Turn> without) {
         return rounds;
     }
 
-    /** Of this figure with to without. */
+    /** Estimates the ratio of this metric with the feature to the same metric without it. */
     Estimate ratio(ToDoubleFunction<Turn> figure) {
         return Estimate.of(IntStream.range(0, with.size())
                 .mapToDouble(i -> figure.applyAsDouble(with.get(i)) / figure.applyAsDouble(without.get(i)))

@@ -8,8 +8,8 @@ import java.util.Optional;
 import javafx.animation.AnimationTimer;
 
 /**
- * What the JavaFX thread does between two frames. Its processor time counts: on a machine that does other work, too, the time
- * that passes says more of that than of the console.
+ * Measures the work of the JavaFX thread between frames. Processor time is the main metric, because on a shared machine
+ * the elapsed time depends more on other programs than on the console.
  */
 final class ScreenThread extends AnimationTimer {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
@@ -23,13 +23,13 @@ final class ScreenThread extends AnimationTimer {
     private long longestNanos;
 
     /**
-     * What was measured.
+     * The results of one measurement.
      *
-     * @param busyPercent of one processor
-     * @param framesPerSecond that were drawn; 60 unless something keeps the thread from it
-     * @param frameCpuMillis processor time for a frame and what came before it, on average
-     * @param longestCpuMillis the most processor time between two frames: no pause that the console makes is longer
-     * @param longestMillis the longest time between two frames, with all that other programs did meanwhile
+     * @param busyPercent the thread's processor time as a percentage of one core
+     * @param framesPerSecond the frame rate, which is 60 unless the thread is delayed
+     * @param frameCpuMillis the average processor time from one frame to the next
+     * @param longestCpuMillis the most processor time between two frames
+     * @param longestMillis the longest elapsed time between two frames, including garbage collection and other programs
      */
     record Measured(
             double busyPercent,
@@ -38,7 +38,7 @@ final class ScreenThread extends AnimationTimer {
             double longestCpuMillis,
             double longestMillis) {}
 
-    /** The processor time of the JavaFX thread. From any thread. */
+    /** Returns the processor time that the JavaFX thread has used. Any thread may call it. */
     static long cpuNanos() {
         return Arrays.stream(THREADS.getAllThreadIds())
                 .filter(id -> Optional.ofNullable(THREADS.getThreadInfo(id))
@@ -49,7 +49,7 @@ final class ScreenThread extends AnimationTimer {
                 .orElseThrow();
     }
 
-    /** Begins anew. On the JavaFX thread. */
+    /** Starts a new measurement. Call it only on the JavaFX thread. */
     void reset() {
         frames = 0;
         longestCpuNanos = 0;
@@ -71,7 +71,7 @@ final class ScreenThread extends AnimationTimer {
         lastCpuNanos = cpu;
     }
 
-    /** Since the last {@link #reset}. On the JavaFX thread. */
+    /** Returns the results since the last {@link #reset}. Call it only on the JavaFX thread. */
     Measured measured() {
         double nanos = System.nanoTime() - firstNanos;
         double cpuNanos = THREADS.getCurrentThreadCpuTime() - firstCpuNanos;

@@ -25,7 +25,10 @@ import java.util.regex.Pattern;
 import javax.management.JMException;
 import javax.management.ObjectName;
 
-/** The main class of a {@link MeasuredProcess}: answers each line of its input with a line of numbers, and ends with that input. */
+/**
+ * The main class of a {@link MeasuredProcess}. It reads one command from each line of standard input, answers with a
+ * line of numbers, and exits at the end of the input.
+ */
 final class ServerHost {
     private static final Pattern HEAP = Pattern.compile("Total +\\d+ +(\\d+)");
     private static final Pattern DIRECT_BUFFERS = Pattern.compile("Other \\(reserved=\\d+, committed=(\\d+)");

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import javafx.stage.Window;
 
 /**
- * The console as it is started by users, on a server whose table never stands still, for some time: what it holds after each
- * collection, its threads and its open files must not grow. Not a test: run {@code ./bench soak MINUTES}.
+ * Checks the console for leaks while it observes a {@link ChangingServer} for a long time. The live heap, the threads
+ * and the open files must not grow. Run it with {@code ./bench soak MINUTES}.
  */
 final class SoakBenchmark {
     private static final int SAMPLES = 60;
@@ -85,11 +85,11 @@ final class SoakBenchmark {
                         now.second() / 60.0, now.heapMb(), now.threads(), now.files());
             }
         } catch (InterruptedException closed) {
-            // The window was closed: what was taken counts.
+            // The window was closed. The samples taken so far are still evaluated.
         }
     }
 
-    /** As an operator who goes from view to view and from key to key. */
+    /** Opens a view and selects a key, as an operator would. */
     private static void lookAt(String view) {
         for (Window window : List.copyOf(Window.getWindows())) {
             if (window.getScene().getRoot() instanceof ConsoleWindow console) {

@@ -27,8 +27,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What a start costs, launcher and all, beside that of a bare JVM: each short command to its end, and the console until its window
- * is drawn. On Linux. Arguments: the launcher, and the number of rounds.
+ * Measures start-up time on Linux, including the launcher, and compares it with a bare JVM. A short command is timed
+ * until it exits, and the console until its window is drawn. The arguments are the launcher and the number of rounds.
+ * Run it with {@code ./bench start}.
  */
 final class StartBenchmark {
     private static final Path CONFIGURATION = Path.of("target/bench-start").toAbsolutePath();
@@ -48,7 +49,7 @@ final class StartBenchmark {
     }
 
     public static void main(String[] arguments) throws Exception {
-        // Looking at the screen through GTK would take processor time from the console.
+        // Capturing the screen through GTK would take processor time away from the console.
         System.setProperty("awt.robot.gtk", "false");
         int rounds = Integer.parseInt(arguments[1]);
         try (Sandbox sandbox = new EmbeddedSandbox(_ -> () -> {})) {
@@ -58,7 +59,7 @@ final class StartBenchmark {
     }
 
     private void measure(int rounds) throws IOException, InterruptedException {
-        // The first fills the caches of the system, and those of a checkout.
+        // The first round is discarded, because it fills the operating system's caches and a checkout's class archives.
         round();
         costs.clear();
         for (int round = 0; round < rounds; round++) {
@@ -99,7 +100,10 @@ final class StartBenchmark {
         run("`release`" + remark, launcher, "release", at, "key", token);
     }
 
-    /** Returns the first line that it printed. Timed by bash, since Java forgets what a process used when it ends. */
+    /**
+     * Runs and times a command, and returns the first line of its output. Bash does the timing, because Java cannot
+     * report the processor time of a process that has exited.
+     */
     private String run(String name, String... command) throws IOException, InterruptedException {
         List<String> timed = new ArrayList<>(List.of("bash", "-c", "TIMEFORMAT='%U %S %R'; time \"$@\"", "bash"));
         timed.addAll(List.of(command));
@@ -136,7 +140,7 @@ final class StartBenchmark {
         }
     }
 
-    /** An empty window has one colour, and what is around it another. */
+    /** Returns whether the window has content. An empty window and the desktop around it make only two colours. */
     private boolean isDrawnOver(int[] before) {
         int[] now = middleColumn();
         return !Arrays.equals(now, before) && Arrays.stream(now).distinct().count() > 2;

@@ -1,9 +1,9 @@
 package io.ticketing.app.bench;
 
 /**
- * A while under load.
+ * One period of load on a server.
  *
- * @param processorNanos of the server's process, with all its threads and its garbage collection
+ * @param processorNanos the processor time of the server's whole process, including garbage collection
  */
 record Turn(long operations, long nanos, long processorNanos) {
     Turn plus(Turn other) {

@@ -20,7 +20,10 @@ import java.util.stream.Stream;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
 
-/** How soon a console shows a large table, in how much memory, and how it answers then. Not a test: run {@code ./bench watching}. */
+/**
+ * Measures how soon the console shows a large table, how much memory it needs, and how fast it then sorts and filters.
+ * Run it with {@code ./bench watching}.
+ */
 final class WatchingBenchmark {
     private final ScreenThread screen = new ScreenThread();
     private final BenchedConsole console;
@@ -93,7 +96,7 @@ final class WatchingBenchmark {
                 .anyMatch(thread -> thread != null && thread.getThreadName().equals("console-backfill"));
     }
 
-    /** Only Linux tells. */
+    /** Returns the peak resident memory of this process. Only Linux reports it. */
     private static String mostResident() throws IOException {
         Path status = Path.of("/proc/self/status");
         return (Files.exists(status) ? Files.readAllLines(status) : List.<String>of())
@@ -104,7 +107,10 @@ final class WatchingBenchmark {
                         .orElse("unknown");
     }
 
-    /** The thresholds of those that stand or have ended; the crowded key always has one. */
+    /**
+     * Returns the thresholds of the active and past alarms. It waits for the first alarm, which the key with 200
+     * waiters always raises.
+     */
     private List<String> alarms() throws Exception {
         await(() -> !onFx(this::listedAlarms).isEmpty());
         return onFx(this::listedAlarms);

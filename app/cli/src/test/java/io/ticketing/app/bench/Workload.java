@@ -22,8 +22,9 @@ import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
 /**
- * 64 tasks take the next of 40,000 shuffled turns over some keys, acquire it (wait 30 s, lease 30 s), add one to a plain counter
- * and release it. An operation is one acquire and its release, acknowledged.
+ * The load of the single-server benchmarks: 64 tasks share a shuffled list of 40,000 operations. In one operation a
+ * task acquires a key (wait 30 s, lease 30 s), increments the key's unsynchronized counter, releases the key and waits
+ * for the acknowledgement.
  */
 final class Workload {
     private static final int TASKS = 64;
@@ -49,9 +50,9 @@ final class Workload {
     }
 
     /**
-     * Figures of one run.
+     * The result of one run.
      *
-     * @param latency in nanoseconds, from acquire to the release's acknowledgement
+     * @param latency the nanoseconds from each acquire to the acknowledgement of its release
      */
     record Result(double opsPerSecond, Histogram latency) implements LockLoad.Result {
         @Override
@@ -65,7 +66,7 @@ final class Workload {
         }
     }
 
-    /** Runs once; see {@link LockLoad#run}. */
+    /** Runs the load once. See {@link LockLoad#run} for the parameters. */
     static Result run(HostPort server, int keyCount, boolean exclusive) throws InterruptedException {
         try (NettyTicketingClient client = NettyTicketingClient.open(ClientOptions.to(server))) {
             Workload workload = new Workload(client, keyCount);
