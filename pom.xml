@@ -22,7 +22,7 @@
     <module>app/lab</module>
     <module>app/console</module>
     <module>app/cli</module>
-    <module>comparison</module>
+    <module>benchmarks</module>
     <module>manual</module>
     <module>installer</module>
   </modules>

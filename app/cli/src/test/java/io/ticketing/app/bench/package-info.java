@@ -1,4 +1,0 @@
-@NullMarked
-package io.ticketing.app.bench;
-
-import org.jspecify.annotations.NullMarked;

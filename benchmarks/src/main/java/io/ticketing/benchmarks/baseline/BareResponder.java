@@ -1,0 +1,151 @@
+package io.ticketing.benchmarks.baseline;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import java.net.InetSocketAddress;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A baseline server that shows how fast the network alone is. It answers every acquire and release at once, without a
+ * lock table. In queueing mode it also makes an acquire of a held key wait. It prints its port when it is ready.
+ */
+public final class BareResponder {
+    private BareResponder() {}
+
+    /** Takes the wire version ({@code 0.3} or {@code 0.4}) and, optionally, {@code queueing}. */
+    public static void main(String[] arguments) throws InterruptedException {
+        boolean queueing = arguments.length > 1 && arguments[1].equals("queueing");
+        BareWire wire = arguments[0].equals("0.4") ? new BareWire04() : new BareWire03();
+        Shared shared = new Shared();
+        Channel listening = new ServerBootstrap()
+                .group(new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory()))
+                .channel(NioServerSocketChannel.class)
+                .childOption(ChannelOption.TCP_NODELAY, true)
+                .childHandler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        channel.pipeline().addLast(wire.handshakeDecoder(), new Greeting(wire, queueing, shared));
+                    }
+                })
+                .bind("127.0.0.1", 0)
+                .sync()
+                .channel();
+        System.out.println("port " + ((InetSocketAddress) listening.localAddress()).getPort());
+        listening.closeFuture().sync();
+    }
+
+    /** Sends the hello and accepts any answer to it, without checking a token. */
+    private static final class Greeting extends ChannelInboundHandlerAdapter {
+        private final BareWire wire;
+        private final boolean queueing;
+        private final Shared shared;
+
+        Greeting(BareWire wire, boolean queueing, Shared shared) {
+            this.wire = wire;
+            this.queueing = queueing;
+            this.shared = shared;
+        }
+
+        @Override
+        public void channelActive(ChannelHandlerContext context) {
+            ByteBuf hello = context.alloc().buffer();
+            wire.writeHello(hello);
+            var _ = context.writeAndFlush(hello);
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object answer) {
+            ByteBuf acceptance = context.alloc().buffer();
+            wire.writeAcceptance(acceptance);
+            var _ = context.writeAndFlush(acceptance);
+            context.pipeline().addLast(wire.requestDecoder(), answers(context.channel()));
+            context.pipeline().remove(this);
+            context.pipeline().removeFirst();
+        }
+
+        private Answers answers(Channel channel) {
+            return queueing ? new Turns(wire, shared, channel) : new Answers(wire, shared, channel);
+        }
+    }
+
+    /** The state that all connections share. One thread serves them all, so it needs no locking. */
+    private static final class Shared {
+        final BareQueues<Turns> queues = new BareQueues<>();
+        private final Set<Answers> answered = new LinkedHashSet<>();
+        private long token;
+
+        void flush() {
+            answered.forEach(Answers::flush);
+            answered.clear();
+        }
+    }
+
+    /** Grants every request. It collects the replies to one read in one buffer, and flushes them together. */
+    private static class Answers extends ChannelInboundHandlerAdapter {
+        private static final int FIRST_BYTES = 512;
+
+        final BareWire wire;
+        final Shared shared;
+        private final Channel channel;
+        private @Nullable ByteBuf answers;
+
+        Answers(BareWire wire, Shared shared, Channel channel) {
+            this.wire = wire;
+            this.shared = shared;
+            this.channel = channel;
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object request) {
+            answer(request);
+        }
+
+        final void answer(Object request) {
+            if (answers == null) {
+                answers = channel.alloc().directBuffer(FIRST_BYTES);
+                shared.answered.add(this);
+            }
+            wire.answer(request, ++shared.token, answers);
+        }
+
+        @Override
+        public void channelReadComplete(ChannelHandlerContext context) {
+            shared.flush();
+        }
+
+        private void flush() {
+            var _ = channel.writeAndFlush(answers, channel.voidPromise());
+            answers = null;
+        }
+    }
+
+    /** Grants an acquire only when the key's previous holder has released it. */
+    private static final class Turns extends Answers {
+        Turns(BareWire wire, Shared shared, Channel channel) {
+            super(wire, shared, channel);
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object request) {
+            if (!wire.isAcquire(request)) {
+                answer(request);
+                BareQueues.Turn<Turns> next = shared.queues.giveBack(wire.keyOf(request));
+                if (next != null) {
+                    next.asker().answer(next.acquire());
+                }
+            } else if (shared.queues.take(wire.keyOf(request), new BareQueues.Turn<>(this, request))) {
+                answer(request);
+            }
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package io.ticketing.benchmarks.comparison;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+
+/** A client of a cluster that provides locks. Implementations are thread-safe. */
+interface ComparedLocks extends AutoCloseable {
+    /** Returns the description of the cluster that is printed with its results. */
+    String name();
+
+    /** Blocks until the calling thread holds the key, and returns the fencing token. */
+    long acquire(int key) throws InterruptedException;
+
+    /** Releases the key and waits for the acknowledgement. Only the thread that holds the key may call it. */
+    void release(int key, long fencingToken) throws InterruptedException;
+
+    @Override
+    void close();
+
+    /**
+     * Waits for the answer of an asynchronous client, and throws {@link IllegalStateException} if the request failed.
+     */
+    static <T> T await(CompletableFuture<T> answer) throws InterruptedException {
+        try {
+            return answer.get();
+        } catch (ExecutionException failure) {
+            throw new IllegalStateException("It was not done.", failure.getCause());
+        }
+    }
+}

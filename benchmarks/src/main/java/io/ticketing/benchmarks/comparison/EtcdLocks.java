@@ -1,0 +1,118 @@
+package io.ticketing.benchmarks.comparison;
+
+import io.etcd.jetcd.ByteSequence;
+import io.etcd.jetcd.Client;
+import io.etcd.jetcd.lock.LockResponse;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Runs three etcd nodes in separate processes, with their logs synced to disk, and uses etcd's lock service. */
+final class EtcdLocks implements ComparedLocks {
+    private static final int SIZE = 3;
+    private static final int FIRST_CLIENT_PORT = 23_901;
+    private static final int FIRST_PEER_PORT = 23_911;
+    private static final int PATIENCE_SECONDS = 60;
+    private static final long LEASE_SECONDS = 7_200;
+
+    private final Members members;
+    private final Client client;
+    /** There is one lease for each thread, because a lease can be in a lock's queue only once. */
+    private final BlockingQueue<Long> leases = new ArrayBlockingQueue<>(ContendedLoad.THREADS);
+
+    private final AtomicReferenceArray<Held> held = new AtomicReferenceArray<>(ContendedLoad.KEYS);
+
+    /** The etcd key that represents a held lock, and its lease. */
+    private record Held(ByteSequence place, long lease) {}
+
+    private EtcdLocks(Members members, Client client) {
+        this.members = members;
+        this.client = client;
+    }
+
+    /** Starts the nodes, and returns when they answer requests. */
+    static EtcdLocks open(Path program, Path directory) throws IOException, InterruptedException {
+        Members members = new Members();
+        for (int i = 0; i < SIZE; i++) {
+            members.start(new ProcessBuilder(command(program, directory, i)));
+        }
+        Client client = Client.builder()
+                .endpoints(IntStream.range(0, SIZE)
+                        .mapToObj(i -> address(FIRST_CLIENT_PORT, i))
+                        .toArray(String[]::new))
+                .build();
+        EtcdLocks locks = new EtcdLocks(members, client);
+        locks.lease();
+        return locks;
+    }
+
+    private static String address(int firstPort, int slot) {
+        return "http://127.0.0.1:" + (firstPort + slot);
+    }
+
+    private static List<String> command(Path program, Path directory, int slot) {
+        String all = IntStream.range(0, SIZE)
+                .mapToObj(i -> "node-" + i + "=" + address(FIRST_PEER_PORT, i))
+                .collect(Collectors.joining(","));
+        return List.of(
+                program.toString(),
+                "--name=node-" + slot,
+                "--data-dir=" + directory.resolve("etcd-" + slot),
+                "--listen-client-urls=" + address(FIRST_CLIENT_PORT, slot),
+                "--advertise-client-urls=" + address(FIRST_CLIENT_PORT, slot),
+                "--listen-peer-urls=" + address(FIRST_PEER_PORT, slot),
+                "--initial-advertise-peer-urls=" + address(FIRST_PEER_PORT, slot),
+                "--initial-cluster=" + all,
+                "--log-level=fatal");
+    }
+
+    private void lease() throws IOException, InterruptedException {
+        try {
+            for (int i = 0; i < ContendedLoad.THREADS; i++) {
+                leases.add(client.getLeaseClient()
+                        .grant(LEASE_SECONDS)
+                        .get(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                        .getID());
+            }
+        } catch (ExecutionException | TimeoutException notServed) {
+            close();
+            throw new IOException("etcd does not serve; see that its ports are free.", notServed);
+        }
+    }
+
+    @Override
+    public String name() {
+        return "etcd 3.7, 3 nodes, synced to disk";
+    }
+
+    @Override
+    public long acquire(int key) throws InterruptedException {
+        long lease = leases.take();
+        ByteSequence name = ByteSequence.from("bench-" + key, StandardCharsets.UTF_8);
+        LockResponse granted = ComparedLocks.await(client.getLockClient().lock(name, lease));
+        held.set(key, new Held(granted.getKey(), lease));
+        return granted.getHeader().getRevision();
+    }
+
+    @Override
+    public void release(int key, long fencingToken) throws InterruptedException {
+        Held mine = held.get(key);
+        var _ = ComparedLocks.await(client.getLockClient().unlock(mine.place()));
+        leases.add(mine.lease());
+    }
+
+    @Override
+    public void close() {
+        client.close();
+        members.close();
+    }
+}

@@ -1,0 +1,62 @@
+package io.ticketing.benchmarks.comparison;
+
+import io.ticketing.benchmarks.ChildJvm;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** The processes of the other service's cluster. This class is not thread-safe. */
+final class Members implements AutoCloseable {
+    private static final long STOP_SECONDS = 10;
+
+    private final List<Process> processes = new ArrayList<>();
+
+    /** Starts a Java member with this program's JDK and class path, and discards its standard error. */
+    Process start(ProcessBuilder.Redirect output, List<String> options, Class<?> main, String argument)
+            throws IOException {
+        return start(ChildJvm.of(options, main, argument), output);
+    }
+
+    /** Starts a member that is not a Java program, and discards its output. */
+    void start(ProcessBuilder program) throws IOException {
+        var _ = start(program, ProcessBuilder.Redirect.DISCARD);
+    }
+
+    private Process start(ProcessBuilder program, ProcessBuilder.Redirect output) throws IOException {
+        Process started = program.redirectOutput(output)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        processes.add(started);
+        return started;
+    }
+
+    /** Reads the member's output until it prints "ready". */
+    static void awaitReady(Process member) throws IOException {
+        BufferedReader lines = member.inputReader();
+        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+            if (line.equals("ready")) {
+                return;
+            }
+        }
+        throw new IOException("A member ended at its start; see that its ports are free.");
+    }
+
+    @Override
+    public void close() {
+        processes.forEach(Process::destroy);
+        processes.forEach(Members::awaitEnd);
+    }
+
+    private static void awaitEnd(Process member) {
+        try {
+            if (!member.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
+                member.destroyForcibly();
+            }
+        } catch (InterruptedException hurried) {
+            member.destroyForcibly();
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package io.ticketing.benchmarks.comparison;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether the two sides of a comparison run at a steady speed. If one does not, their ratio depends on when it
+ * is measured.
+ *
+ * <p>A shared machine is noisy in two ways. Single rounds can be outliers, so only medians of several rounds are
+ * compared. The whole machine also changes its speed, so a change that both sides share is not counted.
+ */
+final class Steadiness {
+    /** With fewer rounds, one outlier could decide the median of a half. */
+    static final int MIN_MEASURED_ROUNDS = 6;
+
+    private static final int WINDOW_ROUNDS = 5;
+    private static final double MAX_GAIN_WHEN_WARM = 1.1;
+    private static final double MAX_CHANGE_BETWEEN_HALVES = 1.3;
+    /** This limit is wider, because the fastest rounds of a warm-up are partly fast by chance. */
+    private static final double MAX_LOSS_SINCE_WARM_UP = 1.5;
+
+    private Steadiness() {}
+
+    /**
+     * Returns whether the last five rounds were at most 10 % faster than the five before them. The side must have run
+     * at least ten rounds.
+     */
+    static boolean isWarm(Speeds side) {
+        int last = side.rounds() - WINDOW_ROUNDS;
+        return side.median(last, WINDOW_ROUNDS)
+                <= MAX_GAIN_WHEN_WARM * side.median(last - WINDOW_ROUNDS, WINDOW_ROUNDS);
+    }
+
+    /**
+     * Returns a message for each drift of either side, or an empty list if both were steady.
+     *
+     * @param warmUpRounds the number of rounds before the measured ones, at least five
+     */
+    static List<String> drifts(Speeds ours, Speeds theirs, int warmUpRounds) {
+        return Stream.of(
+                        betweenHalves(ours, theirs, warmUpRounds),
+                        betweenHalves(theirs, ours, warmUpRounds),
+                        sinceWarmUp(ours, theirs, warmUpRounds),
+                        sinceWarmUp(theirs, ours, warmUpRounds))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static Optional<String> betweenHalves(Speeds side, Speeds other, int warmUpRounds) {
+        int half = (side.rounds() - warmUpRounds) / 2;
+        int second = side.rounds() - half;
+        Change change = new Change(side.median(warmUpRounds, half), side.median(second, half));
+        Change otherChange = new Change(other.median(warmUpRounds, half), other.median(second, half));
+        return change.factorBeyond(otherChange) > MAX_CHANGE_BETWEEN_HALVES
+                ? Optional.of(side.name() + " went " + change + " between the halves of the measured rounds, while the"
+                        + " other side went " + otherChange + ".")
+                : Optional.empty();
+    }
+
+    /** Detects a side that slowed down during the warm-up. Such a side may look steady in the measured rounds. */
+    private static Optional<String> sinceWarmUp(Speeds side, Speeds other, int warmUpRounds) {
+        int fastest = IntStream.rangeClosed(0, warmUpRounds - WINDOW_ROUNDS)
+                .boxed()
+                .max(Comparator.comparingDouble(from -> side.median(from, WINDOW_ROUNDS)))
+                .orElseThrow();
+        int measured = side.rounds() - warmUpRounds;
+        Change change = new Change(side.median(fastest, WINDOW_ROUNDS), side.median(warmUpRounds, measured));
+        Change otherChange = new Change(other.median(fastest, WINDOW_ROUNDS), other.median(warmUpRounds, measured));
+        return change.isLoss() && change.factorBeyond(otherChange) > MAX_LOSS_SINCE_WARM_UP
+                ? Optional.of(side.name() + " fell " + change + " between its warm-up and the measured rounds, while"
+                        + " the other side went " + otherChange + ".")
+                : Optional.empty();
+    }
+
+    /** An earlier and a later speed of one side, in operations a second. */
+    private record Change(double before, double after) {
+        boolean isLoss() {
+            return after < before;
+        }
+
+        /**
+         * Returns the factor of this change, divided by the other side's factor if both changed in the same direction.
+         */
+        double factorBeyond(Change other) {
+            return isLoss() == other.isLoss() ? factor() / other.factor() : factor();
+        }
+
+        private double factor() {
+            return Math.max(before, after) / Math.min(before, after);
+        }
+
+        @Override
+        public String toString() {
+            return String.format("from %,.0f to %,.0f operations a second", before, after);
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package io.ticketing.benchmarks.console;
+
+import io.ticketing.app.console.ConsoleLauncher;
+import io.ticketing.app.console.ConsoleSecrets;
+import io.ticketing.app.fx.FxBridge;
+import io.ticketing.app.state.Tokens;
+import io.ticketing.app.ui.shell.ConsoleWindow;
+import io.ticketing.benchmarks.ChildJvm;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import javafx.stage.Window;
+
+/**
+ * Checks the console for leaks while it observes a {@link ChangingServer} for a long time. The live heap, the threads
+ * and the open files must not grow. Run it with {@code ./bench soak MINUTES}.
+ */
+final class SoakBenchmark {
+    private static final int SAMPLES = 60;
+    private static final List<String> VIEWS = List.of(
+            "blocking", "contention", "keys", "waitgraph", "timeline", "events", "keys", "rows", "nodes", "requests");
+
+    private SoakBenchmark() {}
+
+    public static void main(String[] arguments) throws Exception {
+        long seconds =
+                Math.max(SAMPLES, Math.round(60 * Double.parseDouble(arguments.length == 0 ? "30" : arguments[0])));
+        Process server = startServer();
+        List<Footprint> taken = new ArrayList<>();
+        Thread sampler = Thread.ofPlatform().daemon().name("soak").start(() -> sample(seconds, taken));
+        boolean shown =
+                ConsoleLauncher.launch(where(server, seconds), new ConsoleSecrets(Tokens.NONE, Optional.empty()));
+        sampler.interrupt();
+        sampler.join();
+        server.destroy();
+        System.exit(shown && verdict(taken) ? 0 : 1);
+    }
+
+    private static Process startServer() throws IOException {
+        return ChildJvm.of(List.of("-Xmx256m"), ChangingServer.class)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+    }
+
+    private static List<String> where(Process server, long seconds) throws IOException {
+        String[] words = new BufferedReader(new InputStreamReader(server.getInputStream(), StandardCharsets.UTF_8))
+                .readLine()
+                .split(" ", -1);
+        return List.of(
+                "--client=" + words[1],
+                "--observer=" + words[2],
+                "--settings=" + Files.createTempDirectory("soak").resolve("console.json"),
+                "--seconds=" + (seconds + 10));
+    }
+
+    private static void sample(long seconds, List<Footprint> taken) {
+        long every = TimeUnit.SECONDS.toMillis(seconds) / SAMPLES;
+        try {
+            while (Window.getWindows().isEmpty()) {
+                Thread.sleep(1_000);
+            }
+            System.out.println("| minute | heap after collection | threads | open files |\n|---:|---:|---:|---:|");
+            long begun = System.nanoTime();
+            for (int i = 1; i <= SAMPLES; i++) {
+                long passed = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
+                Thread.sleep(Math.max(0, i * every - passed));
+                String view = VIEWS.get(i % VIEWS.size());
+                FxBridge.later(() -> lookAt(view));
+                Footprint now = Footprint.take(i * every / 1_000);
+                taken.add(now);
+                System.out.printf(
+                        "| %.1f | %.1f MB | %d | %d |%n",
+                        now.second() / 60.0, now.heapMb(), now.threads(), now.files());
+            }
+        } catch (InterruptedException closed) {
+            // The window was closed. The samples taken so far are still evaluated.
+        }
+    }
+
+    /** Opens a view and selects a key, as an operator would. */
+    private static void lookAt(String view) {
+        for (Window window : List.copyOf(Window.getWindows())) {
+            if (window.getScene().getRoot() instanceof ConsoleWindow console) {
+                console.open(view);
+                console.keys().shown().stream().skip(view.length()).findFirst().ifPresent(row -> console.keys()
+                        .selectedKeyProperty()
+                        .set(row.key()));
+            }
+        }
+    }
+
+    private static boolean verdict(List<Footprint> taken) {
+        Optional<String> growth = Footprint.growth(taken);
+        System.out.println(growth.orElse("Nothing has grown."));
+        return growth.isEmpty();
+    }
+}

@@ -1,0 +1,126 @@
+package io.ticketing.benchmarks.console;
+
+import static io.ticketing.benchmarks.console.BenchedConsole.await;
+import static io.ticketing.benchmarks.console.BenchedConsole.onFx;
+import static io.ticketing.benchmarks.console.BenchedConsole.option;
+
+import io.ticketing.app.fx.FxBridge;
+import io.ticketing.app.threshold.Alarm;
+import io.ticketing.app.ui.keys.KeysViewModel;
+import io.ticketing.app.ui.kit.LiveRow;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import javafx.scene.control.TableView;
+import javafx.scene.control.TextField;
+
+/**
+ * Measures how soon the console shows a large table, how much memory it needs, and how fast it then sorts and filters.
+ * Run it with {@code ./bench watching}.
+ */
+final class WatchingBenchmark {
+    private final ScreenThread screen = new ScreenThread();
+    private final BenchedConsole console;
+    private final KeysViewModel keys;
+
+    private WatchingBenchmark(BenchedConsole console) {
+        this.console = console;
+        this.keys = console.window().keys();
+    }
+
+    public static void main(String[] arguments) throws Exception {
+        List<String> options = List.of(arguments);
+        BenchedConsole.launch(
+                (int) option(options, "--keys", 1_000_000), (int) option(options, "--events", 800), console -> {
+                    console.fillForm();
+                    Thread.sleep(Math.round(1_000 * option(options, "--after", 4)));
+                    new WatchingBenchmark(console).measure(Math.round(1_000 * option(options, "--seconds", 8)));
+                });
+    }
+
+    private void measure(long watchMillis) throws Exception {
+        FxBridge.later(screen::start);
+        System.out.println("step            took    busy  longest cpu    longest  most resident");
+        Future<?> reading = Executors.newVirtualThreadPerTaskExecutor().submit(() -> {
+            await(WatchingBenchmark::isReadingHistory);
+            return null;
+        });
+        step("first table", BenchedConsole::connect);
+        step("history", _ -> {
+            reading.get();
+            await(() -> !isReadingHistory());
+        });
+        step("watch", _ -> {
+            FxBridge.later(
+                    () -> keys.reveal(keys.shown().get(keys.shown().size() / 2).key()));
+            Thread.sleep(watchMillis);
+        });
+        step("sort", _ -> {
+            FxBridge.later(() -> keys.sortBy("KEY", true));
+            await(() -> onFx(() -> keys.shown().getLast().key().equals(CrowdedServer.CROWDED)));
+        });
+        step("filter", _ -> {
+            FxBridge.later(() -> ((TextField) console.window().lookup("#key-filter")).setText("crowded"));
+            await(() -> onFx(() -> keys.shown().size() == 1));
+        });
+        System.out.printf(
+                "%d keys, heap after GC %.0f MiB, alarms: %s%n",
+                onFx(keys.totalProperty()::get), Footprint.take(0).heapMb(), alarms());
+    }
+
+    private void step(String name, BenchedConsole.Measurement work) throws Exception {
+        onFx(Executors.callable(screen::reset));
+        long startNanos = System.nanoTime();
+        work.run(console);
+        double seconds = (System.nanoTime() - startNanos) / 1e9;
+        ScreenThread.Measured measured = onFx(screen::measured);
+        System.out.printf(
+                "%-12s %5.2f s  %4.0f %%  %8.0f ms  %6.0f ms  %13s%n",
+                name,
+                seconds,
+                measured.busyPercent(),
+                measured.longestCpuMillis(),
+                measured.longestMillis(),
+                mostResident());
+    }
+
+    private static boolean isReadingHistory() {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        return Stream.of(threads.getThreadInfo(threads.getAllThreadIds()))
+                .anyMatch(thread -> thread != null && thread.getThreadName().equals("console-backfill"));
+    }
+
+    /** Returns the peak resident memory of this process. Only Linux reports it. */
+    private static String mostResident() throws IOException {
+        Path status = Path.of("/proc/self/status");
+        return (Files.exists(status) ? Files.readAllLines(status) : List.<String>of())
+                .stream()
+                        .filter(line -> line.startsWith("VmHWM"))
+                        .map(line -> Long.parseLong(line.replaceAll("\\D", "")) / 1_024 + " MiB")
+                        .findFirst()
+                        .orElse("unknown");
+    }
+
+    /**
+     * Returns the thresholds of the active and past alarms. It waits for the first alarm, which the key with 200
+     * waiters always raises.
+     */
+    private List<String> alarms() throws Exception {
+        await(() -> !onFx(this::listedAlarms).isEmpty());
+        return onFx(this::listedAlarms);
+    }
+
+    private List<String> listedAlarms() {
+        console.window().open("alarms");
+        return console.window().lookupAll("#alarms-table").stream()
+                .flatMap(table -> ((TableView<?>) table).getItems().stream())
+                .map(row -> ((Alarm) ((LiveRow<?>) row).value()).threshold().text())
+                .toList();
+    }
+}

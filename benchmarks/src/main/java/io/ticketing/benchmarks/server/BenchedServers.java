@@ -1,0 +1,72 @@
+package io.ticketing.benchmarks.server;
+
+import io.ticketing.app.boot.Main;
+import io.ticketing.benchmarks.ChildJvm;
+import io.ticketing.benchmarks.baseline.BareResponder;
+import io.ticketing.protocol.HostPort;
+import java.io.BufferedReader;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Starts Ticketing servers and {@link BareResponder}s, each in its own process. {@link #close} stops them all. */
+final class BenchedServers implements AutoCloseable {
+
+    static final File LOG = new File("target/bench-servers.log");
+
+    private final List<Process> processes = new ArrayList<>();
+
+    /** Starts a Ticketing server for this wire version ({@code 0.3} or {@code 0.4}), and returns its address. */
+    HostPort ours(String wire, String... flags) throws IOException {
+        Stream<String> serve = Stream.of("serve", "--listen", wire + "=127.0.0.1:0");
+        return start(
+                "serving " + wire + " on 127.0.0.1:",
+                Main.class,
+                Stream.concat(serve, Stream.of(flags)).toArray(String[]::new));
+    }
+
+    HostPort responder(String... arguments) throws IOException {
+        return start("port ", BareResponder.class, arguments);
+    }
+
+    private HostPort start(String beforePort, Class<?> main, String... arguments) throws IOException {
+        Process process = java(List.of(), main, arguments);
+        processes.add(process);
+        return new HostPort("127.0.0.1", port(process, beforePort));
+    }
+
+    /**
+     * Starts a JVM with the same options as this one. {@code ./bench} gives this JVM the options that the product runs
+     * with.
+     */
+    static Process java(List<String> moreOptions, Class<?> main, String... arguments) throws IOException {
+        List<String> options =
+                new ArrayList<>(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        options.addAll(moreOptions);
+        return ChildJvm.of(options, main, arguments)
+                .redirectError(ProcessBuilder.Redirect.appendTo(LOG))
+                .start();
+    }
+
+    private static int port(Process process, String before) throws IOException {
+        BufferedReader lines =
+                new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
+        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+            if (line.startsWith(before)) {
+                return Integer.parseInt(line.substring(before.length()));
+            }
+        }
+        throw new IllegalStateException("The server did not start: " + process);
+    }
+
+    @Override
+    public void close() {
+        processes.forEach(Process::destroy);
+        processes.forEach(process -> process.onExit().join());
+    }
+}

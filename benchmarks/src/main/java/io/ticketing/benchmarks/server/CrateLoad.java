@@ -1,0 +1,50 @@
+package io.ticketing.benchmarks.server;
+
+import io.ticketing.protocol.HostPort;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Runs the load with a published Rust crate, in a separate process.
+ *
+ * @param workload the subcommand of the program in {@code resources/demo/rust}
+ */
+record CrateLoad(String workload) implements LockLoad {
+    private static final int LIMIT_SECONDS = 120;
+
+    /** {@code ./bench} builds this program with cargo. */
+    private static final Path PROGRAM =
+            Path.of("target", "rust", "release", "contend").toAbsolutePath();
+
+    record Result(double opsPerSecond) implements LockLoad.Result {
+        @Override
+        public String toString() {
+            return String.format("%,.0f ops/s", opsPerSecond);
+        }
+    }
+
+    @Override
+    public Result run(HostPort server, int keyCount, boolean exclusive) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(
+                        PROGRAM.toString(),
+                        workload,
+                        server.toString(),
+                        String.valueOf(keyCount),
+                        exclusive ? "exclusive" : "open")
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        try {
+            if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
+                throw new IOException("The Rust client did not finish within " + LIMIT_SECONDS + " seconds.");
+            }
+            String output = process.inputReader().readAllAsString();
+            if (process.exitValue() != 0) {
+                throw new IOException("The Rust client exited with code " + process.exitValue() + ". " + output);
+            }
+            return new Result(Double.parseDouble(output.strip()));
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+}

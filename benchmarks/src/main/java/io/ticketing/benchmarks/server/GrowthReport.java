@@ -1,0 +1,118 @@
+package io.ticketing.benchmarks.server;
+
+import io.ticketing.app.drawing.Drawing;
+import io.ticketing.app.drawing.Ink;
+import io.ticketing.app.drawing.Mark;
+import io.ticketing.app.drawing.Sketch;
+import io.ticketing.app.drawing.Svg;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.text.NumberFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Formats the results of {@link GrowthBenchmark} as a Markdown table and an SVG chart.
+ *
+ * @param longestNanos the duration of the longest operation while a million leases expired
+ */
+record GrowthReport(List<Series> all, long longestNanos) {
+    private static final Pattern IN_THE_MANUAL = Pattern.compile("(?s)\\| what grows .*?at most\\.\n");
+    private static final Map<Ink, String> COLOURS = Map.of(
+            Ink.SURFACE,
+            "#ffffff",
+            Ink.TEXT,
+            "#1c2128",
+            Ink.MUTED,
+            "#57606a",
+            Ink.TRACK,
+            "#d8dee4",
+            Ink.ACCENT,
+            "#0b62c4",
+            Ink.ALARM,
+            "#c62828");
+    private static final int PANEL_WIDTH = 300;
+    private static final int HEIGHT = 240;
+    private static final int EM = 12;
+    private static final int GOAL = 2;
+
+    /**
+     * The results for one quantity. At each size, samples of the growing server are paired with samples of the small
+     * one.
+     */
+    record Series(String title, NavigableMap<Integer, Rounds> bySize, long bytesEach) {}
+
+    String markdown() {
+        StringBuilder text = new StringBuilder(
+                "| what grows | µs for an operation | ratio | server's processor time, µs | bytes for each |\n|---|---:|---:|---:|---:|\n");
+        for (Series series : all) {
+            Rounds largest = series.bySize().lastEntry().getValue();
+            text.append(String.format(
+                    Locale.ROOT,
+                    "| %,d → %,d %s | %.1f → %.1f | %s | %.1f → %.1f | %,d |\n",
+                    series.bySize().firstKey(),
+                    series.bySize().lastKey(),
+                    series.title(),
+                    largest.allWithout().microsEach(),
+                    largest.allWith().microsEach(),
+                    largest.ratio(Turn::microsEach),
+                    largest.allWithout().processorMicrosEach(),
+                    largest.allWith().processorMicrosEach(),
+                    series.bytesEach()));
+        }
+        return text
+                + String.format(
+                        Locale.ROOT,
+                        "\nWhile a million leases end within a second and are swept, another client's operation takes %.0f ms at most.\n",
+                        longestNanos / 1e6);
+    }
+
+    void writeInto(Path docs) throws IOException {
+        Path page = docs.resolve("benchmarks.md");
+        Matcher table = IN_THE_MANUAL.matcher(Files.readString(page));
+        if (!table.find()) {
+            throw new IOException(page + " has no table of growth to replace; paste this one in.");
+        }
+        Files.writeString(page, table.replaceFirst(markdown()));
+        Sketch chart = new Sketch(PANEL_WIDTH * all.size(), HEIGHT, EM);
+        chart.text(
+                EM,
+                1.5 * EM,
+                "Time for an operation, as a multiple of that at the smallest size; the goal is at most 2",
+                Ink.TEXT);
+        for (int i = 0; i < all.size(); i++) {
+            chart.put(panel(all.get(i)), i * PANEL_WIDTH, 0);
+        }
+        Files.writeString(docs.resolve("images/growth.svg"), new Svg(COLOURS).element(chart.done()));
+    }
+
+    private static Drawing panel(Series series) {
+        Sketch panel = new Sketch(PANEL_WIDTH, HEIGHT, EM);
+        for (int ratio = 0; ratio <= GOAL + 1; ratio++) {
+            panel.text(EM, yOf(ratio), ratio + "×", Ink.MUTED);
+            panel.line(3 * EM, yOf(ratio), PANEL_WIDTH - EM, yOf(ratio), ratio == GOAL ? Ink.ALARM : Ink.TRACK);
+        }
+        double step = (PANEL_WIDTH - 4.0 * EM) / series.bySize().size();
+        double x = 3 * EM + step / 2;
+        for (Map.Entry<Integer, Rounds> size : series.bySize().entrySet()) {
+            Estimate ratio = size.getValue().ratio(Turn::microsEach);
+            panel.box(x - EM, yOf(ratio.median()), 2 * EM, yOf(0) - yOf(ratio.median()), Ink.ACCENT, 0.6);
+            panel.line(x, yOf(ratio.low()), x, yOf(ratio.high()), Ink.TEXT);
+            String label = NumberFormat.getCompactNumberInstance(Locale.US, NumberFormat.Style.SHORT)
+                    .format(size.getKey());
+            panel.add(new Mark.CentredText(x, yOf(0) + EM, label, Ink.MUTED, EM, false));
+            x += step;
+        }
+        panel.add(new Mark.CentredText(PANEL_WIDTH / 2.0 + EM, HEIGHT - 1.3 * EM, series.title(), Ink.TEXT, EM, true));
+        return panel.done();
+    }
+
+    private static double yOf(double ratio) {
+        return HEIGHT - 4 * EM - ratio * 4 * EM;
+    }
+}

@@ -1,0 +1,117 @@
+package io.ticketing.benchmarks.server;
+
+import io.ticketing.protocol.HostPort;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Measures what the history, or ten observers, cost a server. It measures at full load, and at a rate that is low
+ * enough for every event to be delivered. Each sample uses a new server, so that no backlog carries over into the next
+ * sample. Run it with {@code ./bench history} or {@code ./bench observers}.
+ */
+final class OverheadBenchmark {
+    /** A sample must be longer than the interval at which the history collects changes, or it could miss that work. */
+    private static final Duration FULL_TURN = Duration.ofMillis(550);
+
+    private static final Duration PACED_TURN = Duration.ofMillis(2_200);
+    private static final int WARM_UP_ROUNDS = 5;
+    private static final int HELD_KEYS = 1_000;
+    private static final int FREE_KEYS = 8_000;
+    /** 25 operations every 10 ms, with four events each, make 10,000 events a second. */
+    private static final int PACED_OPERATIONS = 25;
+
+    private static final long PACE_NANOS = 10_000_000;
+
+    private final MeasuredProcess process;
+    private final Setup with;
+    private final Setup without;
+
+    private record Setup(int observers, List<String> flags) {}
+
+    private OverheadBenchmark(MeasuredProcess process, Setup with, Setup without) {
+        this.process = process;
+        this.with = with;
+        this.without = without;
+    }
+
+    public static void main(String[] arguments) throws Exception {
+        int rounds = arguments.length > 1 ? Math.max(6, Integer.parseInt(arguments[1])) : 200;
+        try (MeasuredProcess process = new MeasuredProcess()) {
+            if (arguments[0].equals("history")) {
+                new OverheadBenchmark(
+                                process,
+                                new Setup(0, List.of("--history", "target/bench-history", "--history-age", "1min")),
+                                new Setup(0, List.of("--history-memory", "0")))
+                        .run(rounds, 5);
+            } else {
+                new OverheadBenchmark(process, new Setup(10, List.of()), new Setup(0, List.of())).run(rounds, 15);
+            }
+        }
+    }
+
+    private void run(int rounds, int goalPercent) throws Exception {
+        var _ = compare(1, true);
+        var _ = compare(WARM_UP_ROUNDS, false);
+        Rounds full = compare(rounds, false);
+        Estimate throughput = full.ratio(Turn::perSecond);
+        System.out.printf(
+                "full load, %d rounds, with to without: throughput %s, processor time for an operation %s%n",
+                rounds, throughput, full.ratio(Turn::processorMicrosEach));
+        print(full);
+        System.out.printf(
+                "costs under %d %% of the throughput: %s%n",
+                goalPercent, throughput.verdictOnAbove(1 - goalPercent / 100.0));
+        System.out.println("10,000 events a second:");
+        var _ = turn(with, true);
+        print(compare(Math.ceilDiv(rounds, 25), true));
+    }
+
+    private static void print(Rounds rounds) {
+        print("with", rounds.allWith());
+        print("without", rounds.allWithout());
+    }
+
+    private static void print(String name, Turn all) {
+        System.out.printf(
+                "  %-7s %,.0f operations/s, %.2f µs of processor time each, %.1f %% of a core%n",
+                name, all.perSecond(), all.processorMicrosEach(), all.percentOfACore());
+    }
+
+    private Rounds compare(int rounds, boolean isPaced) throws Exception {
+        return Rounds.run(rounds, () -> turn(with, isPaced), () -> turn(without, isPaced));
+    }
+
+    private Turn turn(Setup setup, boolean isPaced) throws Exception {
+        MeasuredProcess.Addresses server = process.serve(setup.flags().toArray(String[]::new));
+        List<BareObserver> observers = new ArrayList<>();
+        try (BareClient client = new BareClient(server.clients())) {
+            client.hold(0, HELD_KEYS);
+            while (observers.size() < setup.observers()) {
+                observers.add(new BareObserver(server.observers()));
+            }
+            for (BareObserver observer : observers) {
+                observer.follow();
+            }
+            Turn turn = isPaced
+                    ? process.measure(PACED_TURN, () -> paced(client))
+                    : process.measure(FULL_TURN, () -> full(server.clients()));
+            for (BareObserver observer : observers) {
+                observer.close();
+            }
+            return turn;
+        }
+    }
+
+    private static int paced(BareClient client) throws IOException {
+        LockSupport.parkNanos(PACE_NANOS - Math.floorMod(System.nanoTime(), PACE_NANOS));
+        return client.operate(PACED_OPERATIONS);
+    }
+
+    private static int full(HostPort server) throws InterruptedException {
+        var _ = Workload.run(server, FREE_KEYS, true);
+        return Workload.OPERATIONS;
+    }
+}

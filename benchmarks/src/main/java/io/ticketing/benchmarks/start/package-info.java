@@ -1,0 +1,5 @@
+/** Measures how long commands and the console take to start. */
+@NullMarked
+package io.ticketing.benchmarks.start;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,87 @@
+package io.ticketing.benchmarks.comparison;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ContendedLoadTest {
+    private static final Duration ROUND = Duration.ofSeconds(2);
+
+    private final FakeLocks locks = new FakeLocks();
+
+    /** Grants nothing until 64 threads have asked. Each release advances the fake clock by a millisecond. */
+    private static final class FakeLocks implements ComparedLocks {
+        final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+        final AtomicLong nanos = new AtomicLong();
+        final AtomicLong token = new AtomicLong();
+        private final CountDownLatch allAsked = new CountDownLatch(ContendedLoad.THREADS);
+        private final List<Semaphore> keys = Stream.generate(() -> new Semaphore(1))
+                .limit(ContendedLoad.KEYS)
+                .toList();
+
+        @Override
+        public String name() {
+            return "Fake";
+        }
+
+        @Override
+        public long acquire(int key) throws InterruptedException {
+            threads.add(Thread.currentThread());
+            allAsked.countDown();
+            allAsked.await();
+            keys.get(key).acquire();
+            return token.incrementAndGet();
+        }
+
+        @Override
+        public void release(int key, long fencingToken) {
+            nanos.addAndGet(1_000_000);
+            keys.get(key).release();
+        }
+
+        @Override
+        public void close() {}
+    }
+
+    @Test
+    void allRoundsUseTheSameThreads() throws InterruptedException {
+        try (ContendedLoad load = new ContendedLoad(locks, locks.nanos::get)) {
+            for (int round = 0; round < 3; round++) {
+                load.run(ROUND);
+            }
+        }
+        assertThat(locks.threads).hasSize(ContendedLoad.THREADS);
+    }
+
+    @Test
+    void operationsThatEndAfterTheRoundDoNotCountForItsSpeed() throws InterruptedException {
+        try (ContendedLoad load = new ContendedLoad(locks, locks.nanos::get)) {
+            ContendedLoad.Result result = load.run(ROUND);
+
+            assertThat(result.opsPerSecond()).isBetween(1_000.0 - ContendedLoad.THREADS, 999.5);
+            assertThat(result.operations()).isEqualTo(locks.token.get());
+        }
+    }
+
+    @Test
+    void aTokenThatFallsFailsTheRoundAlthoughItsKeyStaysLocked() throws InterruptedException {
+        try (ContendedLoad load = new ContendedLoad(locks, locks.nanos::get)) {
+            load.run(ROUND);
+            locks.token.set(0);
+
+            assertThatThrownBy(() -> load.run(ROUND))
+                    .hasMessage("Fake failed.")
+                    .cause()
+                    .hasMessageContaining(" follows ");
+        }
+    }
+}
