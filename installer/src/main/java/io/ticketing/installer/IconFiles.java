@@ -23,14 +23,14 @@ final class IconFiles {
      */
     static byte[] windows(IconImages images) {
         List<byte[]> pngs = WINDOWS_SIZES.stream().map(images::png).toList();
-        int place = WINDOWS_HEADER + WINDOWS_ENTRY * pngs.size();
-        ByteBuffer file = ByteBuffer.allocate(place + lengthOf(pngs)).order(ByteOrder.LITTLE_ENDIAN);
+        int offset = WINDOWS_HEADER + WINDOWS_ENTRY * pngs.size();
+        ByteBuffer file = ByteBuffer.allocate(offset + lengthOf(pngs)).order(ByteOrder.LITTLE_ENDIAN);
         file.putShort((short) 0).putShort((short) 1).putShort((short) pngs.size());
         for (int i = 0; i < pngs.size(); i++) {
             byte side = (byte) (int) WINDOWS_SIZES.get(i);
             file.put(side).put(side).putShort((short) 0).putShort((short) 1).putShort(BITS_PER_PIXEL);
-            file.putInt(pngs.get(i).length).putInt(place);
-            place += pngs.get(i).length;
+            file.putInt(pngs.get(i).length).putInt(offset);
+            offset += pngs.get(i).length;
         }
         pngs.forEach(file::put);
         return file.array();

@@ -17,28 +17,28 @@ import javax.imageio.ImageIO;
 final class IconImages {
     private static final int LARGEST = 512;
 
-    private final Path folder;
+    private final Path directory;
     private final BufferedImage largest;
 
-    IconImages(Path folder) throws IOException {
-        this.folder = folder;
-        largest = ImageIO.read(drawn(LARGEST).toFile());
+    IconImages(Path directory) throws IOException {
+        this.directory = directory;
+        largest = ImageIO.read(fileOfSize(LARGEST).toFile());
     }
 
     byte[] png(int size) {
         try {
-            return Files.exists(drawn(size)) ? Files.readAllBytes(drawn(size)) : scaled(size);
+            return Files.exists(fileOfSize(size)) ? Files.readAllBytes(fileOfSize(size)) : scaled(size);
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
     }
 
     Path svg() {
-        return folder.resolve("ticketing.svg");
+        return directory.resolve("ticketing.svg");
     }
 
-    private Path drawn(int size) {
-        return folder.resolve("ticketing-" + size + ".png");
+    private Path fileOfSize(int size) {
+        return directory.resolve("ticketing-" + size + ".png");
     }
 
     private byte[] scaled(int size) throws IOException {

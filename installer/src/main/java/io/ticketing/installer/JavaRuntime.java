@@ -11,17 +11,18 @@ import java.util.Properties;
  * system.
  */
 record JavaRuntime(Path home, Platform platform) {
-    private static final String FOR_DEVELOPERS = "(jmods|include|man|demo|docs)/.*|lib/(src\\.zip|ct\\.sym)";
+    private static final String DEVELOPMENT_FILES = "(jmods|include|man|demo|docs)/.*|lib/(src\\.zip|ct\\.sym)";
 
     /**
      * Finds the runtime in a directory.
      *
      * @throws IOException with a message for the user, if the directory contains no Java 25 for the platform
      */
-    static JavaRuntime in(Path folder, Platform platform) throws IOException {
-        Path home = Files.isDirectory(folder.resolve("Contents/Home")) ? folder.resolve("Contents/Home") : folder;
+    static JavaRuntime in(Path directory, Platform platform) throws IOException {
+        Path home =
+                Files.isDirectory(directory.resolve("Contents/Home")) ? directory.resolve("Contents/Home") : directory;
         if (!Files.exists(home.resolve("release"))) {
-            throw unfit(folder, "has no file \"release\"");
+            throw unsuitable(directory, "has no file \"release\"");
         }
         Properties release = new Properties();
         try (Reader lines = Files.newBufferedReader(home.resolve("release"))) {
@@ -30,21 +31,21 @@ record JavaRuntime(Path home, Platform platform) {
         String version = release.getProperty("JAVA_VERSION", "").replace("\"", "");
         String processor = release.getProperty("OS_ARCH", "").replace("\"", "");
         if (!version.startsWith("25")) {
-            throw unfit(folder, "is Java " + version);
+            throw unsuitable(directory, "is Java " + version);
         }
-        if (!Files.exists(home.resolve(platform.system().fileOfJava))) {
-            throw unfit(folder, "is for another operating system");
+        if (!Files.exists(home.resolve(platform.system().javaMarkerFile))) {
+            throw unsuitable(directory, "is for another operating system");
         }
         // A runtime that jlink created does not name its processor.
         if (!processor.isEmpty() && !processor.matches(platform.processorNames())) {
-            throw unfit(folder, "is for the processor " + processor);
+            throw unsuitable(directory, "is for the processor " + processor);
         }
         return new JavaRuntime(home, platform);
     }
 
-    private static IOException unfit(Path folder, String why) {
+    private static IOException unsuitable(Path directory, String reason) {
         return new IOException(
-                folder + " " + why + ". Give --runtime an unpacked JDK or JRE 25 for the platform of --for.");
+                directory + " " + reason + ". Give --runtime an unpacked JDK or JRE 25 for the platform of --for.");
     }
 
     /**
@@ -54,8 +55,8 @@ record JavaRuntime(Path home, Platform platform) {
     boolean ships(String name) {
         // On Linux, cacerts is often a link to the build machine's certificate authorities. Without it, the program
         // uses those of the user's system.
-        boolean isOfThisMachine =
+        boolean isFromBuildMachine =
                 name.equals("lib/security/cacerts") && platform.system() == Platform.OperatingSystem.LINUX;
-        return !isOfThisMachine && !name.matches(FOR_DEVELOPERS);
+        return !isFromBuildMachine && !name.matches(DEVELOPMENT_FILES);
     }
 }

@@ -1,12 +1,11 @@
 package io.ticketing.installer;
 
 /**
- * A library that the program brings along.
+ * A third-party library that is shipped with the program.
  *
- * @param group of Maven
- * @param name of Maven's artifact
- * @param version of it
- * @param licences as SPDX or its makers name them, with " or " between them; empty when none is stated
+ * @param group the Maven group id
+ * @param name the Maven artifact id
+ * @param licences the SPDX ids or names of its licences, joined by " or "; empty if the library states none
  */
 record Library(String group, String name, String version, String licences) {
     String line() {

@@ -13,24 +13,24 @@ import java.util.stream.Stream;
 /** Collects the licence and notice files in the libraries' jars. Identical texts are listed once. */
 final class LicenceTexts {
     /** Maps each text to the names of the jars that contain it. */
-    private final Map<String, String> jarsOfText = new TreeMap<>();
+    private final Map<String, String> jarsByText = new TreeMap<>();
 
     void addFrom(Path jar) throws IOException {
         try (FileSystem inside = FileSystems.newFileSystem(jar)) {
             for (Path text : texts(inside.getPath("/"))) {
-                jarsOfText.merge(Files.readString(text).strip(), name(jar), LicenceTexts::both);
+                jarsByText.merge(Files.readString(text).strip(), name(jar), LicenceTexts::joinJarNames);
             }
         }
     }
 
     String asText() {
         StringBuilder all = new StringBuilder();
-        jarsOfText.forEach((text, jars) ->
+        jarsByText.forEach((text, jars) ->
                 all.append("\n\n==== ").append(jars).append("\n\n").append(text).append('\n'));
         return all.toString();
     }
 
-    private static String both(String jars, String other) {
+    private static String joinJarNames(String jars, String other) {
         return jars.endsWith(other) ? jars : jars + ", " + other;
     }
 

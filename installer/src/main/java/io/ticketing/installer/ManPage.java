@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** Generates a man page from a picocli command. The page contains what {@code --help} prints for each subcommand. */
 final class ManPage {
-    private static final int NEVER_WRAPPED = 10_000;
+    private static final int UNLIMITED_WIDTH = 10_000;
 
     private final Roff roff = new Roff();
     private final CommandLine program;
@@ -35,7 +35,7 @@ final class ManPage {
         roff.title(name.toUpperCase(Locale.ROOT), name + " " + version);
         roff.section("NAME").text(name + " - " + description(help));
         roff.section("SYNOPSIS").paragraph(synopsis(help));
-        roff.section("DESCRIPTION").paragraph("Every command has --help, which shows what this page says of it.");
+        roff.section("DESCRIPTION").paragraph("Every command accepts --help, which prints its section of this page.");
         options(help);
         roff.section("COMMANDS");
         leaves(program).forEach(this::command);
@@ -70,12 +70,12 @@ final class ManPage {
         IParamLabelRenderer labels = help.createDefaultParamLabelRenderer();
         for (PositionalParamSpec parameter : spec.positionalParameters()) {
             if (!parameter.hidden()) {
-                roff.term(label(labels, parameter).strip(), words(parameter));
+                roff.term(label(labels, parameter).strip(), description(parameter));
             }
         }
         for (OptionSpec option : spec.options()) {
             if (!option.hidden()) {
-                roff.term(String.join(", ", option.names()) + label(labels, option), words(option));
+                roff.term(String.join(", ", option.names()) + label(labels, option), description(option));
             }
         }
     }
@@ -84,12 +84,12 @@ final class ManPage {
         return labels.renderParameterLabel(argument, Ansi.OFF, List.of()).toString();
     }
 
-    private static String words(ArgSpec argument) {
+    private static String description(ArgSpec argument) {
         return String.join(" ", argument.description());
     }
 
     private static Help help(CommandLine command) {
-        command.getCommandSpec().usageMessage().width(NEVER_WRAPPED);
+        command.getCommandSpec().usageMessage().width(UNLIMITED_WIDTH);
         return new Help(command.getCommandSpec(), Help.defaultColorScheme(Ansi.OFF));
     }
 

@@ -16,34 +16,34 @@ import java.util.stream.Stream;
  * for other operating systems and processors are deleted.
  */
 final class NativeLibraries {
-    private static final List<String> ENDINGS = List.of(".so", ".dll", ".dylib", ".jnilib");
+    private static final List<String> EXTENSIONS = List.of(".so", ".dll", ".dylib", ".jnilib");
 
-    private final Path folder;
+    private final Path directory;
     private final Platform platform;
 
-    NativeLibraries(Path folder, Platform platform) {
-        this.folder = folder;
+    NativeLibraries(Path directory, Platform platform) {
+        this.directory = directory;
         this.platform = platform;
     }
 
     public static void main(String[] arguments) throws IOException {
-        new NativeLibraries(Path.of(arguments[0]), Platform.current()).takeOut();
+        new NativeLibraries(Path.of(arguments[0]), Platform.current()).extract();
     }
 
-    void takeOut() throws IOException {
-        for (Path jar : jars(folder)) {
+    void extract() throws IOException {
+        for (Path jar : jars(directory)) {
             try (FileSystem inside = FileSystems.newFileSystem(jar)) {
                 Path top = inside.getPath("/");
                 for (Path library : libraries(top)) {
-                    takeOut(library, top);
+                    extract(library, top);
                 }
             }
         }
     }
 
-    private void takeOut(Path library, Path top) throws IOException {
+    private void extract(Path library, Path top) throws IOException {
         if (top.equals(library.getParent())) {
-            Path beside = folder.resolve(String.valueOf(library.getFileName()));
+            Path beside = directory.resolve(String.valueOf(library.getFileName()));
             Files.copy(library, beside, StandardCopyOption.REPLACE_EXISTING);
             Files.delete(library);
         } else if (!platform.loads(library.toString())) {
@@ -59,11 +59,11 @@ final class NativeLibraries {
 
     private static boolean isLibrary(Path file) {
         String name = file.toString().toLowerCase(Locale.ROOT);
-        return ENDINGS.stream().anyMatch(name::endsWith);
+        return EXTENSIONS.stream().anyMatch(name::endsWith);
     }
 
-    private static List<Path> jars(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
+    private static List<Path> jars(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> file.toString().endsWith(".jar")).toList();
         }
     }

@@ -15,14 +15,14 @@ record Platform(OperatingSystem system, Processor processor) {
         MACOS("lib/libjava.dylib", "mac|osx|kqueue|darwin", "dylib|jnilib"),
         LINUX("lib/libjava.so", "linux|epoll|io_uring", "so");
 
-        final String fileOfJava;
+        final String javaMarkerFile;
         private final String names;
-        private final String endings;
+        private final String extensions;
 
-        OperatingSystem(String fileOfJava, String names, String endings) {
-            this.fileOfJava = fileOfJava;
+        OperatingSystem(String javaMarkerFile, String names, String extensions) {
+            this.javaMarkerFile = javaMarkerFile;
             this.names = names;
-            this.endings = endings;
+            this.extensions = extensions;
         }
     }
 
@@ -68,9 +68,9 @@ record Platform(OperatingSystem system, Processor processor) {
 
     /** Returns whether this platform can load the native library at this path in a jar. */
     boolean loads(String path) {
-        List<String> words = Arrays.asList(path.toLowerCase(Locale.ROOT).split("[/.]"));
-        return words.getLast().matches(system.endings)
-                && words.stream().anyMatch(word -> word.matches(".*(" + system.names + ").*"))
-                && words.stream().anyMatch(word -> word.matches(".*(" + processorNames() + ")"));
+        List<String> parts = Arrays.asList(path.toLowerCase(Locale.ROOT).split("[/.]"));
+        return parts.getLast().matches(system.extensions)
+                && parts.stream().anyMatch(part -> part.matches(".*(" + system.names + ").*"))
+                && parts.stream().anyMatch(part -> part.matches(".*(" + processorNames() + ")"));
     }
 }

@@ -22,15 +22,15 @@ final class Roff {
     }
 
     /** Writes a paragraph that is wrapped to the width of the terminal. */
-    Roff paragraph(String words) {
+    Roff paragraph(String text) {
         page.append(".PP\n");
-        return text(words);
+        return text(text);
     }
 
     /** Writes a name in bold, with its description below it. */
-    Roff term(String name, String words) {
+    Roff term(String name, String text) {
         page.append(".TP\n.B ").append(escaped(name)).append('\n');
-        return text(words);
+        return text(text);
     }
 
     /** Writes lines that are not wrapped. */
@@ -41,8 +41,8 @@ final class Roff {
         return this;
     }
 
-    Roff text(String words) {
-        page.append(escaped(words)).append('\n');
+    Roff text(String text) {
+        page.append(escaped(text)).append('\n');
         return this;
     }
 
@@ -64,8 +64,8 @@ final class Roff {
      * Escapes text for roff. A leading period or apostrophe would start a request, and a plain hyphen would be typeset
      * as a dash that cannot be pasted into a shell.
      */
-    private static String escaped(String words) {
-        String plain = words.replace("\\", "\\e").replace("-", "\\-").replace("…", "...");
+    private static String escaped(String text) {
+        String plain = text.replace("\\", "\\e").replace("-", "\\-").replace("…", "...");
         return plain.startsWith(".") || plain.startsWith("'") ? "\\&" + plain : plain;
     }
 }

@@ -11,7 +11,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Reads the third-party libraries and their licences from a bill of materials in CycloneDX JSON format. */
 final class ThirdParty {
-    private static final String OURS = "io.ticketing";
+    private static final String OWN_GROUP = "io.ticketing";
 
     private ThirdParty() {}
 
@@ -20,7 +20,7 @@ final class ThirdParty {
         JsonNode bill = JsonMapper.builder().build().readTree(Files.readAllBytes(billOfMaterials));
         return StreamSupport.stream(bill.path("components").spliterator(), false)
                 .map(ThirdParty::library)
-                .filter(library -> !library.group().equals(OURS))
+                .filter(library -> !library.group().equals(OWN_GROUP))
                 .toList();
     }
 

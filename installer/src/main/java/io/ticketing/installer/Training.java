@@ -25,7 +25,7 @@ final class Training {
     /** With this option the JVM silently ignores a cache that does not match, for example after a jar was replaced. */
     private static final String QUIET = "-Xlog:aot*=off,cds*=off";
 
-    private static final Set<String> FOLDERS_OF_THE_USER =
+    private static final Set<String> USER_DIRECTORY_VARIABLES =
             Set.of("XDG_CONFIG_HOME", "XDG_STATE_HOME", "APPDATA", "LOCALAPPDATA");
 
     private final Path runtime;
@@ -37,15 +37,16 @@ final class Training {
     }
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        Path folder = Path.of(arguments[0]);
-        Training training = new Training(parent(folder, "release"), parent(folder, "ticketing.cfg"));
+        Path directory = Path.of(arguments[0]);
+        Training training = new Training(
+                directoryContaining(directory, "release"), directoryContaining(directory, "ticketing.cfg"));
         training.rehearse(Rehearsal.class, CACHE);
         if (Platform.current().system() == Platform.OperatingSystem.LINUX) {
             Path checkout = Path.of(arguments[1]);
             Path options =
                     Files.copy(checkout.resolve(".mvn/short-commands.jvm"), training.app.resolve("short-commands.jvm"));
             training.rehearse(CommandsRehearsal.class, "short-commands.aot", "@" + options);
-            LinuxLauncher.install(checkout, folder.resolve("ticketing"), training.options());
+            LinuxLauncher.install(checkout, directory.resolve("ticketing"), training.options());
         } else {
             training.configureLaunchers();
         }
@@ -54,12 +55,12 @@ final class Training {
     /**
      * Finds the directory that contains this file. The layout that jpackage writes differs between operating systems.
      */
-    private static Path parent(Path folder, String file) throws IOException {
-        try (Stream<Path> all = Files.walk(folder)) {
+    private static Path directoryContaining(Path directory, String file) throws IOException {
+        try (Stream<Path> all = Files.walk(directory)) {
             return all.filter(path -> path.endsWith(file))
                     .map(path -> path.resolveSibling("."))
                     .findFirst()
-                    .orElseThrow(() -> new IOException("There is no " + file + " in " + folder + "."))
+                    .orElseThrow(() -> new IOException("There is no " + file + " in " + directory + "."))
                     .normalize();
         }
     }
@@ -72,11 +73,11 @@ final class Training {
         rehearsal
                 .environment()
                 .keySet()
-                .removeIf(name -> FOLDERS_OF_THE_USER.contains(name) || name.startsWith("TICKETING_"));
+                .removeIf(name -> USER_DIRECTORY_VARIABLES.contains(name) || name.startsWith("TICKETING_"));
         int code = rehearsal.start().waitFor();
         if (code != 0 || !Files.exists(app.resolve(cache))) {
-            throw new IOException(
-                    "The rehearsal ended with " + code + " and left no " + cache + ", so starts would be slow.");
+            throw new IOException("The training run did not create " + cache + " (exit code " + code
+                    + "), so the program would start slowly.");
         }
     }
 

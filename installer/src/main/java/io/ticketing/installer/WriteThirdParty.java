@@ -14,12 +14,12 @@ import java.util.stream.Stream;
  * output directory.
  */
 final class WriteThirdParty {
-    private static final String HEAD =
+    private static final String INTRODUCTION =
             """
-            Ticketing itself is under the Apache License, Version 2.0. It brings these libraries along, each under the licence that its
-            makers state; where there are several, any of them may be chosen. Some jars contain parts of other works, which the texts
-            below name. Native libraries were taken out of the jars: those of JavaFX stand beside them, those for other systems are
-            left out. Nothing else was changed.
+            Ticketing itself is licensed under the Apache License, Version 2.0. It includes the libraries below, each under the licence
+            that its authors state. Where several licences are listed, you may choose any of them. Some jars contain parts of other works,
+            which the licence texts below name. The only change to the jars concerns native libraries: those of JavaFX were moved next to
+            the jars, and those for other platforms were removed.
 
             """;
 
@@ -27,10 +27,11 @@ final class WriteThirdParty {
 
     public static void main(String[] arguments) throws IOException {
         Path bill = Path.of(arguments[0]);
-        Path folder = Files.createDirectories(Path.of(arguments[2]));
+        Path directory = Files.createDirectories(Path.of(arguments[2]));
         List<Library> libraries = ThirdParty.read(bill);
-        Files.writeString(folder.resolve("third-party.txt"), HEAD + list(libraries) + texts(Path.of(arguments[1])));
-        Files.copy(bill, folder.resolve("ticketing.cdx.json"), StandardCopyOption.REPLACE_EXISTING);
+        Files.writeString(
+                directory.resolve("third-party.txt"), INTRODUCTION + list(libraries) + texts(Path.of(arguments[1])));
+        Files.copy(bill, directory.resolve("ticketing.cdx.json"), StandardCopyOption.REPLACE_EXISTING);
     }
 
     private static String list(List<Library> libraries) {
@@ -43,9 +44,9 @@ final class WriteThirdParty {
         return libraries.stream().map(Library::line).collect(Collectors.joining("\n", "", "\n"));
     }
 
-    private static String texts(Path folder) throws IOException {
+    private static String texts(Path directory) throws IOException {
         LicenceTexts texts = new LicenceTexts();
-        try (Stream<Path> jars = Files.list(folder)) {
+        try (Stream<Path> jars = Files.list(directory)) {
             for (Path jar : jars.filter(file -> file.toString().endsWith(".jar"))
                     .sorted()
                     .toList()) {

@@ -21,7 +21,7 @@ final class ZipPackage {
     /** Executable files are recognized by name, because a Windows build machine has no executable permission. */
     private static final String EXECUTABLE = "(.*/)?(ticketing|ticketing-console|runtime/bin/[^/]+|jspawnhelper)";
 
-    private static final String JAVAFX_OF_A_PLATFORM = "(javafx-[a-z]+-[\\d.]+)-.+\\.jar";
+    private static final String PLATFORM_JAVAFX_JAR = "(javafx-[a-z]+-[\\d.]+)-.+\\.jar";
 
     private final Path checkout;
     private final Path built;
@@ -44,7 +44,7 @@ final class ZipPackage {
         try {
             System.out.println(new ZipPackage(Path.of(arguments[0]), arguments[1]).write(jdk));
         } catch (IOException failed) {
-            System.err.println("package: no archive was made: " + failed.getMessage());
+            System.err.println("package: cannot create the archive: " + failed.getMessage());
             System.exit(2);
         }
     }
@@ -68,43 +68,44 @@ final class ZipPackage {
     private void addLibraries(Path lib) throws IOException {
         List<String> needed = javaFxModules(built.resolve("jars"));
         if (!needed.equals(javaFxModules(built.resolve("javafx")))) {
-            throw new IOException("The program needs " + needed + ". List just those in installer/pom.xml.");
+            throw new IOException(
+                    "The program needs " + needed + ". List exactly these JavaFX modules in installer/pom.xml.");
         }
-        copy(built.resolve("jars"), lib, name -> !name.matches(JAVAFX_OF_A_PLATFORM));
+        copy(built.resolve("jars"), lib, name -> !name.matches(PLATFORM_JAVAFX_JAR));
         copy(built.resolve("javafx"), lib, _ -> true);
-        new NativeLibraries(lib, platform).takeOut();
+        new NativeLibraries(lib, platform).extract();
         Files.copy(checkout.resolve(".mvn/ticketing.jvm"), lib.resolve("ticketing.jvm"));
     }
 
     private static List<String> javaFxModules(Path jars) throws IOException {
         return names(jars).stream()
-                .filter(name -> name.matches(JAVAFX_OF_A_PLATFORM))
-                .map(name -> name.replaceAll(JAVAFX_OF_A_PLATFORM, "$1"))
+                .filter(name -> name.matches(PLATFORM_JAVAFX_JAR))
+                .map(name -> name.replaceAll(PLATFORM_JAVAFX_JAR, "$1"))
                 .toList();
     }
 
     private void addLaunchers(Path program) throws IOException {
         switch (platform.system()) {
             case WINDOWS -> {
-                fillIn("ticketing.cmd", tree.resolve("ticketing.cmd"));
-                fillIn("ticketing-console.cmd", tree.resolve("ticketing-console.cmd"));
-                fillIn("find-java.cmd", tree.resolve("lib/find-java.cmd"));
+                writeTemplate("ticketing.cmd", tree.resolve("ticketing.cmd"));
+                writeTemplate("ticketing-console.cmd", tree.resolve("ticketing-console.cmd"));
+                writeTemplate("find-java.cmd", tree.resolve("lib/find-java.cmd"));
             }
             case LINUX -> {
-                fillIn("ticketing", tree.resolve("ticketing"));
-                fillIn("ticketing-console", tree.resolve("ticketing-console"));
+                writeTemplate("ticketing", tree.resolve("ticketing"));
+                writeTemplate("ticketing-console", tree.resolve("ticketing-console"));
             }
             case MACOS -> {
-                fillIn("ticketing-beside-app", tree.resolve("ticketing"));
-                fillIn("ticketing", program.resolve("ticketing"));
-                fillIn("ticketing-console", program.resolveSibling("MacOS/ticketing-console"));
-                fillIn("Info.plist", program.resolveSibling("Info.plist"));
+                writeTemplate("ticketing-beside-app", tree.resolve("ticketing"));
+                writeTemplate("ticketing", program.resolve("ticketing"));
+                writeTemplate("ticketing-console", program.resolveSibling("MacOS/ticketing-console"));
+                writeTemplate("Info.plist", program.resolveSibling("Info.plist"));
                 Files.copy(built.resolve("icons/ticketing.icns"), program.resolve("ticketing.icns"));
             }
         }
     }
 
-    private void fillIn(String template, Path file) throws IOException {
+    private void writeTemplate(String template, Path file) throws IOException {
         String text = Files.readString(checkout.resolve("installer/zip").resolve(template))
                 .replace("@VERSION@", version)
                 .replace("@PLATFORM@", platformName)
@@ -113,7 +114,7 @@ final class ZipPackage {
                         "@COMMAND@",
                         platform.system() == Platform.OperatingSystem.MACOS ? "../Resources/ticketing" : "ticketing")
                 .replaceAll("\\R", template.endsWith(".cmd") ? "\r\n" : "\n");
-        Files.writeString(withFolder(file), text);
+        Files.writeString(createParents(file), text);
     }
 
     private Path pack(Path zip) throws IOException {
@@ -121,7 +122,8 @@ final class ZipPackage {
         try (FileSystem inside =
                 FileSystems.newFileSystem(zip, Map.of("create", true, "enablePosixFileAttributes", true))) {
             for (String name : names(tree)) {
-                Path entry = Files.copy(tree.resolve(name), withFolder(inside.getPath("ticketing-" + version, name)));
+                Path entry =
+                        Files.copy(tree.resolve(name), createParents(inside.getPath("ticketing-" + version, name)));
                 Files.setPosixFilePermissions(
                         entry, PosixFilePermissions.fromString(name.matches(EXECUTABLE) ? "rwxr-xr-x" : "rw-r--r--"));
             }
@@ -131,11 +133,11 @@ final class ZipPackage {
 
     private static void copy(Path from, Path to, Predicate<String> isWanted) throws IOException {
         for (String name : names(from).stream().filter(isWanted).toList()) {
-            Files.copy(from.resolve(name), withFolder(to.resolve(name)));
+            Files.copy(from.resolve(name), createParents(to.resolve(name)));
         }
     }
 
-    private static Path withFolder(Path file) throws IOException {
+    private static Path createParents(Path file) throws IOException {
         Files.createDirectories(file.resolve("..").normalize());
         return file;
     }
@@ -144,10 +146,10 @@ final class ZipPackage {
      * Returns the relative paths of all files in a directory tree, with forward slashes. Links are followed, because
      * Windows cannot unpack them.
      */
-    private static List<String> names(Path folder) throws IOException {
-        try (Stream<Path> all = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
+    private static List<String> names(Path directory) throws IOException {
+        try (Stream<Path> all = Files.walk(directory, FileVisitOption.FOLLOW_LINKS)) {
             return all.filter(Files::isRegularFile)
-                    .map(file -> folder.relativize(file).toString().replace('\\', '/'))
+                    .map(file -> directory.relativize(file).toString().replace('\\', '/'))
                     .sorted()
                     .toList();
         }

@@ -30,35 +30,35 @@ class IconFilesTest {
     }
 
     @Test
-    void anySizeCanBeHad() throws Exception {
+    void everySizeIsAvailable() throws Exception {
         for (int size : List.of(16, 22, 96, 192, 512)) {
             assertThat(width(images.png(size))).isEqualTo(size);
         }
     }
 
     @Test
-    void aSmallerOneIsStillRoundAtTheCornersAndYellowInTheMiddle() throws Exception {
+    void aScaledIconKeepsItsRoundCornersAndYellowCentre() throws Exception {
         var image = ImageIO.read(new ByteArrayInputStream(images.png(96)));
         assertThat(image.getRGB(0, 0) >>> 24).isZero();
         assertThat(image.getRGB(70, 70) & 0xff0000).isGreaterThan(0xe00000);
     }
 
     @Test
-    void theFileOfWindowsLeadsToItsImages() throws Exception {
+    void theWindowsIconTablePointsToItsImages() throws Exception {
         byte[] file = IconFiles.windows(images);
         ByteBuffer head = ByteBuffer.wrap(file).order(ByteOrder.LITTLE_ENDIAN);
         int count = head.getShort(4);
         for (int i = 0; i < count; i++) {
             int length = head.getInt(6 + 16 * i + 8);
-            int place = head.getInt(6 + 16 * i + 12);
-            sizes.add(width(Arrays.copyOfRange(file, place, place + length)));
+            int offset = head.getInt(6 + 16 * i + 12);
+            sizes.add(width(Arrays.copyOfRange(file, offset, offset + length)));
             assertThat(file[6 + 16 * i]).isEqualTo((byte) (int) sizes.getLast());
         }
         assertThat(sizes).containsExactly(16, 24, 32, 48, 64, 128, 256);
     }
 
     @Test
-    void theFileOfMacosIsAsLongAsItSaysAndHoldsImages() throws Exception {
+    void theMacIconHasItsDeclaredLengthAndAllImages() throws Exception {
         byte[] file = IconFiles.mac(images);
         ByteBuffer chunks = ByteBuffer.wrap(file);
         assertThat(type(chunks)).isEqualTo("icns");

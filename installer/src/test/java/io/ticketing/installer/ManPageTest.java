@@ -22,7 +22,7 @@ class ManPageTest {
     }
 
     @Test
-    void everyCommandHasAPartOfItsOwn() {
+    void everyCommandHasItsOwnSubsection() {
         List<String> leaves = all(CommandLines.describe())
                 .filter(command -> command.getSubcommands().isEmpty())
                 .filter(command -> !command.getCommandSpec().helpCommand())
@@ -50,7 +50,7 @@ class ManPageTest {
     }
 
     @Test
-    void onlyKnownRequestsBeginWithAPoint() {
+    void onlyKnownRequestsBeginWithAPeriod() {
         Set<String> requests = PAGE.lines()
                 .filter(line -> line.startsWith(".") || line.startsWith("'"))
                 .map(line -> line.split(" ", 2)[0])
@@ -66,7 +66,7 @@ class ManPageTest {
     }
 
     @Test
-    void textsThatLookLikeRequestsStayTexts() {
+    void textThatLooksLikeARequestIsEscaped() {
         assertThat(ManPage.of(new CommandLine(new Odd()), "1"))
                 .contains("odd \\- .hidden \\e and it's \"\\-x\"\n")
                 .contains("\n\\&'quoted' at the beginning\n");

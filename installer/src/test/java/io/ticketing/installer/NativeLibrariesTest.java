@@ -17,10 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 class NativeLibrariesTest {
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     private Path jar(String name, String... entries) throws IOException {
-        Path jar = folder.resolve(name);
+        Path jar = directory.resolve(name);
         try (OutputStream file = Files.newOutputStream(jar);
                 JarOutputStream out = new JarOutputStream(file)) {
             for (String entry : entries) {
@@ -37,30 +37,30 @@ class NativeLibrariesTest {
         }
     }
 
-    private void takeOut() throws IOException {
-        new NativeLibraries(folder, Platform.of("Linux", "amd64")).takeOut();
+    private void extract() throws IOException {
+        new NativeLibraries(directory, Platform.of("Linux", "amd64")).extract();
     }
 
     @Test
-    void librariesAtTheTopOfAJarAreLaidBesideIt() throws Exception {
+    void topLevelLibrariesAreMovedNextToTheJar() throws Exception {
         Path jar = jar("toolkit.jar", "libglass.so", "a/Some.class");
-        takeOut();
+        extract();
         assertThat(entries(jar)).containsExactly("a/Some.class");
-        assertThat(folder.resolve("libglass.so")).hasContent("libglass.so");
+        assertThat(directory.resolve("libglass.so")).hasContent("libglass.so");
     }
 
     @Test
-    void librariesForOtherSystemsGoAndThoseForThisOneStay() throws Exception {
+    void onlyLibrariesForOtherPlatformsAreDeleted() throws Exception {
         Path jar = jar("net.jar", "n/lib_linux_x86_64.so", "n/lib_osx_x86_64.jnilib", "n/lib_windows_x86_64.dll");
-        takeOut();
+        extract();
         assertThat(entries(jar)).containsExactly("n/lib_linux_x86_64.so");
     }
 
     @Test
-    void aJarWithoutThemIsNotWrittenAnew() throws Exception {
+    void aJarWithoutNativeLibrariesIsUnchanged() throws Exception {
         Path jar = jar("plain.jar", "a/Some.class");
         byte[] before = Files.readAllBytes(jar);
-        takeOut();
+        extract();
         assertThat(Files.readAllBytes(jar)).isEqualTo(before);
     }
 }

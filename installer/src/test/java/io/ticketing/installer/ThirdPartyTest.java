@@ -16,21 +16,21 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ThirdPartyTest {
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @BeforeEach
-    void makeTheFolders() throws IOException {
-        Files.createDirectory(folder.resolve("jars"));
+    void createDirectories() throws IOException {
+        Files.createDirectory(directory.resolve("jars"));
     }
 
     private String write(String components) throws IOException {
-        Files.writeString(folder.resolve("bom.json"), "{\"components\": [" + components + "]}");
+        Files.writeString(directory.resolve("bom.json"), "{\"components\": [" + components + "]}");
         WriteThirdParty.main(new String[] {
-            folder.resolve("bom.json").toString(),
-            folder.resolve("jars").toString(),
-            folder.resolve("doc").toString()
+            directory.resolve("bom.json").toString(),
+            directory.resolve("jars").toString(),
+            directory.resolve("doc").toString()
         });
-        return Files.readString(folder.resolve("doc/third-party.txt"));
+        return Files.readString(directory.resolve("doc/third-party.txt"));
     }
 
     private static String component(String name, String licenses) {
@@ -39,7 +39,7 @@ class ThirdPartyTest {
     }
 
     private void jar(String name, String entry, String text) throws IOException {
-        try (OutputStream file = Files.newOutputStream(folder.resolve("jars").resolve(name));
+        try (OutputStream file = Files.newOutputStream(directory.resolve("jars").resolve(name));
                 JarOutputStream out = new JarOutputStream(file)) {
             out.putNextEntry(new JarEntry(entry));
             out.write(text.getBytes(StandardCharsets.UTF_8));
@@ -62,7 +62,7 @@ class ThirdPartyTest {
     }
 
     @Test
-    void ourOwnPartsAreNoLibraries() throws Exception {
+    void ourOwnModulesAreNotListed() throws Exception {
         String ours = component("ticketing-app", "").replace("\"g\"", "\"io.ticketing\"");
         assertThat(write(ours + "," + component("other", "{\"license\": {\"id\": \"MIT\"}}")))
                 .contains("g:other")

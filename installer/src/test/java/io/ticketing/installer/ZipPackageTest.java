@@ -32,11 +32,11 @@ import org.xml.sax.InputSource;
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "It needs links, permissions and a shell.")
 class ZipPackageTest {
     @TempDir
-    private Path folder = Path.of("");
+    private Path directory = Path.of("");
 
     @BeforeEach
     void build() throws IOException {
-        folder = folder.toRealPath();
+        directory = directory.toRealPath();
         for (String name : List.of("version", "icons/ticketing.icns", "share/doc/ticketing/manual/index.html")) {
             file("installer/target/" + name, "1.2");
         }
@@ -52,7 +52,7 @@ class ZipPackageTest {
     }
 
     @Test
-    void windowsGetsItsOwnJavaFxTheManualAndLaunchersWithItsLineEnds() throws Exception {
+    void theWindowsArchiveHasItsJavaFxTheManualAndLaunchersWithCrLf() throws Exception {
         Path top = unpacked("windows-arm64", Optional.empty());
         assertThat(top.toFile().list())
                 .containsOnly("ticketing.cmd", "ticketing-console.cmd", "lib", "manual", "LICENSE");
@@ -62,7 +62,7 @@ class ZipPackageTest {
     }
 
     @Test
-    void aModuleOfJavaFxThatWasNotFetchedIsNamed() throws Exception {
+    void aMissingJavaFxModuleIsReported() throws Exception {
         jar("jars", "javafx-web-25-host.jar", "libweb.so");
         assertThatIOException()
                 .isThrownBy(() -> unpacked("linux-x64", Optional.empty()))
@@ -70,40 +70,40 @@ class ZipPackageTest {
     }
 
     @Test
-    void theAppOfMacosCanBeMovedAloneAndShowsAFailedStartInADialog() throws Exception {
+    void theMacAppWorksWhenMovedAndShowsAFailedStartInADialog() throws Exception {
         jdk("jdk/Contents/Home", "25.0.1", "aarch64", "lib/libjava.dylib");
-        Path top = unpacked("macos-aarch64", Optional.of(folder.resolve("jdk")));
+        Path top = unpacked("macos-aarch64", Optional.of(directory.resolve("jdk")));
         assertThat(run(top.resolve("ticketing"), "keys")).endsWith("keys", "exit 7");
 
-        Path app = Files.move(top.resolve("Ticketing.app"), folder.resolve("My Locks.app"));
+        Path app = Files.move(top.resolve("Ticketing.app"), directory.resolve("My Locks.app"));
         file("bin/osascript", "#!/bin/sh\necho dialog");
-        assertThat(app.resolve("Contents/Resources").resolve(listed(app, "CFBundleIconFile")))
+        assertThat(app.resolve("Contents/Resources").resolve(plistValue(app, "CFBundleIconFile")))
                 .isRegularFile();
-        assertThat(run(app.resolve("Contents/MacOS").resolve(listed(app, "CFBundleExecutable"))))
+        assertThat(run(app.resolve("Contents/MacOS").resolve(plistValue(app, "CFBundleExecutable"))))
                 .startsWith(app + "/Contents/Resources/runtime/bin/java")
                 .endsWith("io.ticketing.app.boot.Main", "console", "dialog", "exit 7");
     }
 
     @Test
-    void aLinkToTheLauncherPassesArgumentsWholeToTheJavaInside() throws Exception {
+    void aLinkToTheLauncherPassesArgumentsUnchangedToTheBundledJava() throws Exception {
         Path jdk =
                 jdk("jdk", "25", "x86_64", "lib/libjava.so", "lib/jspawnhelper", "lib/src.zip", "lib/security/cacerts");
         Path top = unpacked("linux-x64", Optional.of(jdk));
         assertThat(top.resolve("runtime/lib").toFile().list()).containsOnly("libjava.so", "jspawnhelper");
         assertThat(top.resolve("runtime/lib/jspawnhelper")).isExecutable();
-        assertThat(run(Files.createSymbolicLink(folder.resolve("link"), top.resolve("ticketing")), "a b", "*"))
+        assertThat(run(Files.createSymbolicLink(directory.resolve("link"), top.resolve("ticketing")), "a b", "*"))
                 .startsWith(top + "/runtime/bin/java")
                 .endsWith(top + "/lib/*", "io.ticketing.app.boot.Main", "a b", "*", "exit 7");
     }
 
     @ParameterizedTest
     @CsvSource({"25.0.1, aarch64, java-home/", "21.0.4, aarch64, ''", "25.0.1, x86_64, ''"})
-    void withoutARuntimeJavaHomeIsTakenIfItFitsAndElseThePath(String version, String processor, String taken)
-            throws Exception {
+    void withoutABundledRuntimeASuitableJavaHomeIsPreferredToThePath(
+            String version, String processor, String expectedHome) throws Exception {
         jdk("java-home", version, processor);
         jdk(".", "25", "aarch64");
         assertThat(run(unpacked("linux-aarch64", Optional.empty()).resolve("ticketing")))
-                .startsWith(folder + "/" + taken + "bin/java");
+                .startsWith(directory + "/" + expectedHome + "bin/java");
     }
 
     @Test
@@ -120,21 +120,22 @@ class ZipPackageTest {
         "25, x86_64, lib/libjava.so, another operating system",
         "25, aarch64, bin/java.exe, the processor aarch64"
     })
-    void aRuntimeThatWouldNotRunIsRefused(String version, String processor, String file, String why) throws Exception {
+    void aRuntimeThatWouldNotRunIsRefused(String version, String processor, String file, String reason)
+            throws Exception {
         Path jdk = jdk("jdk", version, processor, file);
         assertThatIOException()
                 .isThrownBy(() -> unpacked("windows-x64", Optional.of(jdk)))
-                .withMessageContaining(why);
+                .withMessageContaining(reason);
     }
 
-    private static String listed(Path app, String key) throws XPathExpressionException {
+    private static String plistValue(Path app, String key) throws XPathExpressionException {
         InputSource list =
                 new InputSource(app.resolve("Contents/Info.plist").toUri().toString());
         return XPathFactory.newInstance().newXPath().evaluate("//key[.='" + key + "']/following-sibling::string", list);
     }
 
     private Path unpacked(String platform, Optional<Path> jdk) throws IOException {
-        Path zip = new ZipPackage(folder, platform).write(jdk);
+        Path zip = new ZipPackage(directory, platform).write(jdk);
         try (FileSystem inside = FileSystems.newFileSystem(zip, Map.of("enablePosixFileAttributes", true));
                 Stream<Path> entries = Files.walk(inside.getPath("/"))) {
             for (Path entry : entries.filter(Files::isRegularFile).toList()) {
@@ -142,14 +143,14 @@ class ZipPackageTest {
                 Files.setPosixFilePermissions(file, Files.getPosixFilePermissions(entry));
             }
         }
-        return folder.resolve("my programs/ticketing-1.2");
+        return directory.resolve("my programs/ticketing-1.2");
     }
 
     private List<String> run(Path launcher, String... arguments) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(launcher.toString()).redirectErrorStream(true);
         builder.command().addAll(List.of(arguments));
-        builder.environment().put("JAVA_HOME", folder + "/java-home");
-        builder.environment().put("PATH", folder + "/bin:" + System.getenv("PATH"));
+        builder.environment().put("JAVA_HOME", directory + "/java-home");
+        builder.environment().put("PATH", directory + "/bin:" + System.getenv("PATH"));
         Process process = builder.start();
         return (new String(process.getInputStream().readAllBytes(), UTF_8) + "exit " + process.waitFor())
                 .lines()
@@ -162,11 +163,11 @@ class ZipPackageTest {
         for (String name : files) {
             file(home + "/" + name, "");
         }
-        return folder.resolve(home);
+        return directory.resolve(home);
     }
 
-    private void jar(String place, String name, String entry) throws IOException {
-        Path jar = Files.createDirectories(folder.resolve("installer/target/" + place))
+    private void jar(String subdirectory, String name, String entry) throws IOException {
+        Path jar = Files.createDirectories(directory.resolve("installer/target/" + subdirectory))
                 .resolve(name);
         try (FileSystem inside = FileSystems.newFileSystem(jar, Map.of("create", true))) {
             Files.createFile(inside.getPath(entry));
@@ -174,7 +175,7 @@ class ZipPackageTest {
     }
 
     private Path file(String name, String text) throws IOException {
-        Path file = folder.resolve(name);
+        Path file = directory.resolve(name);
         Files.createDirectories(file.resolve("..").normalize());
         return Files.setPosixFilePermissions(
                 Files.writeString(file, text), PosixFilePermissions.fromString("rwx------"));

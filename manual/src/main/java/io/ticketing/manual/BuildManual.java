@@ -9,17 +9,17 @@ import java.util.List;
  * broken or a page is not listed, it prints the problems and exits with code 1.
  */
 final class BuildManual {
-    private static final int PAGES_ARE_WRONG = 1;
+    private static final int EXIT_INVALID_PAGES = 1;
 
     private BuildManual() {}
 
     public static void main(String[] arguments) throws IOException {
         Path site = Path.of(arguments[1]);
         Manual manual = Manual.read(Path.of(arguments[0]));
-        List<String> faults = manual.faults();
-        faults.forEach(System.err::println);
-        if (!faults.isEmpty()) {
-            System.exit(PAGES_ARE_WRONG);
+        List<String> problems = manual.problems();
+        problems.forEach(System.err::println);
+        if (!problems.isEmpty()) {
+            System.exit(EXIT_INVALID_PAGES);
         }
         manual.write(site);
         System.out.println(site.resolve("index.html"));

@@ -23,17 +23,17 @@ final class LinkCheck {
         List<String> broken = new ArrayList<>();
         for (Page page : pages.values()) {
             for (Page.Link link : page.links()) {
-                wrongWith(page, link).ifPresent(what -> broken.add(place(page, link) + ": " + what));
+                check(page, link).ifPresent(what -> broken.add(location(page, link) + ": " + what));
             }
         }
         return broken;
     }
 
-    private static String place(Page page, Page.Link link) {
+    private static String location(Page page, Page.Link link) {
         return page.source() + link.line().map(line -> ":" + line).orElse("");
     }
 
-    private Optional<String> wrongWith(Page page, Page.Link link) {
+    private Optional<String> check(Page page, Page.Link link) {
         if (!LinkTargets.isRelative(link.target())) {
             return Optional.empty();
         }
@@ -48,7 +48,7 @@ final class LinkCheck {
                     .map(anchor -> target + " has no heading #" + anchor + "; it has " + to.anchors() + ".");
         }
         if (target.startsWith("..")) {
-            return Optional.of(link.target() + " is outside the manual, where a reader of the site cannot follow.");
+            return Optional.of(link.target() + " is outside the manual, so the link would not work in the HTML site.");
         }
         return Files.isRegularFile(root.resolve(target))
                 ? Optional.empty()

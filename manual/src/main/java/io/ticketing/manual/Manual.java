@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** All pages of the manual, in all languages. */
 final class Manual {
-    private static final String START = "README.md";
+    private static final String README = "README.md";
 
     private final Path root;
     private final Map<Path, Page> pages = new TreeMap<>();
@@ -42,19 +42,19 @@ final class Manual {
     }
 
     /** Returns a message for each broken link, and for each page that no README links to. */
-    List<String> faults() {
-        List<String> faults = new ArrayList<>(new LinkCheck(root, pages).broken());
+    List<String> problems() {
+        List<String> problems = new ArrayList<>(new LinkCheck(root, pages).broken());
         for (Page page : pages.values()) {
-            if (!page.source().endsWith(START) && !isListed(page)) {
-                faults.add(page.source() + ": no link of " + startOf(page).source() + " or of its folder's " + START
-                        + " leads here.");
+            if (!page.source().endsWith(README) && !isListed(page)) {
+                problems.add(page.source() + ": add a link to this page to "
+                        + readmeOf(page).source() + " or to its folder's " + README + ".");
             }
         }
-        return faults;
+        return problems;
     }
 
     private boolean isListed(Page page) {
-        return Stream.of(startOf(page).source(), page.source().resolveSibling(START))
+        return Stream.of(readmeOf(page).source(), page.source().resolveSibling(README))
                 .flatMap(start -> Optional.ofNullable(pages.get(start)).stream())
                 .flatMap(start -> start.links().stream().map(link -> start.source()
                         .resolveSibling(LinkTargets.path(link.target()))
@@ -62,8 +62,8 @@ final class Manual {
                 .anyMatch(page.source()::equals);
     }
 
-    private Page startOf(Page page) {
-        Path source = PageLayout.languageFolder(page.source()).resolve(START);
+    private Page readmeOf(Page page) {
+        Path source = PageLayout.languageDirectory(page.source()).resolve(README);
         return Optional.ofNullable(pages.get(source))
                 .orElseThrow(() -> new IllegalStateException("The manual needs a page " + source + "."));
     }
@@ -74,21 +74,22 @@ final class Manual {
         for (Page page : pages.values()) {
             Path file = site.resolve(page.file().toString());
             Files.createDirectories(file.getParent());
-            Files.writeString(file, layout.render(page, startOf(page), inOtherLanguage(page)));
+            Files.writeString(file, layout.render(page, readmeOf(page), inOtherLanguage(page)));
         }
         Files.writeString(site.resolve("style.css"), PageLayout.resource("style.css"));
-        for (Path picture : files(".png")) {
-            Path file = site.resolve(picture.toString());
+        for (Path image : files(".png")) {
+            Path file = site.resolve(image.toString());
             Files.createDirectories(file.getParent());
-            Files.copy(root.resolve(picture), file, StandardCopyOption.REPLACE_EXISTING);
+            Files.copy(root.resolve(image), file, StandardCopyOption.REPLACE_EXISTING);
         }
     }
 
     /** Finds the translation of a page, which has the same file name in the other language's directory. */
     private Optional<Page> inOtherLanguage(Page page) {
-        Path folder = PageLayout.languageFolder(page.source());
-        Path other =
-                folder.toString().isEmpty() ? Path.of("de").resolve(page.source()) : folder.relativize(page.source());
+        Path directory = PageLayout.languageDirectory(page.source());
+        Path other = directory.toString().isEmpty()
+                ? Path.of("de").resolve(page.source())
+                : directory.relativize(page.source());
         return Optional.ofNullable(pages.get(other));
     }
 }

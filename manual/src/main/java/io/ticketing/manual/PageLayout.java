@@ -33,14 +33,14 @@ final class PageLayout {
      * Returns the directory of the page's language. A top-level directory with a two-letter name contains a
      * translation, and all other pages are English.
      */
-    static Path languageFolder(Path source) {
+    static Path languageDirectory(Path source) {
         Path first = source.getName(0);
         return source.getNameCount() > 1 && first.toString().length() == 2 ? first : ENGLISH;
     }
 
     private static String languageOf(Path source) {
-        Path folder = languageFolder(source);
-        return folder.equals(ENGLISH) ? "en" : folder.toString();
+        Path directory = languageDirectory(source);
+        return directory.equals(ENGLISH) ? "en" : directory.toString();
     }
 
     private static String contentsFrom(Page page, Page contents) {
@@ -78,7 +78,7 @@ final class PageLayout {
     static String resource(String name) {
         try (InputStream in = PageLayout.class.getResourceAsStream(name)) {
             if (in == null) {
-                throw new IllegalStateException("The program lacks its file " + name + ".");
+                throw new IllegalStateException("The resource " + name + " is missing.");
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException unreadable) {

@@ -34,7 +34,7 @@ final class PageReader {
             .build();
     private final HtmlRenderer renderer = HtmlRenderer.builder()
             .extensions(EXTENSIONS)
-            .attributeProviderFactory(_ -> PageReader::pointIntoTheSite)
+            .attributeProviderFactory(_ -> PageReader::rewriteLink)
             .build();
 
     PageReader(Path root) {
@@ -54,7 +54,7 @@ final class PageReader {
      * Makes a link point to the HTML file. The sources link to Markdown files, so that their links also work in a
      * repository browser.
      */
-    private static void pointIntoTheSite(Node node, String tag, Map<String, String> attributes) {
+    private static void rewriteLink(Node node, String tag, Map<String, String> attributes) {
         String href = attributes.get("href");
         if (href != null && LinkTargets.isRelative(href)) {
             attributes.put("href", LinkTargets.inSite(href));
@@ -69,24 +69,24 @@ final class PageReader {
 
         @Override
         public void visit(Heading heading) {
-            String words = textOf(heading);
-            title = title.isEmpty() ? words : title;
-            anchors.add(ids.generateId(words));
+            String content = textOf(heading);
+            title = title.isEmpty() ? content : title;
+            anchors.add(ids.generateId(content));
             visitChildren(heading);
         }
 
         @Override
         public void visit(org.commonmark.node.Link link) {
-            note(link.getDestination(), link);
+            addLink(link.getDestination(), link);
             visitChildren(link);
         }
 
         @Override
         public void visit(Image image) {
-            note(image.getDestination(), image);
+            addLink(image.getDestination(), image);
         }
 
-        private void note(String target, Node node) {
+        private void addLink(String target, Node node) {
             links.add(new Page.Link(
                     target,
                     node.getSourceSpans().stream()
@@ -97,18 +97,18 @@ final class PageReader {
 
     /** Returns the plain text of a heading, from which its anchor is generated. */
     private static String textOf(Node node) {
-        StringBuilder words = new StringBuilder();
+        StringBuilder content = new StringBuilder();
         node.accept(new AbstractVisitor() {
             @Override
             public void visit(Text text) {
-                words.append(text.getLiteral());
+                content.append(text.getLiteral());
             }
 
             @Override
             public void visit(Code code) {
-                words.append(code.getLiteral());
+                content.append(code.getLiteral());
             }
         });
-        return words.toString().strip();
+        return content.toString().strip();
     }
 }

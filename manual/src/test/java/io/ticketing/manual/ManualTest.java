@@ -17,15 +17,15 @@ class ManualTest {
     Path site;
 
     @Test
-    void theProjectsOwnPagesAreSound() throws IOException {
+    void theProjectsOwnPagesHaveNoProblems() throws IOException {
         Manual manual = Manual.read(Path.of("..", "docs"));
-        assertThat(manual.faults()).isEmpty();
+        assertThat(manual.problems()).isEmpty();
         manual.write(site);
         assertThat(Files.readString(site.resolve("index.html"))).contains("href=\"troubleshooting.html\"");
     }
 
     @Test
-    void aLinkToAPageBecomesOneToItsFileWithItsAnchor() throws IOException {
+    void aLinkToAPagePointsToItsHtmlFileAndKeepsItsAnchor() throws IOException {
         page("README.md", "# Start\n\n## List\n- [One](one.md#a-place)");
         page("one.md", "# One\n\n## A place\n\n[back](README.md), [out](https://example.org/x.md)");
         write();
@@ -48,7 +48,7 @@ class ManualTest {
     }
 
     @Test
-    void aPageNamesItselfInOtherLanguages() throws IOException {
+    void aPageLinksToItsTranslation() throws IOException {
         page("README.md", "# Start\n\n## List\n- [One](one.md)\n- [Two](two.md)");
         page("one.md", "# One");
         page("two.md", "# Two");
@@ -63,29 +63,32 @@ class ManualTest {
     }
 
     @Test
-    void linksThatLeadNowhereAreNamedWithTheirPageAndLine() throws IOException {
+    void brokenLinksAreReportedWithTheirPageAndLine() throws IOException {
         page("README.md", "# Start\n\n## List\n- [One](one.md)\n- [Gone](gone.md)");
         page("one.md", "# One\n\n[a](README.md#nothing)\n\n![b](b.png)\n\n[c](../outside.md)\n\n[d](#one)");
 
-        assertThat(Manual.read(docs).faults())
+        assertThat(Manual.read(docs).problems())
                 .satisfiesExactly(
-                        fault -> assertThat(fault).startsWith("README.md:5: there is no gone.md"),
-                        fault -> assertThat(fault).startsWith("one.md:3: README.md has no heading #nothing"),
-                        fault -> assertThat(fault).startsWith("one.md:5: there is no b.png"),
-                        fault -> assertThat(fault).startsWith("one.md:7: ../outside.md is outside"));
+                        problem -> assertThat(problem).startsWith("README.md:5: there is no gone.md"),
+                        problem -> assertThat(problem).startsWith("one.md:3: README.md has no heading #nothing"),
+                        problem -> assertThat(problem).startsWith("one.md:5: there is no b.png"),
+                        problem -> assertThat(problem).startsWith("one.md:7: ../outside.md is outside"));
     }
 
     @Test
-    void aPageThatNoStartPageNamesIsAFault() throws IOException {
+    void aPageThatNoReadmeLinksToIsReported() throws IOException {
         page("README.md", "# Start\n\n## List\n- [One](one.md)");
         page("one.md", "# One");
         page("lost.md", "# Lost");
 
-        assertThat(Manual.read(docs).faults()).singleElement().asString().startsWith("lost.md: no link of README.md");
+        assertThat(Manual.read(docs).problems())
+                .singleElement()
+                .asString()
+                .startsWith("lost.md: add a link to this page to README.md");
     }
 
     @Test
-    void picturesComeAlong() throws IOException {
+    void imagesAreCopied() throws IOException {
         page("README.md", "# Start\n\n## List\n\n![it](images/it.png)");
         page("images/it.png", "picture");
         write();
@@ -98,7 +101,7 @@ class ManualTest {
         page("README.md", "# Start\n\n## List\n");
         page("de/one.md", "# Eins");
 
-        assertThatThrownBy(() -> Manual.read(docs).faults()).hasMessageContaining("de/README.md");
+        assertThatThrownBy(() -> Manual.read(docs).problems()).hasMessageContaining("de/README.md");
     }
 
     private void page(String name, String text) throws IOException {
@@ -109,7 +112,7 @@ class ManualTest {
 
     private void write() throws IOException {
         Manual manual = Manual.read(docs);
-        assertThat(manual.faults()).isEmpty();
+        assertThat(manual.problems()).isEmpty();
         manual.write(site);
     }
 

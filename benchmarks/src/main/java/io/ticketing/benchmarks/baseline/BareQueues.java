@@ -13,24 +13,24 @@ import org.jspecify.annotations.Nullable;
  * @param <A> the type of the connection that receives the grant
  */
 final class BareQueues<A> {
-    private final Map<Key, ArrayDeque<Turn<A>>> taken = new HashMap<>();
+    private final Map<Key, ArrayDeque<Waiter<A>>> held = new HashMap<>();
 
     /** An acquire request and the connection that sent it. */
-    record Turn<A>(A asker, Object acquire) {}
+    record Waiter<A>(A connection, Object acquire) {}
 
     /** Takes the key and returns true if it is free. Otherwise queues the request and returns false. */
-    boolean take(Key key, Turn<A> turn) {
-        ArrayDeque<Turn<A>> waiting = taken.putIfAbsent(key, new ArrayDeque<>(2));
-        return waiting == null || !waiting.add(turn);
+    boolean tryAcquire(Key key, Waiter<A> waiter) {
+        ArrayDeque<Waiter<A>> waiting = held.putIfAbsent(key, new ArrayDeque<>(2));
+        return waiting == null || !waiting.add(waiter);
     }
 
     /** Releases the key, and returns the waiter that holds it next, or null if there is no waiter. */
     @Nullable
-    Turn<A> giveBack(Key key) {
-        ArrayDeque<Turn<A>> waiting = taken.get(key);
-        Turn<A> next = waiting == null ? null : waiting.poll();
+    Waiter<A> release(Key key) {
+        ArrayDeque<Waiter<A>> waiting = held.get(key);
+        Waiter<A> next = waiting == null ? null : waiting.poll();
         if (next == null) {
-            taken.remove(key);
+            held.remove(key);
         }
         return next;
     }

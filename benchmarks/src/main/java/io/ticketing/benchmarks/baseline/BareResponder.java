@@ -26,7 +26,7 @@ public final class BareResponder {
     public static void main(String[] arguments) throws InterruptedException {
         boolean queueing = arguments.length > 1 && arguments[1].equals("queueing");
         BareWire wire = arguments[0].equals("0.4") ? new BareWire04() : new BareWire03();
-        Shared shared = new Shared();
+        SharedState shared = new SharedState();
         Channel listening = new ServerBootstrap()
                 .group(new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory()))
                 .channel(NioServerSocketChannel.class)
@@ -34,7 +34,8 @@ public final class BareResponder {
                 .childHandler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        channel.pipeline().addLast(wire.handshakeDecoder(), new Greeting(wire, queueing, shared));
+                        channel.pipeline()
+                                .addLast(wire.handshakeDecoder(), new HandshakeHandler(wire, queueing, shared));
                     }
                 })
                 .bind("127.0.0.1", 0)
@@ -45,12 +46,12 @@ public final class BareResponder {
     }
 
     /** Sends the hello and accepts any answer to it, without checking a token. */
-    private static final class Greeting extends ChannelInboundHandlerAdapter {
+    private static final class HandshakeHandler extends ChannelInboundHandlerAdapter {
         private final BareWire wire;
         private final boolean queueing;
-        private final Shared shared;
+        private final SharedState shared;
 
-        Greeting(BareWire wire, boolean queueing, Shared shared) {
+        HandshakeHandler(BareWire wire, boolean queueing, SharedState shared) {
             this.wire = wire;
             this.queueing = queueing;
             this.shared = shared;
@@ -73,33 +74,33 @@ public final class BareResponder {
             context.pipeline().removeFirst();
         }
 
-        private Answers answers(Channel channel) {
-            return queueing ? new Turns(wire, shared, channel) : new Answers(wire, shared, channel);
+        private GrantingHandler answers(Channel channel) {
+            return queueing ? new QueueingHandler(wire, shared, channel) : new GrantingHandler(wire, shared, channel);
         }
     }
 
     /** The state that all connections share. One thread serves them all, so it needs no locking. */
-    private static final class Shared {
-        final BareQueues<Turns> queues = new BareQueues<>();
-        private final Set<Answers> answered = new LinkedHashSet<>();
+    private static final class SharedState {
+        final BareQueues<QueueingHandler> queues = new BareQueues<>();
+        private final Set<GrantingHandler> unflushed = new LinkedHashSet<>();
         private long token;
 
         void flush() {
-            answered.forEach(Answers::flush);
-            answered.clear();
+            unflushed.forEach(GrantingHandler::flush);
+            unflushed.clear();
         }
     }
 
     /** Grants every request. It collects the replies to one read in one buffer, and flushes them together. */
-    private static class Answers extends ChannelInboundHandlerAdapter {
-        private static final int FIRST_BYTES = 512;
+    private static class GrantingHandler extends ChannelInboundHandlerAdapter {
+        private static final int INITIAL_BUFFER_BYTES = 512;
 
         final BareWire wire;
-        final Shared shared;
+        final SharedState shared;
         private final Channel channel;
         private @Nullable ByteBuf answers;
 
-        Answers(BareWire wire, Shared shared, Channel channel) {
+        GrantingHandler(BareWire wire, SharedState shared, Channel channel) {
             this.wire = wire;
             this.shared = shared;
             this.channel = channel;
@@ -112,8 +113,8 @@ public final class BareResponder {
 
         final void answer(Object request) {
             if (answers == null) {
-                answers = channel.alloc().directBuffer(FIRST_BYTES);
-                shared.answered.add(this);
+                answers = channel.alloc().directBuffer(INITIAL_BUFFER_BYTES);
+                shared.unflushed.add(this);
             }
             wire.answer(request, ++shared.token, answers);
         }
@@ -130,8 +131,8 @@ public final class BareResponder {
     }
 
     /** Grants an acquire only when the key's previous holder has released it. */
-    private static final class Turns extends Answers {
-        Turns(BareWire wire, Shared shared, Channel channel) {
+    private static final class QueueingHandler extends GrantingHandler {
+        QueueingHandler(BareWire wire, SharedState shared, Channel channel) {
             super(wire, shared, channel);
         }
 
@@ -139,11 +140,11 @@ public final class BareResponder {
         public void channelRead(ChannelHandlerContext context, Object request) {
             if (!wire.isAcquire(request)) {
                 answer(request);
-                BareQueues.Turn<Turns> next = shared.queues.giveBack(wire.keyOf(request));
+                BareQueues.Waiter<QueueingHandler> next = shared.queues.release(wire.keyOf(request));
                 if (next != null) {
-                    next.asker().answer(next.acquire());
+                    next.connection().answer(next.acquire());
                 }
-            } else if (shared.queues.take(wire.keyOf(request), new BareQueues.Turn<>(this, request))) {
+            } else if (shared.queues.tryAcquire(wire.keyOf(request), new BareQueues.Waiter<>(this, request))) {
                 answer(request);
             }
         }

@@ -78,7 +78,7 @@ final class ClusterComparison {
         }
         List<String> drifts = Steadiness.drifts(ours.speeds(), theirs.speeds(), warmUpRounds);
         if (drifts.isEmpty()) {
-            printFigures(warmUpRounds);
+            printResults(warmUpRounds);
         } else {
             drifts.forEach(System.err::println);
             System.err.println("bench: this run gives no ratio, because a side drifted. Repeat it on a quiet machine."
@@ -105,14 +105,14 @@ final class ClusterComparison {
         }
     }
 
-    private void printFigures(int warmUpRounds) {
+    private void printResults(int warmUpRounds) {
         List<Round> our = ours.roundsAfter(warmUpRounds);
         List<Round> their = theirs.roundsAfter(warmUpRounds);
         printMedianRound(ours, our);
         printMedianRound(theirs, their);
         printRatio("operations a second, ours to theirs", our, their, round -> round.load()
                 .opsPerSecond());
-        printRatio("processor time for an operation, theirs to ours", their, our, Round::micros);
+        printRatio("processor time per operation, theirs to ours", their, our, Round::micros);
     }
 
     private static void printMedianRound(Side side, List<Round> rounds) {
@@ -123,9 +123,9 @@ final class ClusterComparison {
         System.out.println(side.name() + ", median round: " + median);
     }
 
-    private static void printRatio(String what, List<Round> one, List<Round> other, ToDoubleFunction<Round> figure) {
+    private static void printRatio(String what, List<Round> one, List<Round> other, ToDoubleFunction<Round> metric) {
         List<Double> ratios = IntStream.range(0, one.size())
-                .mapToObj(i -> figure.applyAsDouble(one.get(i)) / figure.applyAsDouble(other.get(i)))
+                .mapToObj(i -> metric.applyAsDouble(one.get(i)) / metric.applyAsDouble(other.get(i)))
                 .toList();
         System.out.printf(
                 "%s, median of %d rounds: %.2f (%.2f to %.2f)%n",

@@ -24,7 +24,7 @@ interface ComparedLocks extends AutoCloseable {
         try {
             return answer.get();
         } catch (ExecutionException failure) {
-            throw new IllegalStateException("It was not done.", failure.getCause());
+            throw new IllegalStateException("The request failed.", failure.getCause());
         }
     }
 }

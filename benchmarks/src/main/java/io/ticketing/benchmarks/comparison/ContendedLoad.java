@@ -28,7 +28,7 @@ import org.HdrHistogram.Histogram;
 final class ContendedLoad implements AutoCloseable {
     static final int KEYS = 32;
     static final int THREADS = 64;
-    private static final int TURNS_PER_KEY = 1_250;
+    private static final int OPERATIONS_PER_KEY = 1_250;
     private static final Duration STALL_TIMEOUT = Duration.ofMinutes(2);
 
     private final ComparedLocks locks;
@@ -37,8 +37,8 @@ final class ContendedLoad implements AutoCloseable {
     private final ExecutorService threads =
             Executors.newFixedThreadPool(THREADS, Thread.ofVirtual().factory());
 
-    private final List<Integer> turns = new ArrayList<>();
-    private final AtomicLong nextTurn = new AtomicLong();
+    private final List<Integer> keyOrder = new ArrayList<>();
+    private final AtomicLong nextIndex = new AtomicLong();
     private final long[] counters = new long[KEYS];
     private final long[] tokens = new long[KEYS];
 
@@ -46,9 +46,9 @@ final class ContendedLoad implements AutoCloseable {
         this.locks = locks;
         this.nanoTime = nanoTime;
         for (int key = 0; key < KEYS; key++) {
-            turns.addAll(Collections.nCopies(TURNS_PER_KEY, key));
+            keyOrder.addAll(Collections.nCopies(OPERATIONS_PER_KEY, key));
         }
-        Collections.shuffle(turns, new Random(1));
+        Collections.shuffle(keyOrder, new Random(1));
     }
 
     /**
@@ -83,12 +83,12 @@ final class ContendedLoad implements AutoCloseable {
         CompletionService<Void> running = new ExecutorCompletionService<>(threads);
         for (int i = 0; i < THREADS; i++) {
             var _ = running.submit(() -> {
-                endedInTime.add(takeTurns(endNanos, latency));
+                endedInTime.add(operateUntil(endNanos, latency));
                 return null;
             });
         }
         awaitAll(running, length.plus(STALL_TIMEOUT));
-        if (Arrays.stream(counters).sum() != nextTurn.get()) {
+        if (Arrays.stream(counters).sum() != nextIndex.get()) {
             throw new IllegalStateException(locks.name() + " let two threads hold a key at once.");
         }
         return new Result(endedInTime.sum() * 1e9 / length.toNanos(), latency);
@@ -113,11 +113,11 @@ final class ContendedLoad implements AutoCloseable {
     }
 
     /** Returns how many of this thread's operations ended before {@code endNanos}. */
-    private long takeTurns(long endNanos, Histogram latency) throws InterruptedException {
+    private long operateUntil(long endNanos, Histogram latency) throws InterruptedException {
         long endedInTime = 0;
         long startNanos = nanoTime.getAsLong();
         while (startNanos - endNanos < 0) {
-            operate(turns.get((int) (nextTurn.getAndIncrement() % turns.size())));
+            operate(keyOrder.get((int) (nextIndex.getAndIncrement() % keyOrder.size())));
             long nowNanos = nanoTime.getAsLong();
             latency.recordValue(nowNanos - startNanos);
             endedInTime += nowNanos - endNanos < 0 ? 1 : 0;

@@ -21,10 +21,10 @@ final class EtcdLocks implements ComparedLocks {
     private static final int SIZE = 3;
     private static final int FIRST_CLIENT_PORT = 23_901;
     private static final int FIRST_PEER_PORT = 23_911;
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int STARTUP_TIMEOUT_SECONDS = 60;
     private static final long LEASE_SECONDS = 7_200;
 
-    private final Members members;
+    private final MemberProcesses members;
     private final Client client;
     /** There is one lease for each thread, because a lease can be in a lock's queue only once. */
     private final BlockingQueue<Long> leases = new ArrayBlockingQueue<>(ContendedLoad.THREADS);
@@ -32,16 +32,16 @@ final class EtcdLocks implements ComparedLocks {
     private final AtomicReferenceArray<Held> held = new AtomicReferenceArray<>(ContendedLoad.KEYS);
 
     /** The etcd key that represents a held lock, and its lease. */
-    private record Held(ByteSequence place, long lease) {}
+    private record Held(ByteSequence ownershipKey, long lease) {}
 
-    private EtcdLocks(Members members, Client client) {
+    private EtcdLocks(MemberProcesses members, Client client) {
         this.members = members;
         this.client = client;
     }
 
     /** Starts the nodes, and returns when they answer requests. */
     static EtcdLocks open(Path program, Path directory) throws IOException, InterruptedException {
-        Members members = new Members();
+        MemberProcesses members = new MemberProcesses();
         for (int i = 0; i < SIZE; i++) {
             members.start(new ProcessBuilder(command(program, directory, i)));
         }
@@ -80,12 +80,12 @@ final class EtcdLocks implements ComparedLocks {
             for (int i = 0; i < ContendedLoad.THREADS; i++) {
                 leases.add(client.getLeaseClient()
                         .grant(LEASE_SECONDS)
-                        .get(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                        .get(STARTUP_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                         .getID());
             }
         } catch (ExecutionException | TimeoutException notServed) {
             close();
-            throw new IOException("etcd does not serve; see that its ports are free.", notServed);
+            throw new IOException("etcd does not answer. Check that its ports are free.", notServed);
         }
     }
 
@@ -106,7 +106,7 @@ final class EtcdLocks implements ComparedLocks {
     @Override
     public void release(int key, long fencingToken) throws InterruptedException {
         Held mine = held.get(key);
-        var _ = ComparedLocks.await(client.getLockClient().unlock(mine.place()));
+        var _ = ComparedLocks.await(client.getLockClient().unlock(mine.ownershipKey()));
         leases.add(mine.lease());
     }
 

@@ -18,11 +18,11 @@ final class HazelcastLocks implements ComparedLocks {
     private static final List<String> OPTIONS =
             List.of("-Dhazelcast.logging.type=none", "-Dhazelcast.phone.home.enabled=false");
 
-    private final Members members;
+    private final MemberProcesses members;
     private final HazelcastInstance client;
     private final List<FencedLock> locks;
 
-    private HazelcastLocks(Members members, HazelcastInstance client) {
+    private HazelcastLocks(MemberProcesses members, HazelcastInstance client) {
         this.members = members;
         this.client = client;
         this.locks = IntStream.range(0, ContendedLoad.KEYS)
@@ -32,14 +32,14 @@ final class HazelcastLocks implements ComparedLocks {
 
     /** Starts the members, and returns when all are ready. */
     static HazelcastLocks open() throws IOException {
-        Members members = new Members();
+        MemberProcesses members = new MemberProcesses();
         List<Process> started = new ArrayList<>();
         for (int i = 0; i < ADDRESSES.size(); i++) {
             started.add(members.start(
                     ProcessBuilder.Redirect.PIPE, OPTIONS, HazelcastMember.class, Integer.toString(FIRST_PORT + i)));
         }
         for (Process member : started) {
-            Members.awaitReady(member);
+            MemberProcesses.awaitReady(member);
         }
         ClientConfig config = new ClientConfig().setClusterName(CLUSTER).setProperty("hazelcast.logging.type", "none");
         config.getNetworkConfig().setAddresses(ADDRESSES);

@@ -22,7 +22,7 @@ final class Side implements AutoCloseable {
 
     /** Starts a cluster. */
     @FunctionalInterface
-    interface Opening {
+    interface ClusterStarter {
         ComparedLocks open() throws IOException, InterruptedException;
     }
 
@@ -40,14 +40,14 @@ final class Side implements AutoCloseable {
         @Override
         public String toString() {
             return String.format(
-                    "%s; processor time for an operation %.0f µs: nodes %.0f, client %.0f",
+                    "%s; processor time per operation %.0f µs: nodes %.0f, client %.0f",
                     load, micros(), nodesMicros, clientMicros);
         }
     }
 
-    static Side of(Opening opening) throws IOException, InterruptedException {
+    static Side of(ClusterStarter starter) throws IOException, InterruptedException {
         List<ProcessHandle> before = ProcessHandle.current().descendants().toList();
-        ComparedLocks locks = opening.open();
+        ComparedLocks locks = starter.open();
         return new Side(
                 locks,
                 ProcessHandle.current()

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 /** Runs three Ticketing nodes in separate processes, with their logs synced to disk. */
 final class TicketingLocks implements ComparedLocks {
     private static final int FIRST_PORT = 23_225;
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(90);
     private static final int WAIT_SECONDS = 30;
     private static final int LEASE_SECONDS = 30;
 
@@ -46,7 +46,7 @@ final class TicketingLocks implements ComparedLocks {
         ClusterPlan plan = new ClusterPlan(3, List.of(WireVersion.V0_4), FIRST_PORT, directory, fingerprint);
         LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {});
         cluster.start();
-        cluster.awaitWhole(ObserverToken.NONE, PATIENCE);
+        cluster.awaitWhole(ObserverToken.NONE, STARTUP_TIMEOUT);
         return new TicketingLocks(cluster, NettyTicketingClient.open(plan.clientOptions()));
     }
 

@@ -22,9 +22,9 @@ final class ZooKeeperLocks implements ComparedLocks {
     private static final int FIRST_CLIENT_PORT = 23_801;
     private static final int FIRST_PEER_PORT = 23_811;
     private static final int FIRST_ELECTION_PORT = 23_821;
-    private static final int PATIENCE_SECONDS = 90;
+    private static final int STARTUP_TIMEOUT_SECONDS = 90;
 
-    private final Members members;
+    private final MemberProcesses members;
     private final CuratorFramework client;
     /**
      * Each thread has its own mutexes, as separate processes would. Threads that share a mutex all wake up at each
@@ -34,7 +34,7 @@ final class ZooKeeperLocks implements ComparedLocks {
     @SuppressWarnings("ThreadLocalUsage") // The mutexes belong to this client.
     private final ThreadLocal<List<Mutex>> mutexes;
 
-    private ZooKeeperLocks(Members members, CuratorFramework client) {
+    private ZooKeeperLocks(MemberProcesses members, CuratorFramework client) {
         this.members = members;
         this.client = client;
         this.mutexes = ThreadLocal.withInitial(() -> IntStream.range(0, ContendedLoad.KEYS)
@@ -51,7 +51,7 @@ final class ZooKeeperLocks implements ComparedLocks {
             super(client, path);
         }
 
-        long place() {
+        long sequenceNumber() {
             String path = getLockPath();
             return 1 + Long.parseLong(path.substring(path.lastIndexOf('-') + 1));
         }
@@ -60,23 +60,23 @@ final class ZooKeeperLocks implements ComparedLocks {
     /** Starts the nodes, and returns when the client is connected. */
     static ZooKeeperLocks open(Path directory) throws IOException, InterruptedException {
         ((Logger) LoggerFactory.getLogger("org.apache")).setLevel(Level.OFF);
-        Members members = new Members();
+        MemberProcesses members = new MemberProcesses();
         for (int i = 0; i < SIZE; i++) {
             members.start(
                     ProcessBuilder.Redirect.DISCARD,
                     List.of(),
                     QuorumPeerMain.class,
-                    configured(directory, i).toString());
+                    writeConfiguration(directory, i).toString());
         }
         CuratorFramework client =
                 CuratorFrameworkFactory.newClient(addresses(FIRST_CLIENT_PORT, ","), new RetryNTimes(100, 100));
         client.start();
-        if (!client.blockUntilConnected(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+        if (!client.blockUntilConnected(STARTUP_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             members.close();
-            throw new IOException("ZooKeeper does not serve; see that its ports are free.");
+            throw new IOException("ZooKeeper does not answer. Check that its ports are free.");
         }
         for (int key = 0; key < ContendedLoad.KEYS; key++) {
-            makeFolder(client, "/bench-" + key);
+            createParentNode(client, "/bench-" + key);
         }
         return new ZooKeeperLocks(members, client);
     }
@@ -85,17 +85,17 @@ final class ZooKeeperLocks implements ComparedLocks {
      * Creates a persistent parent node for a lock. ZooKeeper would delete Curator's own parent node when it is empty,
      * and the sequence numbers would start again.
      */
-    private static void makeFolder(CuratorFramework client, String path) {
-        told(() -> client.create().forPath(path).length());
+    private static void createParentNode(CuratorFramework client, String path) {
+        call(() -> client.create().forPath(path).length());
     }
 
-    private static String addresses(int firstPort, String between) {
+    private static String addresses(int firstPort, String separator) {
         return IntStream.range(0, SIZE)
                 .mapToObj(i -> "127.0.0.1:" + (firstPort + i))
-                .collect(Collectors.joining(between));
+                .collect(Collectors.joining(separator));
     }
 
-    private static Path configured(Path directory, int slot) throws IOException {
+    private static Path writeConfiguration(Path directory, int slot) throws IOException {
         Path data = Files.createDirectories(directory.resolve("zookeeper-" + slot));
         Files.writeString(data.resolve("myid"), Integer.toString(slot));
         String peers = IntStream.range(0, SIZE)
@@ -124,30 +124,30 @@ final class ZooKeeperLocks implements ComparedLocks {
 
     @Override
     public long acquire(int key) {
-        return told(() -> {
+        return call(() -> {
             Mutex mutex = mutexes.get().get(key);
             mutex.acquire();
-            return mutex.place();
+            return mutex.sequenceNumber();
         });
     }
 
     @Override
     public void release(int key, long fencingToken) {
-        told(() -> {
+        call(() -> {
             mutexes.get().get(key).release();
             return fencingToken;
         });
     }
 
-    private interface Asking {
-        long ask() throws Exception;
+    private interface CuratorCall {
+        long run() throws Exception;
     }
 
-    private static long told(Asking asking) {
+    private static long call(CuratorCall request) {
         try {
-            return asking.ask();
+            return request.run();
         } catch (Exception failure) {
-            throw new IllegalStateException("ZooKeeper did not do it.", failure);
+            throw new IllegalStateException("The ZooKeeper request failed.", failure);
         }
     }
 

@@ -33,7 +33,7 @@ final class ChangingServer {
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
         long[] last = {0};
         var _ = timer.scheduleAtFixedRate(
-                () -> passBy(client, KeySet.of(Key.of("visitor:" + ++last[0])), timer),
+                () -> holdBriefly(client, KeySet.of(Key.of("visitor:" + ++last[0])), timer),
                 0,
                 NEW_KEYS_EVERY_MILLIS,
                 TimeUnit.MILLISECONDS);
@@ -42,7 +42,7 @@ final class ChangingServer {
         Runtime.getRuntime().halt(0);
     }
 
-    private static void passBy(NettyTicketingClient client, KeySet key, ScheduledExecutorService timer) {
+    private static void holdBriefly(NettyTicketingClient client, KeySet key, ScheduledExecutorService timer) {
         var _ = client.acquire(new AcquireRequest(key, 0, 60, 1)).thenAccept(outcome -> {
             if (outcome instanceof AcquireOutcome.Granted(long token)) {
                 var _ = timer.schedule(

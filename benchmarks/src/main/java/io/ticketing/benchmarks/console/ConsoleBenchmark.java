@@ -1,9 +1,9 @@
 package io.ticketing.benchmarks.console;
 
-import static io.ticketing.benchmarks.console.BenchedConsole.await;
-import static io.ticketing.benchmarks.console.BenchedConsole.onFx;
-import static io.ticketing.benchmarks.console.BenchedConsole.option;
-import static io.ticketing.benchmarks.console.BenchedConsole.press;
+import static io.ticketing.benchmarks.console.ConsoleHarness.await;
+import static io.ticketing.benchmarks.console.ConsoleHarness.onFx;
+import static io.ticketing.benchmarks.console.ConsoleHarness.option;
+import static io.ticketing.benchmarks.console.ConsoleHarness.press;
 
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.fx.FxBridge;
@@ -33,34 +33,34 @@ final class ConsoleBenchmark {
     private static final double MEGABYTE = 1 << 20;
     private static final Pattern ADDRESS = Pattern.compile("127\\.0\\.0\\.1:[0-9]+");
 
-    private final ScreenThread screen = new ScreenThread();
+    private final FxThreadMeter meter = new FxThreadMeter();
     private final long endNanos;
-    private final Duration each;
+    private final Duration timePerView;
 
     private ConsoleBenchmark(double minutes, double secondsEach) {
-        this.each = Duration.ofMillis(Math.round(secondsEach * 1_000));
+        this.timePerView = Duration.ofMillis(Math.round(secondsEach * 1_000));
         this.endNanos = System.nanoTime() + Math.round(minutes * 60e9);
     }
 
     public static void main(String[] arguments) throws Exception {
         double minutes = option(List.of(arguments), "--minutes", 0);
         double secondsEach = option(List.of(arguments), "--seconds", 8);
-        BenchedConsole.launch(100_000, 10_000, console -> new ConsoleBenchmark(minutes, secondsEach).measure(console));
+        ConsoleHarness.launch(100_000, 10_000, console -> new ConsoleBenchmark(minutes, secondsEach).measure(console));
     }
 
-    private void measure(BenchedConsole console) throws Exception {
+    private void measure(ConsoleHarness console) throws Exception {
         console.fillForm();
         console.connect();
         ConsoleWindow window = console.window();
         onFx(() -> {
-            screen.start();
-            window.keys().selectedKeyProperty().set(CrowdedServer.CROWDED);
+            meter.start();
+            window.keys().selectedKeyProperty().set(CrowdedServer.CONTENDED_KEY);
             return null;
         });
-        Thread.sleep(each.multipliedBy(4));
+        Thread.sleep(timePerView.multipliedBy(4));
         System.out.println(
-                "view           busy  frames/s  cpu a frame  longest cpu    longest  heap after GC  said of what is left out");
-        DiagnosisPace pace = new DiagnosisPace(window.insights());
+                "view           busy  frames/s  cpu a frame  longest cpu    longest  heap after GC  warnings about missed events");
+        DiagnosisMeter pace = new DiagnosisMeter(window.insights());
         do {
             round(window);
             System.out.println(pace.report());
@@ -68,11 +68,11 @@ final class ConsoleBenchmark {
     }
 
     private void round(ConsoleWindow window) throws Exception {
-        for (Node way : onFx(() -> window.lookupAll(".rail .toggle-button"))) {
-            measure(way.getId().substring("rail-".length()), window, () -> {
-                ((ToggleButton) way).fire();
+        for (Node button : onFx(() -> window.lookupAll(".rail .toggle-button"))) {
+            measure(button.getId().substring("rail-".length()), window, () -> {
+                ((ToggleButton) button).fire();
                 window.applyCss();
-                askForTheCrowdedKey(window);
+                showContendedKey(window);
                 press("#heat-hour");
             });
         }
@@ -81,10 +81,10 @@ final class ConsoleBenchmark {
             press("#overview-wall");
         });
         FxBridge.later(() -> press("#wall-close"));
-        measureAClass(window);
+        measureClass(window);
     }
 
-    private void measureAClass(ConsoleWindow window) throws Exception {
+    private void measureClass(ConsoleWindow window) throws Exception {
         for (String button : List.of("#rail-learn", "#learn-class", "#class-start")) {
             onFx(Executors.callable(() -> {
                 press(button);
@@ -94,7 +94,7 @@ final class ConsoleBenchmark {
         Matcher address = ADDRESS.matcher("");
         await(() -> address.reset(onFx(() -> ((Labeled) window.lookup("#class-status")).getText()))
                 .find());
-        try (Learners _ = new Learners(address.group())) {
+        try (SimulatedClass _ = new SimulatedClass(address.group())) {
             await(() -> onFx(() -> String.valueOf(window.lookup("#stage").getAccessibleText()))
                     .endsWith("29 waiting"));
             measure("class of 30", window, () -> {});
@@ -104,20 +104,20 @@ final class ConsoleBenchmark {
 
     private void measure(String view, ConsoleWindow window, Runnable open) throws Exception {
         onFx(Executors.callable(open));
-        Thread.sleep(each.dividedBy(3));
-        onFx(Executors.callable(screen::reset));
-        Thread.sleep(each);
-        report(view, onFx(screen::measured), onFx(() -> leftOut(window)));
+        Thread.sleep(timePerView.dividedBy(3));
+        onFx(Executors.callable(meter::reset));
+        Thread.sleep(timePerView);
+        report(view, onFx(meter::statistics), onFx(() -> missedEventWarnings(window)));
     }
 
-    private static void askForTheCrowdedKey(ConsoleWindow window) {
+    private static void showContendedKey(ConsoleWindow window) {
         if (window.lookup("#timeline-subject") instanceof TextField subject) {
-            subject.setText(CrowdedServer.CROWDED.text());
+            subject.setText(CrowdedServer.CONTENDED_KEY.text());
             subject.fireEvent(new ActionEvent());
         }
     }
 
-    private static void report(String view, ScreenThread.Measured measured, String leftOut) {
+    private static void report(String view, FxThreadMeter.Statistics measured, String missedEventWarnings) {
         System.gc();
         System.out.printf(
                 "%-12s %4.1f %%  %8.0f  %8.1f ms  %8.0f ms  %6.0f ms  %10.0f MB  %s%n",
@@ -128,11 +128,11 @@ final class ConsoleBenchmark {
                 measured.longestCpuMillis(),
                 measured.longestMillis(),
                 ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() / MEGABYTE,
-                leftOut);
+                missedEventWarnings);
     }
 
     /** Returns the warnings about missed events that the window currently shows. */
-    private static String leftOut(ConsoleWindow window) {
+    private static String missedEventWarnings(ConsoleWindow window) {
         String warnings = window.lookupAll(".warning-text").stream()
                 .filter(Label.class::isInstance)
                 .map(node -> ((Labeled) node).getText())

@@ -32,26 +32,26 @@ import java.util.concurrent.atomic.AtomicLongArray;
 final class CrowdedServer {
 
     static final int WAITERS = 200;
-    static final Key CROWDED = Key.of("crowded");
+    static final Key CONTENDED_KEY = Key.of("crowded");
 
-    private static final int EVENTS_A_CHANGE = 4;
+    private static final int EVENTS_PER_CHANGE = 4;
     private static final int STEP_MILLIS = 10;
     private static final int LONG_SECONDS = 65_000;
-    private static final int MAX_UNDER_WAY = 1_000;
+    private static final int MAX_IN_FLIGHT = 1_000;
 
     private final OwnerSource owners = new OwnerSource(new Random(1));
     private final Random random = new Random(2);
     private final AtomicLongArray tokens;
     private final int changesPerSecond;
-    private final Semaphore places = new Semaphore(MAX_UNDER_WAY);
-    private final ScheduledExecutorService pace = Executors.newSingleThreadScheduledExecutor();
+    private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final HostPort address;
     private final TicketingClient client;
 
     private CrowdedServer(HostPort address, int keys, int eventsPerSecond) {
         // The key with the waiters counts as one of the keys.
         this.tokens = new AtomicLongArray(keys - 1);
-        this.changesPerSecond = eventsPerSecond / EVENTS_A_CHANGE;
+        this.changesPerSecond = eventsPerSecond / EVENTS_PER_CHANGE;
         this.address = address;
         this.client = NettyTicketingClient.open(ClientOptions.to(address));
     }
@@ -75,26 +75,26 @@ final class CrowdedServer {
 
     private void begin() throws InterruptedException {
         for (int i = 0; i < tokens.length(); i++) {
-            places.acquire();
-            acquire(i).whenComplete((_, _) -> places.release());
+            inFlight.acquire();
+            acquire(i).whenComplete((_, _) -> inFlight.release());
         }
-        places.acquire(MAX_UNDER_WAY);
-        places.release(MAX_UNDER_WAY);
+        inFlight.acquire(MAX_IN_FLIGHT);
+        inFlight.release(MAX_IN_FLIGHT);
         TicketingClient crowd = NettyTicketingClient.open(ClientOptions.to(address));
         for (int i = 0; i <= WAITERS; i++) {
-            want(crowd);
+            contend(crowd);
         }
-        var _ = pace.scheduleAtFixedRate(this::change, STEP_MILLIS, STEP_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = timer.scheduleAtFixedRate(this::change, STEP_MILLIS, STEP_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void change() {
         for (int i = 0; i < changesPerSecond * STEP_MILLIS / 1_000; i++) {
             int key = random.nextInt(tokens.length());
             long token = tokens.getAndSet(key, 0);
-            if (token != 0 && places.tryAcquire()) {
+            if (token != 0 && inFlight.tryAcquire()) {
                 var _ = client.release(new ReleaseRequest(keyOf(key), token))
                         .thenCompose(_ -> acquire(key))
-                        .whenComplete((_, _) -> places.release());
+                        .whenComplete((_, _) -> inFlight.release());
             }
         }
     }
@@ -115,13 +115,13 @@ final class CrowdedServer {
     /**
      * Acquires the contended key, holds it for a second and queues again, so that the number of waiters stays constant.
      */
-    private void want(TicketingClient crowd) {
-        var _ = crowd.acquire(new AcquireRequest(KeySet.of(CROWDED), LONG_SECONDS, LONG_SECONDS, owners.next()))
+    private void contend(TicketingClient crowd) {
+        var _ = crowd.acquire(new AcquireRequest(KeySet.of(CONTENDED_KEY), LONG_SECONDS, LONG_SECONDS, owners.next()))
                 .thenAcceptAsync(
                         outcome -> {
                             if (outcome instanceof AcquireOutcome.Granted(long token)) {
-                                want(crowd);
-                                var _ = crowd.release(new ReleaseRequest(KeySet.of(CROWDED), token));
+                                contend(crowd);
+                                var _ = crowd.release(new ReleaseRequest(KeySet.of(CONTENDED_KEY), token));
                             }
                         },
                         CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));

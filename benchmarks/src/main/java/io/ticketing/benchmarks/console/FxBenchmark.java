@@ -198,16 +198,16 @@ public final class FxBenchmark extends Application {
             Thread.sleep(WARM_UP_SECONDS * 1_000L);
             changeToPulse.reset();
             long framesBefore = frames;
-            long cpuBefore = ScreenThread.cpuNanos();
+            long cpuBefore = FxThreadMeter.cpuNanos();
             long wallBefore = System.nanoTime();
             Thread.sleep(MEASURED_SECONDS * 1_000L);
             long wall = System.nanoTime() - wallBefore;
-            double busy = 100.0 * (ScreenThread.cpuNanos() - cpuBefore) / wall;
+            double busy = 100.0 * (FxThreadMeter.cpuNanos() - cpuBefore) / wall;
             double rate = (frames - framesBefore) / (wall / 1e9);
             System.out.printf("keys %,d, changes/s %,d, sorted by lease left%n", KEYS, CHANGES_PER_SECOND);
             System.out.printf("JavaFX thread busy %.1f %%, %.0f frames/s%n", busy, rate);
             System.out.printf(
-                    "change to pulse p50 %.1f ms, p99 %.1f ms, max %.1f ms (plus up to 40 ms in the server's tick)%n",
+                    "change to pulse p50 %.1f ms, p99 %.1f ms, max %.1f ms (a server adds up to 40 ms of batching)%n",
                     changeToPulse.getValueAtPercentile(50) / 1e6,
                     changeToPulse.getValueAtPercentile(99) / 1e6,
                     changeToPulse.getMaxValue() / 1e6);

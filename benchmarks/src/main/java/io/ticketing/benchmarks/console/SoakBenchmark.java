@@ -32,14 +32,14 @@ final class SoakBenchmark {
         long seconds =
                 Math.max(SAMPLES, Math.round(60 * Double.parseDouble(arguments.length == 0 ? "30" : arguments[0])));
         Process server = startServer();
-        List<Footprint> taken = new ArrayList<>();
-        Thread sampler = Thread.ofPlatform().daemon().name("soak").start(() -> sample(seconds, taken));
-        boolean shown =
-                ConsoleLauncher.launch(where(server, seconds), new ConsoleSecrets(Tokens.NONE, Optional.empty()));
+        List<ResourceUsage> samples = new ArrayList<>();
+        Thread sampler = Thread.ofPlatform().daemon().name("soak").start(() -> sample(seconds, samples));
+        boolean shown = ConsoleLauncher.launch(
+                consoleArguments(server, seconds), new ConsoleSecrets(Tokens.NONE, Optional.empty()));
         sampler.interrupt();
         sampler.join();
         server.destroy();
-        System.exit(shown && verdict(taken) ? 0 : 1);
+        System.exit(shown && verdict(samples) ? 0 : 1);
     }
 
     private static Process startServer() throws IOException {
@@ -48,18 +48,18 @@ final class SoakBenchmark {
                 .start();
     }
 
-    private static List<String> where(Process server, long seconds) throws IOException {
-        String[] words = new BufferedReader(new InputStreamReader(server.getInputStream(), StandardCharsets.UTF_8))
+    private static List<String> consoleArguments(Process server, long seconds) throws IOException {
+        String[] fields = new BufferedReader(new InputStreamReader(server.getInputStream(), StandardCharsets.UTF_8))
                 .readLine()
                 .split(" ", -1);
         return List.of(
-                "--client=" + words[1],
-                "--observer=" + words[2],
+                "--client=" + fields[1],
+                "--observer=" + fields[2],
                 "--settings=" + Files.createTempDirectory("soak").resolve("console.json"),
                 "--seconds=" + (seconds + 10));
     }
 
-    private static void sample(long seconds, List<Footprint> taken) {
+    private static void sample(long seconds, List<ResourceUsage> samples) {
         long every = TimeUnit.SECONDS.toMillis(seconds) / SAMPLES;
         try {
             while (Window.getWindows().isEmpty()) {
@@ -71,9 +71,9 @@ final class SoakBenchmark {
                 long passed = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begun);
                 Thread.sleep(Math.max(0, i * every - passed));
                 String view = VIEWS.get(i % VIEWS.size());
-                FxBridge.later(() -> lookAt(view));
-                Footprint now = Footprint.take(i * every / 1_000);
-                taken.add(now);
+                FxBridge.later(() -> openView(view));
+                ResourceUsage now = ResourceUsage.take(i * every / 1_000);
+                samples.add(now);
                 System.out.printf(
                         "| %.1f | %.1f MB | %d | %d |%n",
                         now.second() / 60.0, now.heapMb(), now.threads(), now.files());
@@ -84,7 +84,7 @@ final class SoakBenchmark {
     }
 
     /** Opens a view and selects a key, as an operator would. */
-    private static void lookAt(String view) {
+    private static void openView(String view) {
         for (Window window : List.copyOf(Window.getWindows())) {
             if (window.getScene().getRoot() instanceof ConsoleWindow console) {
                 console.open(view);
@@ -95,8 +95,8 @@ final class SoakBenchmark {
         }
     }
 
-    private static boolean verdict(List<Footprint> taken) {
-        Optional<String> growth = Footprint.growth(taken);
+    private static boolean verdict(List<ResourceUsage> samples) {
+        Optional<String> growth = ResourceUsage.growth(samples);
         System.out.println(growth.orElse("Nothing has grown."));
         return growth.isEmpty();
     }

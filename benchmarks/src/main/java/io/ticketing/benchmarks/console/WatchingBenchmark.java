@@ -1,8 +1,8 @@
 package io.ticketing.benchmarks.console;
 
-import static io.ticketing.benchmarks.console.BenchedConsole.await;
-import static io.ticketing.benchmarks.console.BenchedConsole.onFx;
-import static io.ticketing.benchmarks.console.BenchedConsole.option;
+import static io.ticketing.benchmarks.console.ConsoleHarness.await;
+import static io.ticketing.benchmarks.console.ConsoleHarness.onFx;
+import static io.ticketing.benchmarks.console.ConsoleHarness.option;
 
 import io.ticketing.app.fx.FxBridge;
 import io.ticketing.app.threshold.Alarm;
@@ -25,18 +25,18 @@ import javafx.scene.control.TextField;
  * Run it with {@code ./bench watching}.
  */
 final class WatchingBenchmark {
-    private final ScreenThread screen = new ScreenThread();
-    private final BenchedConsole console;
+    private final FxThreadMeter meter = new FxThreadMeter();
+    private final ConsoleHarness console;
     private final KeysViewModel keys;
 
-    private WatchingBenchmark(BenchedConsole console) {
+    private WatchingBenchmark(ConsoleHarness console) {
         this.console = console;
         this.keys = console.window().keys();
     }
 
     public static void main(String[] arguments) throws Exception {
         List<String> options = List.of(arguments);
-        BenchedConsole.launch(
+        ConsoleHarness.launch(
                 (int) option(options, "--keys", 1_000_000), (int) option(options, "--events", 800), console -> {
                     console.fillForm();
                     Thread.sleep(Math.round(1_000 * option(options, "--after", 4)));
@@ -45,13 +45,13 @@ final class WatchingBenchmark {
     }
 
     private void measure(long watchMillis) throws Exception {
-        FxBridge.later(screen::start);
-        System.out.println("step            took    busy  longest cpu    longest  most resident");
+        FxBridge.later(meter::start);
+        System.out.println("step            took    busy  longest cpu    longest  peak resident");
         Future<?> reading = Executors.newVirtualThreadPerTaskExecutor().submit(() -> {
             await(WatchingBenchmark::isReadingHistory);
             return null;
         });
-        step("first table", BenchedConsole::connect);
+        step("first table", ConsoleHarness::connect);
         step("history", _ -> {
             reading.get();
             await(() -> !isReadingHistory());
@@ -63,7 +63,7 @@ final class WatchingBenchmark {
         });
         step("sort", _ -> {
             FxBridge.later(() -> keys.sortBy("KEY", true));
-            await(() -> onFx(() -> keys.shown().getLast().key().equals(CrowdedServer.CROWDED)));
+            await(() -> onFx(() -> keys.shown().getLast().key().equals(CrowdedServer.CONTENDED_KEY)));
         });
         step("filter", _ -> {
             FxBridge.later(() -> ((TextField) console.window().lookup("#key-filter")).setText("crowded"));
@@ -71,15 +71,15 @@ final class WatchingBenchmark {
         });
         System.out.printf(
                 "%d keys, heap after GC %.0f MiB, alarms: %s%n",
-                onFx(keys.totalProperty()::get), Footprint.take(0).heapMb(), alarms());
+                onFx(keys.totalProperty()::get), ResourceUsage.take(0).heapMb(), alarms());
     }
 
-    private void step(String name, BenchedConsole.Measurement work) throws Exception {
-        onFx(Executors.callable(screen::reset));
+    private void step(String name, ConsoleHarness.Measurement work) throws Exception {
+        onFx(Executors.callable(meter::reset));
         long startNanos = System.nanoTime();
         work.run(console);
         double seconds = (System.nanoTime() - startNanos) / 1e9;
-        ScreenThread.Measured measured = onFx(screen::measured);
+        FxThreadMeter.Statistics measured = onFx(meter::statistics);
         System.out.printf(
                 "%-12s %5.2f s  %4.0f %%  %8.0f ms  %6.0f ms  %13s%n",
                 name,
@@ -87,7 +87,7 @@ final class WatchingBenchmark {
                 measured.busyPercent(),
                 measured.longestCpuMillis(),
                 measured.longestMillis(),
-                mostResident());
+                peakResidentMemory());
     }
 
     private static boolean isReadingHistory() {
@@ -97,7 +97,7 @@ final class WatchingBenchmark {
     }
 
     /** Returns the peak resident memory of this process. Only Linux reports it. */
-    private static String mostResident() throws IOException {
+    private static String peakResidentMemory() throws IOException {
         Path status = Path.of("/proc/self/status");
         return (Files.exists(status) ? Files.readAllLines(status) : List.<String>of())
                 .stream()

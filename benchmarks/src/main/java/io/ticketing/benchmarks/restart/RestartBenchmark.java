@@ -35,11 +35,11 @@ import java.util.stream.LongStream;
  */
 final class RestartBenchmark {
     private static final int FIRST_PORT = 23_325;
-    private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(90);
     private static final int RESTARTS = 5;
     private static final int FAILOVERS = 3;
-    private static final int AT_ONCE = 1_000;
-    private static final int LONGEST_LEASE_SECONDS = 250;
+    private static final int BATCH_SIZE = 1_000;
+    private static final int MAX_LEASE_SECONDS = 250;
     private static final long MILLION = 1_000_000;
     /**
      * The log of this many operations is larger than a snapshot of a million keys, so every node writes a snapshot
@@ -59,29 +59,29 @@ final class RestartBenchmark {
 
     public static void main(String[] arguments) throws Exception {
         Path directory = Files.createTempDirectory("ticketing-bench-");
-        System.out.println("The nodes' data is in " + directory + "; remove it when you have seen it.");
+        System.out.println("The nodes' data is in " + directory + ". Delete it when you no longer need it.");
         new RestartBenchmark(directory).run(arguments.length == 0 ? "10" : arguments[0]);
     }
 
-    private void run(String wanted) throws IOException, InterruptedException {
+    private void run(String mode) throws IOException, InterruptedException {
         try (cluster) {
             cluster.start();
-            cluster.awaitWhole(ObserverToken.NONE, PATIENCE);
-            if (wanted.equals("held")) {
-                long firstLeaseEnds = System.nanoTime() + TimeUnit.SECONDS.toNanos(LONGEST_LEASE_SECONDS);
+            cluster.awaitWhole(ObserverToken.NONE, STARTUP_TIMEOUT);
+            if (mode.equals("held")) {
+                long firstLeaseEnds = System.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_LEASE_SECONDS);
                 // The server allows a million keys, and the load needs some of them.
-                hold(0, MILLION - AT_ONCE);
+                hold(0, MILLION - BATCH_SIZE);
                 load(OPERATIONS_FOR_A_SNAPSHOT);
-                hold(MILLION - AT_ONCE, MILLION);
+                hold(MILLION - BATCH_SIZE, MILLION);
                 report("with 1,000,000 held keys");
                 failOver();
-                refill(cluster.node(0));
+                restartWithoutData(cluster.node(0));
                 if (System.nanoTime() > firstLeaseEnds) {
                     throw new IllegalStateException(
-                            "Leases ended during the run, which does not count. Try a quieter machine.");
+                            "Leases expired during the run, so its results are invalid. Try a quieter machine.");
                 }
             } else {
-                long operations = Long.parseLong(wanted) * MILLION;
+                long operations = Long.parseLong(mode) * MILLION;
                 load(operations / 1_000);
                 report("after %,d acquires and releases".formatted(operations / 1_000));
                 load(operations - operations / 1_000);
@@ -92,12 +92,12 @@ final class RestartBenchmark {
 
     private void hold(long from, long until) {
         try (NettyTicketingClient open = NettyTicketingClient.open(client)) {
-            for (long first = from; first < until; first += AT_ONCE) {
-                var asked = LongStream.range(first, first + AT_ONCE)
+            for (long first = from; first < until; first += BATCH_SIZE) {
+                var outcomes = LongStream.range(first, first + BATCH_SIZE)
                         .mapToObj(i -> open.acquire(
-                                new AcquireRequest(KeySet.of(Key.of("orders/" + i)), 30, LONGEST_LEASE_SECONDS, i + 1)))
+                                new AcquireRequest(KeySet.of(Key.of("orders/" + i)), 30, MAX_LEASE_SECONDS, i + 1)))
                         .toList();
-                for (var outcome : asked) {
+                for (var outcome : outcomes) {
                     if (!(outcome.join() instanceof AcquireOutcome.Granted)) {
                         throw new IllegalStateException("Not granted: " + outcome.join());
                     }
@@ -109,7 +109,7 @@ final class RestartBenchmark {
     private void load(long operations) throws InterruptedException {
         try (NettyTicketingClient open = NettyTicketingClient.open(client)) {
             long start = System.nanoTime();
-            Duration longestGap = ManyKeys.run(open, operations);
+            Duration longestGap = UncontendedLoad.run(open, operations);
             System.out.printf(
                     "%,d acquires and releases in %.0f s, at most %,d ms without a grant%n",
                     operations, (System.nanoTime() - start) / 1e9, longestGap.toMillis());
@@ -161,7 +161,7 @@ final class RestartBenchmark {
     }
 
     /** Restarts the node without its data, so that it needs the leader's snapshot. */
-    private void refill(LocalNode node) throws IOException, InterruptedException {
+    private void restartWithoutData(LocalNode node) throws IOException, InterruptedException {
         kill(node);
         Path directory = cluster.plan().directory();
         Files.move(directory.resolve("node-" + node.slot()), directory.resolve("lost"));
@@ -179,7 +179,7 @@ final class RestartBenchmark {
         kill(node);
         long start = System.nanoTime();
         node.start();
-        cluster.awaitWhole(ObserverToken.NONE, PATIENCE);
+        cluster.awaitWhole(ObserverToken.NONE, STARTUP_TIMEOUT);
         return (System.nanoTime() - start) / 1_000_000;
     }
 }

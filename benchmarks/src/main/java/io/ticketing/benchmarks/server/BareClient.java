@@ -53,7 +53,7 @@ final class BareClient implements AutoCloseable {
         out.flush();
         for (int i = 0; i < count; i++) {
             byte[] key = freeKey(i);
-            long token = granted(key);
+            long token = readGrant(key);
             out.write('R');
             out.writeLong(token);
             out.write(key);
@@ -84,7 +84,7 @@ final class BareClient implements AutoCloseable {
             }
             out.flush();
             for (byte[] key : keys) {
-                var _ = granted(key);
+                var _ = readGrant(key);
             }
         }
     }
@@ -104,8 +104,8 @@ final class BareClient implements AutoCloseable {
         return ("orders/" + (100_000_000 + number) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
-    private byte[] freeKey(int ahead) {
-        return ("free/" + (operations + ahead) % FREE_KEYS + "\n").getBytes(StandardCharsets.UTF_8);
+    private byte[] freeKey(int offset) {
+        return ("free/" + (operations + offset) % FREE_KEYS + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     private void acquire(byte[] key, int leaseSeconds) throws IOException {
@@ -116,7 +116,7 @@ final class BareClient implements AutoCloseable {
         out.write(key);
     }
 
-    private long granted(byte[] key) throws IOException {
+    private long readGrant(byte[] key) throws IOException {
         expect('A');
         long token = in.readLong();
         in.skipNBytes((long) Long.BYTES + key.length);
@@ -126,7 +126,7 @@ final class BareClient implements AutoCloseable {
     private void expect(char opcode) throws IOException {
         char found = (char) in.readByte();
         if (found != opcode) {
-            throw new IOException("The server answered " + found + " in place of " + opcode + ".");
+            throw new IOException("The server answered " + found + " instead of " + opcode + ".");
         }
     }
 

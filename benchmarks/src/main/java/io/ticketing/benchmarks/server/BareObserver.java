@@ -36,7 +36,7 @@ final class BareObserver implements AutoCloseable {
      * Waits for the first snapshot, and then discards all further bytes in the background. A real observer receives a
      * snapshot only once, so its cost must stay out of the short measurement that follows.
      */
-    void follow() throws IOException {
+    void awaitSnapshot() throws IOException {
         ObserverReply reply;
         do {
             reply = ObserverReply.parseDelimitedFrom(socket.getInputStream());
@@ -52,7 +52,7 @@ final class BareObserver implements AutoCloseable {
     public void close() throws IOException {
         try (socket) {
             if (reading.isDone()) {
-                throw new IOException("The server dropped an observer, so the measurement is void.");
+                throw new IOException("The server disconnected an observer, so this measurement is invalid.");
             }
         }
     }

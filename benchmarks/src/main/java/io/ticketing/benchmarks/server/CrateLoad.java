@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * @param workload the subcommand of the program in {@code resources/demo/rust}
  */
 record CrateLoad(String workload) implements LockLoad {
-    private static final int LIMIT_SECONDS = 120;
+    private static final int TIMEOUT_SECONDS = 120;
 
     /** {@code ./bench} builds this program with cargo. */
     private static final Path PROGRAM =
@@ -35,8 +35,8 @@ record CrateLoad(String workload) implements LockLoad {
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         try {
-            if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
-                throw new IOException("The Rust client did not finish within " + LIMIT_SECONDS + " seconds.");
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                throw new IOException("The Rust client did not finish within " + TIMEOUT_SECONDS + " seconds.");
             }
             String output = process.inputReader().readAllAsString();
             if (process.exitValue() != 0) {

@@ -25,9 +25,9 @@ final class DataDirectoryBenchmark {
         List<Workload.Result> inMemory = new ArrayList<>();
         List<Workload.Result> onDisk = new ArrayList<>();
         Ratios ratios = new Ratios();
-        try (BenchedServers servers = new BenchedServers()) {
-            HostPort plain = servers.ours(WIRE, "--observer", "off");
-            HostPort durable = servers.ours(WIRE, "--observer", "off", "--data-dir", data.toString());
+        try (ServerProcesses servers = new ServerProcesses()) {
+            HostPort plain = servers.startServer(WIRE, "--observer", "off");
+            HostPort durable = servers.startServer(WIRE, "--observer", "off", "--data-dir", data.toString());
             for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
                 Workload.Result without = Workload.run(plain, KEYS, true);
                 Workload.Result with = Workload.run(durable, KEYS, true);

@@ -22,7 +22,7 @@ record Estimate(double median, double low, double high) {
     /**
      * Returns "yes" if the whole interval is above the goal, "no" if it is below, and otherwise asks for more rounds.
      */
-    String verdictOnAbove(double goal) {
+    String verdictIfAbove(double goal) {
         if (low > goal) {
             return "yes";
         }

@@ -41,12 +41,12 @@ final class GrowingServer implements AutoCloseable {
     GrowingServer(MeasuredProcess process, Dimension dimension) throws IOException {
         this.process = process;
         this.dimension = dimension;
-        this.address = serveWithRoom(process);
+        this.address = serveWithRaisedLimits(process);
         connect().hold(0, dimension == Dimension.WAITERS ? WAITED_KEYS : 0);
         growTo(dimension.smallest);
     }
 
-    static HostPort serveWithRoom(MeasuredProcess process) throws IOException {
+    static HostPort serveWithRaisedLimits(MeasuredProcess process) throws IOException {
         return process.serve("--limit keys", "1001000", "--limit waiters", "100000")
                 .clients();
     }
@@ -78,8 +78,8 @@ final class GrowingServer implements AutoCloseable {
         size = wanted;
     }
 
-    Turn operate(Duration least) throws Exception {
-        return process.measure(least, () -> clients.getFirst().operate(IN_FLIGHT));
+    Sample operate(Duration minDuration) throws Exception {
+        return process.measure(minDuration, () -> clients.getFirst().operate(IN_FLIGHT));
     }
 
     private BareClient connect() throws IOException {

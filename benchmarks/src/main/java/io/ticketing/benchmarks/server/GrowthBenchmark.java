@@ -17,7 +17,7 @@ import java.util.TreeMap;
  */
 final class GrowthBenchmark {
     private static final Duration WARM_UP = Duration.ofSeconds(2);
-    private static final Duration TURN = Duration.ofMillis(60);
+    private static final Duration SAMPLE_LENGTH = Duration.ofMillis(60);
     private static final int ROUNDS = 30;
     private static final int LEASES = 1_000_000;
     private static final long SECOND = 1_000_000_000L;
@@ -31,7 +31,7 @@ final class GrowthBenchmark {
             for (Dimension dimension : Dimension.values()) {
                 all.add(grow(dimension, small, large));
             }
-            GrowthReport report = new GrowthReport(all, operateWhileLeasesEnd(large));
+            GrowthReport report = new GrowthReport(all, longestOperationWhileLeasesExpire(large));
             System.out.print(report.markdown());
             if (List.of(arguments).contains("--write")) {
                 report.writeInto(Path.of("../docs"));
@@ -41,17 +41,20 @@ final class GrowthBenchmark {
 
     private static GrowthReport.Series grow(Dimension dimension, MeasuredProcess small, MeasuredProcess large)
             throws Exception {
-        try (GrowingServer staying = new GrowingServer(small, dimension);
+        try (GrowingServer baseline = new GrowingServer(small, dimension);
                 GrowingServer growing = new GrowingServer(large, dimension)) {
-            var _ = Rounds.run(1, () -> growing.operate(WARM_UP), () -> staying.operate(WARM_UP));
+            var _ = PairedSamples.run(1, () -> growing.operate(WARM_UP), () -> baseline.operate(WARM_UP));
             long bytesBefore = large.memoryBytes("smallest");
             // Measuring the memory runs a garbage collection, which shrinks the heap. Both servers must get the same
             // treatment.
             var _ = small.memoryBytes("smallest");
-            NavigableMap<Integer, Rounds> bySize = new TreeMap<>();
+            NavigableMap<Integer, PairedSamples> bySize = new TreeMap<>();
             for (int size = dimension.smallest; size <= dimension.largest; size *= 10) {
                 growing.growTo(size);
-                bySize.put(size, Rounds.run(ROUNDS, () -> growing.operate(TURN), () -> staying.operate(TURN)));
+                bySize.put(
+                        size,
+                        PairedSamples.run(
+                                ROUNDS, () -> growing.operate(SAMPLE_LENGTH), () -> baseline.operate(SAMPLE_LENGTH)));
             }
             long bytes = large.memoryBytes(dimension.name().toLowerCase(Locale.ROOT)) - bytesBefore;
             return new GrowthReport.Series(dimension.title, bySize, bytes / (dimension.largest - dimension.smallest));
@@ -62,8 +65,8 @@ final class GrowthBenchmark {
      * Lets a million leases expire within a second, and runs one operation after another until the server has removed
      * all those keys. Returns the duration of the longest operation in nanoseconds.
      */
-    private static long operateWhileLeasesEnd(MeasuredProcess process) throws IOException {
-        try (BareClient client = new BareClient(GrowingServer.serveWithRoom(process))) {
+    private static long longestOperationWhileLeasesExpire(MeasuredProcess process) throws IOException {
+        try (BareClient client = new BareClient(GrowingServer.serveWithRaisedLimits(process))) {
             long endNanos = System.nanoTime() + 8 * SECOND;
             client.hold(0, LEASES, () -> secondsUntil(endNanos));
             while (System.nanoTime() < endNanos) {
@@ -87,7 +90,7 @@ final class GrowthBenchmark {
         long seconds = Math.ceilDiv(endNanos - System.nanoTime(), SECOND);
         if (seconds < 1) {
             throw new IllegalStateException(
-                    "The leases were not granted before they were to end; try on a quieter machine.");
+                    "Granting the leases took longer than the leases last. Try again on a quieter machine.");
         }
         return (int) seconds;
     }

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  * @param longestNanos the duration of the longest operation while a million leases expired
  */
 record GrowthReport(List<Series> all, long longestNanos) {
-    private static final Pattern IN_THE_MANUAL = Pattern.compile("(?s)\\| what grows .*?at most\\.\n");
+    private static final Pattern TABLE_IN_MANUAL = Pattern.compile("(?s)\\| what grows .*? ms\\.\n");
     private static final Map<Ink, String> COLOURS = Map.of(
             Ink.SURFACE,
             "#ffffff",
@@ -45,45 +45,45 @@ record GrowthReport(List<Series> all, long longestNanos) {
      * The results for one quantity. At each size, samples of the growing server are paired with samples of the small
      * one.
      */
-    record Series(String title, NavigableMap<Integer, Rounds> bySize, long bytesEach) {}
+    record Series(String title, NavigableMap<Integer, PairedSamples> bySize, long bytesPerItem) {}
 
     String markdown() {
         StringBuilder text = new StringBuilder(
-                "| what grows | µs for an operation | ratio | server's processor time, µs | bytes for each |\n|---|---:|---:|---:|---:|\n");
+                "| what grows | time per operation, µs | ratio | server's processor time, µs | bytes per item |\n|---|---:|---:|---:|---:|\n");
         for (Series series : all) {
-            Rounds largest = series.bySize().lastEntry().getValue();
+            PairedSamples largest = series.bySize().lastEntry().getValue();
             text.append(String.format(
                     Locale.ROOT,
                     "| %,d → %,d %s | %.1f → %.1f | %s | %.1f → %.1f | %,d |\n",
                     series.bySize().firstKey(),
                     series.bySize().lastKey(),
                     series.title(),
-                    largest.allWithout().microsEach(),
-                    largest.allWith().microsEach(),
-                    largest.ratio(Turn::microsEach),
-                    largest.allWithout().processorMicrosEach(),
-                    largest.allWith().processorMicrosEach(),
-                    series.bytesEach()));
+                    largest.totalWithout().microsPerOperation(),
+                    largest.totalWith().microsPerOperation(),
+                    largest.ratio(Sample::microsPerOperation),
+                    largest.totalWithout().processorMicrosPerOperation(),
+                    largest.totalWith().processorMicrosPerOperation(),
+                    series.bytesPerItem()));
         }
         return text
                 + String.format(
                         Locale.ROOT,
-                        "\nWhile a million leases end within a second and are swept, another client's operation takes %.0f ms at most.\n",
+                        "\nWhile a million leases expired within one second, another client's longest operation took %.0f ms.\n",
                         longestNanos / 1e6);
     }
 
     void writeInto(Path docs) throws IOException {
         Path page = docs.resolve("benchmarks.md");
-        Matcher table = IN_THE_MANUAL.matcher(Files.readString(page));
+        Matcher table = TABLE_IN_MANUAL.matcher(Files.readString(page));
         if (!table.find()) {
-            throw new IOException(page + " has no table of growth to replace; paste this one in.");
+            throw new IOException(page + " has no growth table to replace. Paste the printed table into the page.");
         }
         Files.writeString(page, table.replaceFirst(markdown()));
         Sketch chart = new Sketch(PANEL_WIDTH * all.size(), HEIGHT, EM);
         chart.text(
                 EM,
                 1.5 * EM,
-                "Time for an operation, as a multiple of that at the smallest size; the goal is at most 2",
+                "Time per operation, relative to the smallest size. The red line is the goal of at most 2×.",
                 Ink.TEXT);
         for (int i = 0; i < all.size(); i++) {
             chart.put(panel(all.get(i)), i * PANEL_WIDTH, 0);
@@ -99,8 +99,8 @@ record GrowthReport(List<Series> all, long longestNanos) {
         }
         double step = (PANEL_WIDTH - 4.0 * EM) / series.bySize().size();
         double x = 3 * EM + step / 2;
-        for (Map.Entry<Integer, Rounds> size : series.bySize().entrySet()) {
-            Estimate ratio = size.getValue().ratio(Turn::microsEach);
+        for (Map.Entry<Integer, PairedSamples> size : series.bySize().entrySet()) {
+            Estimate ratio = size.getValue().ratio(Sample::microsPerOperation);
             panel.box(x - EM, yOf(ratio.median()), 2 * EM, yOf(0) - yOf(ratio.median()), Ink.ACCENT, 0.6);
             panel.line(x, yOf(ratio.low()), x, yOf(ratio.high()), Ink.TEXT);
             String label = NumberFormat.getCompactNumberInstance(Locale.US, NumberFormat.Style.SHORT)

@@ -26,25 +26,25 @@ final class LockBenchmark {
     private final HostPort bare;
     private final LockLoad load;
 
-    private LockBenchmark(BenchedServers servers, String wire, LockLoad load) throws IOException {
-        this.ours = servers.ours(wire, "--observer", "off");
-        this.queueing = servers.responder(wire, "queueing");
-        this.bare = servers.responder(wire);
+    private LockBenchmark(ServerProcesses servers, String wire, LockLoad load) throws IOException {
+        this.ours = servers.startServer(wire, "--observer", "off");
+        this.queueing = servers.startResponder(wire, "queueing");
+        this.bare = servers.startResponder(wire);
         this.load = load;
     }
 
     public static void main(String[] arguments) throws Exception {
-        String who = arguments.length == 0 ? "0.3" : arguments[0];
-        switch (who) {
+        String client = arguments.length == 0 ? "0.3" : arguments[0];
+        switch (client) {
             case "crate" -> run("0.4", "64 tasks of the crate 0.4.0", new CrateLoad("speed"), KEY_COUNTS);
             case "crate-0.3" -> run("0.3", "40,000 tasks of the crate 0.3.0", new CrateLoad("speed-0.3"), List.of(4));
-            default -> run(who, "64 tasks of our client", Workload::run, KEY_COUNTS);
+            default -> run(client, "64 tasks of our client", Workload::run, KEY_COUNTS);
         }
     }
 
     private static void run(String wire, String client, LockLoad load, List<Integer> keyCounts) throws Exception {
         System.out.println("wire " + wire + ", " + client);
-        try (BenchedServers servers = new BenchedServers()) {
+        try (ServerProcesses servers = new ServerProcesses()) {
             LockBenchmark benchmark = new LockBenchmark(servers, wire, load);
             benchmark.warmUp(keyCounts);
             for (int keyCount : keyCounts) {
@@ -76,7 +76,7 @@ final class LockBenchmark {
         }
         results.sort(Comparator.comparingDouble(LockLoad.Result::opsPerSecond));
         System.out.printf(
-                "%,d keys, median of %d rounds: ours %s; ratio to the responder with queues %s, without %s%n",
+                "%,d keys, median of %d rounds: ours %s; ratio to the queueing responder %s, to the bare responder %s%n",
                 keyCount, ROUNDS, results.get(ROUNDS / 2), toQueueing, toBare);
     }
 }

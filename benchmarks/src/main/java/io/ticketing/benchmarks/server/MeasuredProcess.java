@@ -26,7 +26,7 @@ final class MeasuredProcess implements AutoCloseable {
     }
 
     MeasuredProcess() throws IOException {
-        process = BenchedServers.java(List.of("-XX:NativeMemoryTracking=summary"), ServerHost.class);
+        process = ServerProcesses.startJvm(List.of("-XX:NativeMemoryTracking=summary"), ServerHost.class);
     }
 
     /**
@@ -52,29 +52,29 @@ final class MeasuredProcess implements AutoCloseable {
     }
 
     /** Repeats the load for at least the given duration. */
-    Turn measure(Duration least, Load load) throws Exception {
+    Sample measure(Duration minDuration, Load load) throws Exception {
         long processorNanos = processorNanos();
         long startNanos = System.nanoTime();
         long operations = 0;
-        while (System.nanoTime() - startNanos < least.toNanos()) {
+        while (System.nanoTime() - startNanos < minDuration.toNanos()) {
             operations += load.run();
         }
-        return new Turn(operations, System.nanoTime() - startNanos, processorNanos() - processorNanos);
+        return new Sample(operations, System.nanoTime() - startNanos, processorNanos() - processorNanos);
     }
 
     private long processorNanos() {
         return process.info().totalCpuDuration().orElseThrow().toNanos();
     }
 
-    private long[] ask(String question, String... details) throws IOException {
+    private long[] ask(String request, String... parameters) throws IOException {
         process.outputWriter()
-                .append(Stream.concat(Stream.of(question), Stream.of(details))
+                .append(Stream.concat(Stream.of(request), Stream.of(parameters))
                         .collect(Collectors.joining("\t", "", "\n")))
                 .flush();
         String answer = process.inputReader().readLine();
         if (answer == null) {
-            throw new IOException(
-                    "The server's process ended at \"" + question + "\"; see " + BenchedServers.LOG.getAbsolutePath());
+            throw new IOException("The server process exited during \"" + request + "\"; see "
+                    + ServerProcesses.LOG.getAbsolutePath());
         }
         return Stream.of(answer.split(" ", -1)).mapToLong(Long::parseLong).toArray();
     }

@@ -14,9 +14,9 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class OverheadBenchmark {
     /** A sample must be longer than the interval at which the history collects changes, or it could miss that work. */
-    private static final Duration FULL_TURN = Duration.ofMillis(550);
+    private static final Duration FULL_LOAD_SAMPLE = Duration.ofMillis(550);
 
-    private static final Duration PACED_TURN = Duration.ofMillis(2_200);
+    private static final Duration PACED_SAMPLE = Duration.ofMillis(2_200);
     private static final int WARM_UP_ROUNDS = 5;
     private static final int HELD_KEYS = 1_000;
     private static final int FREE_KEYS = 8_000;
@@ -55,36 +55,36 @@ final class OverheadBenchmark {
     private void run(int rounds, int goalPercent) throws Exception {
         var _ = compare(1, true);
         var _ = compare(WARM_UP_ROUNDS, false);
-        Rounds full = compare(rounds, false);
-        Estimate throughput = full.ratio(Turn::perSecond);
+        PairedSamples full = compare(rounds, false);
+        Estimate throughput = full.ratio(Sample::perSecond);
         System.out.printf(
-                "full load, %d rounds, with to without: throughput %s, processor time for an operation %s%n",
-                rounds, throughput, full.ratio(Turn::processorMicrosEach));
+                "full load, %d rounds, ratio of with to without: throughput %s, processor time per operation %s%n",
+                rounds, throughput, full.ratio(Sample::processorMicrosPerOperation));
         print(full);
         System.out.printf(
                 "costs under %d %% of the throughput: %s%n",
-                goalPercent, throughput.verdictOnAbove(1 - goalPercent / 100.0));
+                goalPercent, throughput.verdictIfAbove(1 - goalPercent / 100.0));
         System.out.println("10,000 events a second:");
-        var _ = turn(with, true);
+        var _ = sample(with, true);
         print(compare(Math.ceilDiv(rounds, 25), true));
     }
 
-    private static void print(Rounds rounds) {
-        print("with", rounds.allWith());
-        print("without", rounds.allWithout());
+    private static void print(PairedSamples rounds) {
+        print("with", rounds.totalWith());
+        print("without", rounds.totalWithout());
     }
 
-    private static void print(String name, Turn all) {
+    private static void print(String name, Sample all) {
         System.out.printf(
                 "  %-7s %,.0f operations/s, %.2f µs of processor time each, %.1f %% of a core%n",
-                name, all.perSecond(), all.processorMicrosEach(), all.percentOfACore());
+                name, all.perSecond(), all.processorMicrosPerOperation(), all.percentOfACore());
     }
 
-    private Rounds compare(int rounds, boolean isPaced) throws Exception {
-        return Rounds.run(rounds, () -> turn(with, isPaced), () -> turn(without, isPaced));
+    private PairedSamples compare(int rounds, boolean isPaced) throws Exception {
+        return PairedSamples.run(rounds, () -> sample(with, isPaced), () -> sample(without, isPaced));
     }
 
-    private Turn turn(Setup setup, boolean isPaced) throws Exception {
+    private Sample sample(Setup setup, boolean isPaced) throws Exception {
         MeasuredProcess.Addresses server = process.serve(setup.flags().toArray(String[]::new));
         List<BareObserver> observers = new ArrayList<>();
         try (BareClient client = new BareClient(server.clients())) {
@@ -93,15 +93,15 @@ final class OverheadBenchmark {
                 observers.add(new BareObserver(server.observers()));
             }
             for (BareObserver observer : observers) {
-                observer.follow();
+                observer.awaitSnapshot();
             }
-            Turn turn = isPaced
-                    ? process.measure(PACED_TURN, () -> paced(client))
-                    : process.measure(FULL_TURN, () -> full(server.clients()));
+            Sample sample = isPaced
+                    ? process.measure(PACED_SAMPLE, () -> paced(client))
+                    : process.measure(FULL_LOAD_SAMPLE, () -> full(server.clients()));
             for (BareObserver observer : observers) {
                 observer.close();
             }
-            return turn;
+            return sample;
         }
     }
 

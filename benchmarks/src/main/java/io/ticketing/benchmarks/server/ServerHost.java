@@ -43,17 +43,17 @@ final class ServerHost {
         ServerHost host = new ServerHost();
         BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-            List<String> words = List.of(line.split("\t", -1));
-            answers.println(host.answer(words.getFirst(), words.subList(1, words.size())));
+            List<String> fields = List.of(line.split("\t", -1));
+            answers.println(host.answer(fields.getFirst(), fields.subList(1, fields.size())));
         }
     }
 
-    private String answer(String question, List<String> details) throws IOException, JMException {
-        return switch (question) {
-            case "serve" -> serve(details);
-            case "memory" -> Long.toString(memoryBytes(Path.of(details.getFirst())));
+    private String answer(String request, List<String> parameters) throws IOException, JMException {
+        return switch (request) {
+            case "serve" -> serve(parameters);
+            case "memory" -> Long.toString(memoryBytes(Path.of(parameters.getFirst())));
             case "counts" -> counts(server.orElseThrow());
-            default -> throw new IllegalArgumentException(question);
+            default -> throw new IllegalArgumentException(request);
         };
     }
 

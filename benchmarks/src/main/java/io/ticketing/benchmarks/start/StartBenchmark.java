@@ -33,7 +33,7 @@ import java.util.Map;
  */
 final class StartBenchmark {
     private static final Path CONFIGURATION = Path.of("target/bench-start").toAbsolutePath();
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(1);
 
     private final String launcher;
     private final Target server;
@@ -93,11 +93,11 @@ final class StartBenchmark {
         openConsole();
     }
 
-    private void useServer(String remark) throws IOException, InterruptedException {
+    private void useServer(String suffix) throws IOException, InterruptedException {
         String at = "--server=" + server.client();
-        String token = run("`acquire`" + remark, launcher, "acquire", at, "key");
-        run("`keys`" + remark, launcher, "keys", at, "--observer=" + server.observer());
-        run("`release`" + remark, launcher, "release", at, "key", token);
+        String token = run("`acquire`" + suffix, launcher, "acquire", at, "key");
+        run("`keys`" + suffix, launcher, "keys", at, "--observer=" + server.observer());
+        run("`release`" + suffix, launcher, "release", at, "key", token);
     }
 
     /**
@@ -116,7 +116,7 @@ final class StartBenchmark {
         double[] seconds = Arrays.stream(errors.getLast().replace(',', '.').split(" "))
                 .mapToDouble(Double::parseDouble)
                 .toArray();
-        note(name, new Cost(seconds[0] + seconds[1], seconds[2]));
+        addCost(name, new Cost(seconds[0] + seconds[1], seconds[2]));
         return lines.getFirst();
     }
 
@@ -126,12 +126,13 @@ final class StartBenchmark {
         Process console = process(List.of(launcher, "console")).inheritIO().start();
         try {
             while (!isDrawnOver(before)) {
-                if (console.waitFor(Duration.ofMillis(10)) || System.nanoTime() - beganNanos > PATIENCE.toNanos()) {
+                if (console.waitFor(Duration.ofMillis(10))
+                        || System.nanoTime() - beganNanos > STARTUP_TIMEOUT.toNanos()) {
                     throw new IOException("The console showed no window in the middle of the screen.");
                 }
             }
             Duration used = console.info().totalCpuDuration().orElseThrow();
-            note(
+            addCost(
                     "`console`, until it is drawn",
                     new Cost(used.toMillis() / 1e3, (System.nanoTime() - beganNanos) / 1e9));
         } finally {
@@ -158,7 +159,7 @@ final class StartBenchmark {
         return process;
     }
 
-    private void note(String name, Cost cost) {
+    private void addCost(String name, Cost cost) {
         costs.computeIfAbsent(name, _ -> new ArrayList<>()).add(cost);
     }
 }

@@ -18,7 +18,7 @@ class EstimateTest {
 
     @Test
     void aGoalWithinTheIntervalIsUndecided() {
-        assertThat(Stream.of(39, 45, 62).map(ofAHundred::verdictOnAbove))
+        assertThat(Stream.of(39, 45, 62).map(ofAHundred::verdictIfAbove))
                 .containsExactly("yes", "undecided; run more rounds", "no");
     }
 }

@@ -5,12 +5,12 @@ package io.ticketing.benchmarks.server;
  *
  * @param processorNanos the processor time of the server's whole process, including garbage collection
  */
-record Turn(long operations, long nanos, long processorNanos) {
-    Turn plus(Turn other) {
-        return new Turn(operations + other.operations, nanos + other.nanos, processorNanos + other.processorNanos);
+record Sample(long operations, long nanos, long processorNanos) {
+    Sample plus(Sample other) {
+        return new Sample(operations + other.operations, nanos + other.nanos, processorNanos + other.processorNanos);
     }
 
-    double microsEach() {
+    double microsPerOperation() {
         return nanos / 1e3 / operations;
     }
 
@@ -18,7 +18,7 @@ record Turn(long operations, long nanos, long processorNanos) {
         return operations * 1e9 / nanos;
     }
 
-    double processorMicrosEach() {
+    double processorMicrosPerOperation() {
         return processorNanos / 1e3 / operations;
     }
 

@@ -10,9 +10,9 @@ import java.util.stream.IntStream;
  * Pairs of samples, one with the measured feature and one without it. The order within a pair alternates, so that a
  * machine whose speed drifts favours neither.
  */
-record Rounds(List<Turn> with, List<Turn> without) {
-    static Rounds run(int count, Callable<Turn> with, Callable<Turn> without) throws Exception {
-        Rounds rounds = new Rounds(new ArrayList<>(), new ArrayList<>());
+record PairedSamples(List<Sample> with, List<Sample> without) {
+    static PairedSamples run(int count, Callable<Sample> with, Callable<Sample> without) throws Exception {
+        PairedSamples rounds = new PairedSamples(new ArrayList<>(), new ArrayList<>());
         for (int i = 0; i < count; i++) {
             if (i % 2 == 0) {
                 rounds.with.add(with.call());
@@ -26,17 +26,17 @@ record Rounds(List<Turn> with, List<Turn> without) {
     }
 
     /** Estimates the ratio of this metric with the feature to the same metric without it. */
-    Estimate ratio(ToDoubleFunction<Turn> figure) {
+    Estimate ratio(ToDoubleFunction<Sample> metric) {
         return Estimate.of(IntStream.range(0, with.size())
-                .mapToDouble(i -> figure.applyAsDouble(with.get(i)) / figure.applyAsDouble(without.get(i)))
+                .mapToDouble(i -> metric.applyAsDouble(with.get(i)) / metric.applyAsDouble(without.get(i)))
                 .toArray());
     }
 
-    Turn allWith() {
-        return with.stream().reduce(Turn::plus).orElseThrow();
+    Sample totalWith() {
+        return with.stream().reduce(Sample::plus).orElseThrow();
     }
 
-    Turn allWithout() {
-        return without.stream().reduce(Turn::plus).orElseThrow();
+    Sample totalWithout() {
+        return without.stream().reduce(Sample::plus).orElseThrow();
     }
 }

@@ -10,14 +10,14 @@ import java.util.concurrent.Executors;
  * Simulates a class of thirty learners on wire 0.3. They pass one key on five times a second until this object is
  * closed.
  */
-final class Learners implements AutoCloseable {
+final class SimulatedClass implements AutoCloseable {
     private static final int COUNT = 30;
-    private static final Duration TURN = Duration.ofMillis(200);
+    private static final Duration HOLD_TIME = Duration.ofMillis(200);
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-    Learners(String address) {
+    SimulatedClass(String address) {
         for (int number = 1; number <= COUNT; number++) {
             String name = "Learner_" + number;
             threads.execute(() -> takeTurns(address, name));
@@ -29,7 +29,7 @@ final class Learners implements AutoCloseable {
             locks.acquire("name:" + name, MINUTE, MINUTE).close();
             while (true) {
                 try (HeldLock _ = locks.acquire("printer", MINUTE, MINUTE)) {
-                    Thread.sleep(TURN);
+                    Thread.sleep(HOLD_TIME);
                 }
             }
         } catch (InterruptedException _) {

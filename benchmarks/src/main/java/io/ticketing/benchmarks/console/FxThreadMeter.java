@@ -11,7 +11,7 @@ import javafx.animation.AnimationTimer;
  * Measures the work of the JavaFX thread between frames. Processor time is the main metric, because on a shared machine
  * the elapsed time depends more on other programs than on the console.
  */
-final class ScreenThread extends AnimationTimer {
+final class FxThreadMeter extends AnimationTimer {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
     private long frames;
@@ -31,7 +31,7 @@ final class ScreenThread extends AnimationTimer {
      * @param longestCpuMillis the most processor time between two frames
      * @param longestMillis the longest elapsed time between two frames, including garbage collection and other programs
      */
-    record Measured(
+    record Statistics(
             double busyPercent,
             double framesPerSecond,
             double frameCpuMillis,
@@ -72,10 +72,10 @@ final class ScreenThread extends AnimationTimer {
     }
 
     /** Returns the results since the last {@link #reset}. Call it only on the JavaFX thread. */
-    Measured measured() {
+    Statistics statistics() {
         double nanos = System.nanoTime() - firstNanos;
         double cpuNanos = THREADS.getCurrentThreadCpuTime() - firstCpuNanos;
-        return new Measured(
+        return new Statistics(
                 100 * cpuNanos / nanos,
                 frames * 1e9 / nanos,
                 cpuNanos / 1e6 / Math.max(1, frames),

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** The processes of the other service's cluster. This class is not thread-safe. */
-final class Members implements AutoCloseable {
+final class MemberProcesses implements AutoCloseable {
     private static final long STOP_SECONDS = 10;
 
     private final List<Process> processes = new ArrayList<>();
@@ -40,13 +40,13 @@ final class Members implements AutoCloseable {
                 return;
             }
         }
-        throw new IOException("A member ended at its start; see that its ports are free.");
+        throw new IOException("A member exited while starting. Check that its ports are free.");
     }
 
     @Override
     public void close() {
         processes.forEach(Process::destroy);
-        processes.forEach(Members::awaitEnd);
+        processes.forEach(MemberProcesses::awaitEnd);
     }
 
     private static void awaitEnd(Process member) {
@@ -54,7 +54,7 @@ final class Members implements AutoCloseable {
             if (!member.waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
                 member.destroyForcibly();
             }
-        } catch (InterruptedException hurried) {
+        } catch (InterruptedException interrupted) {
             member.destroyForcibly();
             Thread.currentThread().interrupt();
         }

@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Starts Ticketing servers and {@link BareResponder}s, each in its own process. {@link #close} stops them all. */
-final class BenchedServers implements AutoCloseable {
+final class ServerProcesses implements AutoCloseable {
 
     static final File LOG = new File("target/bench-servers.log");
 
     private final List<Process> processes = new ArrayList<>();
 
     /** Starts a Ticketing server for this wire version ({@code 0.3} or {@code 0.4}), and returns its address. */
-    HostPort ours(String wire, String... flags) throws IOException {
+    HostPort startServer(String wire, String... flags) throws IOException {
         Stream<String> serve = Stream.of("serve", "--listen", wire + "=127.0.0.1:0");
         return start(
                 "serving " + wire + " on 127.0.0.1:",
@@ -30,21 +30,21 @@ final class BenchedServers implements AutoCloseable {
                 Stream.concat(serve, Stream.of(flags)).toArray(String[]::new));
     }
 
-    HostPort responder(String... arguments) throws IOException {
+    HostPort startResponder(String... arguments) throws IOException {
         return start("port ", BareResponder.class, arguments);
     }
 
-    private HostPort start(String beforePort, Class<?> main, String... arguments) throws IOException {
-        Process process = java(List.of(), main, arguments);
+    private HostPort start(String portPrefix, Class<?> main, String... arguments) throws IOException {
+        Process process = startJvm(List.of(), main, arguments);
         processes.add(process);
-        return new HostPort("127.0.0.1", port(process, beforePort));
+        return new HostPort("127.0.0.1", port(process, portPrefix));
     }
 
     /**
      * Starts a JVM with the same options as this one. {@code ./bench} gives this JVM the options that the product runs
      * with.
      */
-    static Process java(List<String> moreOptions, Class<?> main, String... arguments) throws IOException {
+    static Process startJvm(List<String> moreOptions, Class<?> main, String... arguments) throws IOException {
         List<String> options =
                 new ArrayList<>(ManagementFactory.getRuntimeMXBean().getInputArguments());
         options.addAll(moreOptions);
@@ -53,12 +53,12 @@ final class BenchedServers implements AutoCloseable {
                 .start();
     }
 
-    private static int port(Process process, String before) throws IOException {
+    private static int port(Process process, String prefix) throws IOException {
         BufferedReader lines =
                 new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-            if (line.startsWith(before)) {
-                return Integer.parseInt(line.substring(before.length()));
+            if (line.startsWith(prefix)) {
+                return Integer.parseInt(line.substring(prefix.length()));
             }
         }
         throw new IllegalStateException("The server did not start: " + process);

@@ -13,7 +13,7 @@ import java.util.function.ToLongFunction;
  * @param heapBytes the heap in use after a garbage collection
  * @param files the number of open files and sockets, or 0 if the operating system does not report it
  */
-record Footprint(long second, long heapBytes, int threads, long files) {
+record ResourceUsage(long second, long heapBytes, int threads, long files) {
     private static final double BYTES_PER_MB = 1024 * 1024;
     /** The live heap varies a little with what the console shows at that moment, so 10 % of growth is tolerated. */
     private static final double TOLERATED_GROWTH = 1.1;
@@ -22,13 +22,13 @@ record Footprint(long second, long heapBytes, int threads, long files) {
     private static final int SLACK_COUNT = 4;
 
     /** Runs a garbage collection and then measures. */
-    static Footprint take(long second) {
+    static ResourceUsage take(long second) {
         var memory = ManagementFactory.getMemoryMXBean();
         memory.gc();
         long files = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
                 ? system.getOpenFileDescriptorCount()
                 : 0;
-        return new Footprint(
+        return new ResourceUsage(
                 second,
                 memory.getHeapMemoryUsage().getUsed(),
                 ManagementFactory.getThreadMXBean().getThreadCount(),
@@ -43,24 +43,24 @@ record Footprint(long second, long heapBytes, int threads, long files) {
      * Compares the last third of the samples with the first third, without the very first sample. Returns a message
      * that names the resource that grew, or empty if none did.
      */
-    static Optional<String> growth(List<Footprint> taken) {
-        int third = taken.size() / 3;
-        List<Footprint> first = taken.subList(Math.min(1, third), third + 1);
-        List<Footprint> last = taken.subList(taken.size() - third - 1, taken.size());
-        if (median(last, Footprint::heapBytes)
-                > median(first, Footprint::heapBytes) * TOLERATED_GROWTH + SLACK_MB * BYTES_PER_MB) {
+    static Optional<String> growth(List<ResourceUsage> samples) {
+        int third = samples.size() / 3;
+        List<ResourceUsage> first = samples.subList(Math.min(1, third), third + 1);
+        List<ResourceUsage> last = samples.subList(samples.size() - third - 1, samples.size());
+        if (median(last, ResourceUsage::heapBytes)
+                > median(first, ResourceUsage::heapBytes) * TOLERATED_GROWTH + SLACK_MB * BYTES_PER_MB) {
             return Optional.of("The heap after collection has grown.");
         }
-        if (median(last, Footprint::threads) > median(first, Footprint::threads) + SLACK_COUNT) {
-            return Optional.of("Threads have come and not gone.");
+        if (median(last, ResourceUsage::threads) > median(first, ResourceUsage::threads) + SLACK_COUNT) {
+            return Optional.of("Threads have leaked: their number has grown.");
         }
-        return median(last, Footprint::files) > median(first, Footprint::files) + SLACK_COUNT
-                ? Optional.of("Files were opened and not closed.")
+        return median(last, ResourceUsage::files) > median(first, ResourceUsage::files) + SLACK_COUNT
+                ? Optional.of("Files have leaked: more of them are open.")
                 : Optional.empty();
     }
 
-    private static long median(List<Footprint> some, ToLongFunction<Footprint> value) {
-        long[] sorted = some.stream().mapToLong(value).sorted().toArray();
+    private static long median(List<ResourceUsage> samples, ToLongFunction<ResourceUsage> value) {
+        long[] sorted = samples.stream().mapToLong(value).sorted().toArray();
         return sorted[sorted.length / 2];
     }
 }

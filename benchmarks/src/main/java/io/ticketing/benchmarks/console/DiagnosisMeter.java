@@ -14,9 +14,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * Measures whether a console's diagnosis keeps up: how many events it processes and misses, and how old its findings
  * get.
  */
-final class DiagnosisPace {
+final class DiagnosisMeter {
     private static final double SECOND = 1e9;
-    private static final long LOOK_EVERY_MILLIS = 50;
+    private static final long POLL_MILLIS = 50;
 
     private final Insights insights;
     private final InsightSnapshot first;
@@ -25,13 +25,13 @@ final class DiagnosisPace {
             Thread.ofPlatform().daemon().factory());
 
     /** Starts measuring. */
-    DiagnosisPace(Insights insights) {
+    DiagnosisMeter(Insights insights) {
         this.insights = insights;
         this.first = insights.newest();
-        var _ = timer.scheduleAtFixedRate(this::look, 0, LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = timer.scheduleAtFixedRate(this::poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    private void look() {
+    private void poll() {
         oldestNanos.accumulateAndGet(
                 System.nanoTime() - insights.newest().diagnosis().scope().heardNanos(), Math::max);
     }

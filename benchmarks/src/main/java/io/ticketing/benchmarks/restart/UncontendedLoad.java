@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * A load without contention: 512 tasks each acquire and release their own key in a loop, until a given number of
  * operations is done.
  */
-final class ManyKeys {
+final class UncontendedLoad {
     private static final int TASKS = 512;
     private static final int WAIT_SECONDS = 30;
     private static final int LEASE_SECONDS = 30;
@@ -29,14 +29,14 @@ final class ManyKeys {
     private final AtomicLong lastGrantNanos = new AtomicLong();
     private final AtomicLong longestGapNanos = new AtomicLong();
 
-    private ManyKeys(TicketingClient client, long operations) {
+    private UncontendedLoad(TicketingClient client, long operations) {
         this.client = client;
         this.left = new AtomicLong(operations);
     }
 
     /** Runs the operations, and returns the longest time between two grants. */
     static Duration run(TicketingClient client, long operations) throws InterruptedException {
-        ManyKeys load = new ManyKeys(client, operations);
+        UncontendedLoad load = new UncontendedLoad(client, operations);
         for (int i = 0; i < TASKS; i++) {
             load.next(KeySet.of(Key.of("restart-" + i)));
         }
@@ -51,7 +51,7 @@ final class ManyKeys {
         }
         client.acquire(new AcquireRequest(key, WAIT_SECONDS, LEASE_SECONDS, owners.next()))
                 .thenAccept(outcome -> acquired(key, outcome))
-                .exceptionally(ManyKeys::end);
+                .exceptionally(UncontendedLoad::exitWithError);
     }
 
     private void acquired(KeySet key, AcquireOutcome outcome) {
@@ -65,7 +65,7 @@ final class ManyKeys {
         }
         client.release(new ReleaseRequest(key, granted.fencingToken()))
                 .thenAccept(released -> released(key, released))
-                .exceptionally(ManyKeys::end);
+                .exceptionally(UncontendedLoad::exitWithError);
     }
 
     private void released(KeySet key, ReleaseOutcome outcome) {
@@ -75,7 +75,7 @@ final class ManyKeys {
         next(key);
     }
 
-    private static Void end(Throwable failed) {
+    private static Void exitWithError(Throwable failed) {
         failed.printStackTrace();
         System.exit(1);
         return null;

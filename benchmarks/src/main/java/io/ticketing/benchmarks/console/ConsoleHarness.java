@@ -27,10 +27,10 @@ import javafx.stage.Window;
  * Runs the whole console in this process and a {@link CrowdedServer} in another, so that this process's memory use is
  * that of the console alone.
  */
-record BenchedConsole(ConsoleWindow window, String client, String observer) {
+record ConsoleHarness(ConsoleWindow window, String client, String observer) {
     /** The steps of a benchmark. They run on their own thread, not on the JavaFX thread. */
     interface Measurement {
-        void run(BenchedConsole console) throws Exception;
+        void run(ConsoleHarness console) throws Exception;
     }
 
     /**
@@ -45,7 +45,7 @@ record BenchedConsole(ConsoleWindow window, String client, String observer) {
                 await(() -> !Window.getWindows().isEmpty());
                 ConsoleWindow window = onFx(() -> (ConsoleWindow)
                         Window.getWindows().getFirst().getScene().getRoot());
-                measurement.run(new BenchedConsole(window, ready[1], ready[2]));
+                measurement.run(new ConsoleHarness(window, ready[1], ready[2]));
                 FxBridge.later(() -> System.exit(0));
             } catch (Exception | AssertionError failed) {
                 failed.printStackTrace();
@@ -82,15 +82,15 @@ record BenchedConsole(ConsoleWindow window, String client, String observer) {
         long endNanos = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
         while (!condition.call()) {
             if (System.nanoTime() - endNanos > 0) {
-                throw new TimeoutException("The console did not get there within a minute.");
+                throw new TimeoutException("The console did not reach the expected state within a minute.");
             }
             Thread.sleep(20);
         }
     }
 
-    static double option(List<String> arguments, String name, double usual) {
+    static double option(List<String> arguments, String name, double defaultValue) {
         int at = arguments.indexOf(name);
-        return at < 0 ? usual : Double.parseDouble(arguments.get(at + 1));
+        return at < 0 ? defaultValue : Double.parseDouble(arguments.get(at + 1));
     }
 
     /** Presses the button with this id in every window that has one. */
