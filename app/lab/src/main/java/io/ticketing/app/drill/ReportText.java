@@ -125,6 +125,10 @@ public final class ReportText {
         return texts;
     }
 
+    Locale language() {
+        return Locale.of(texts.text("language"));
+    }
+
     String said(Problem problem) {
         return texts.text("problem", problem);
     }
@@ -132,9 +136,8 @@ public final class ReportText {
     /** The operations that show a violation, a line for each. */
     public String evidence(Violation violation) {
         long origin = violation.evidence().getFirst().callNanos();
-        Locale language = Locale.of(texts.text("language"));
         return violation.evidence().stream()
-                .map(operation -> OperationText.line(operation, origin, language))
+                .map(operation -> OperationText.line(operation, origin, language()))
                 .collect(Collectors.joining("\n"));
     }
 

@@ -114,6 +114,8 @@ final class DrillResultsTest {
                             "drill-3 anfordern (Eigentümer 1, Wartezeit 10,000000 s",
                             "Token 812 wurde auf drill-3 vergeben")
                     .doesNotContain(" the ", "granted", "owner", "acquire", "Method", "Grants");
+            assertThat(ReportHtml.of(List.of(DrillStories.sound()), Instant.EPOCH, ReportText.ENGLISH))
+                    .contains("lang=\"en\"");
         } finally {
             Locale.setDefault(before);
         }

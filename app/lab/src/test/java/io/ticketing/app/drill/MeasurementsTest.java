@@ -252,7 +252,7 @@ final class MeasurementsTest {
                 .contains(new ReportText.Line("undone", "outage once it was undone", "400 ms"));
         assertThat(ReportJson.of(List.of(result))).contains("\"undoneTenth\" : 14");
         assertThat(ReportHtml.of(List.of(result), Instant.EPOCH, ReportText.ENGLISH))
-                .contains("class=\"undone\"");
+                .contains("stroke=\"#1a7f37\"", "undone at the green");
     }
 
     @Test

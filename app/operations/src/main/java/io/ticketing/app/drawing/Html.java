@@ -3,6 +3,7 @@ package io.ticketing.app.drawing;
 import io.ticketing.app.words.Markup;
 import io.ticketing.app.words.Texts;
 import java.net.URI;
+import java.util.Locale;
 import java.util.Map;
 
 /** A page in the making. Tags are the caller's own markup; all text is escaped. The page runs no script and loads nothing. For one thread. */
@@ -11,15 +12,24 @@ public final class Html {
     private final StringBuilder page = new StringBuilder();
     private final Svg svg;
 
-    /** In the language of the moment. The CSS of {@code style} has each colour as a variable, such as {@code --TEXT}. */
+    /** Starts a page in the current language of the console. */
     public Html(String title, Map<Ink, String> colours, String style) {
+        this(Texts.isGerman() ? Locale.GERMAN : Locale.ENGLISH, title, colours, style);
+    }
+
+    /**
+     * Starts a page in the given language.
+     *
+     * @param style the CSS of the page, which can use each colour as a variable, such as {@code --TEXT}
+     */
+    public Html(Locale language, String title, Map<Ink, String> colours, String style) {
         svg = new Svg(colours);
         page.append(
                 """
                 <!doctype html><html lang="%s"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
                 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
                 """
-                        .formatted(Texts.isGerman() ? "de" : "en"));
+                        .formatted(language.toLanguageTag()));
         text("title", title);
         within("style", () -> {
             colours.forEach((ink, colour) -> page.append(":root { --%s: %s }%n".formatted(ink, colour)));

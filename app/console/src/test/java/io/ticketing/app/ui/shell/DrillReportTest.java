@@ -24,10 +24,11 @@ class DrillReportTest {
         String document =
                 new Chromium(folder).open(Files.writeString(folder.resolve("drill.html"), page), "drill-report", 920);
 
-        // Of 15 s, from 2.992 s on.
+        // The chart shows 15 s in 900 pixels, and the outage lasts 1.012 s from 2.992 s on.
         assertThat(document)
                 .contains(
-                        "<rect class=\"outage\" x=\"19.947%\" y=\"20\" width=\"6.747%\"",
-                        ReportText.ENGLISH.millis(1_012.0) + "</text>", "12:00:00Z");
+                        "<rect x=\"179.52\" y=\"20\" width=\"60.72\"",
+                        ReportText.ENGLISH.millis(1_012.0) + "</text>",
+                        "12:00:00Z");
     }
 }
