@@ -7,14 +7,20 @@ import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.nio.channels.Pipe;
 
-/** Tells a reader that has read enough, such as {@code head}, from output that is lost. Java has one type for both. */
+/**
+ * Distinguishes a closed pipe, as when {@code head} has read enough, from a real write error. Java throws the same
+ * exception type for both.
+ */
 final class BrokenPipe {
     private static final int STD_OUTPUT_HANDLE = -11;
     private static final int FILE_TYPE_PIPE = 3;
 
     private BrokenPipe() {}
 
-    /** Whether a write to standard output that failed with this message, in the system's language, found no reader. */
+    /**
+     * Returns whether a write to standard output failed because nothing reads it any more. The message is in the
+     * system's language, so it is compared with the message of a pipe that this method breaks itself.
+     */
     static boolean isCauseOf(String message) {
         return System.getProperty("os.name").startsWith("Windows") ? isWindowsPipe() : ownPipeFailsWith(message);
     }
@@ -32,7 +38,10 @@ final class BrokenPipe {
         }
     }
 
-    /** There Java's own pipes are sockets, which fail in other words. */
+    /**
+     * Asks Windows whether standard output is a pipe. Java's own pipes are sockets there, so their error message
+     * differs.
+     */
     private static boolean isWindowsPipe() {
         ForeignLibrary kernel = new ForeignLibrary("kernel32");
         MemorySegment output =

@@ -13,22 +13,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The program. Not a JavaFX application itself, so that commands start without it. */
+/**
+ * The entry point of the program. It does not extend JavaFX's {@code Application}, so commands start without JavaFX.
+ */
 public final class Main {
     private static final String MACHINE_ID = "io.netty.machineId";
 
     private Main() {}
 
-    /** Runs the command line and ends with its exit code. */
+    /** Runs the command line and exits with its exit code. */
     public static void main(String[] arguments) {
         System.exit(run(WindowsArguments.restore(arguments)));
     }
 
     /** Runs the command line on the standard streams, and returns its exit code. */
     public static int run(String... arguments) {
-        // Netty would look for a hardware address to put into its channel ids, and warn on a machine that has only
-        // loopback.
-        // The ids never leave this process, so any address will do.
+        // Netty looks for a MAC address to put into its channel ids, and logs a warning on a machine that has only
+        // loopback. The ids never leave this process, so any address will do.
         System.getProperties().putIfAbsent(MACHINE_ID, "02:00:00:00:00:00");
         StandardOutput output = new StandardOutput(new FileOutputStream(FileDescriptor.out));
         PrintWriter out = new PrintWriter(new EscapingWriter(output, outputCharset(arguments)), true);
@@ -43,7 +44,7 @@ public final class Main {
         return output.codeAfter(code, err);
     }
 
-    /** JSON and CSV that go to a program or a file are UTF-8 in every locale. */
+    /** Returns UTF-8 for JSON and CSV that go to a pipe or a file, and the locale's encoding otherwise. */
     private static Charset outputCharset(String... arguments) {
         boolean isData = Stream.of(arguments).anyMatch(argument -> argument.matches("--(json|csv)(=true)?"));
         return isData && !StandardStreams.isTerminal() ? StandardCharsets.UTF_8 : StandardStreams.outputCharset();

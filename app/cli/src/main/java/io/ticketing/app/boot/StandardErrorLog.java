@@ -14,8 +14,9 @@ import io.ticketing.app.cli.StandardStreams;
 import io.ticketing.app.log.LogSetup;
 
 /**
- * The log as it begins: warnings and errors go to standard error. Logback finds this as a service; reading the same from XML would
- * slow down every command. A file named by {@code -Dlogback.configurationFile} takes its place.
+ * Configures the initial logging: warnings and errors go to standard error. Logback loads this class as a service,
+ * because parsing an XML configuration would slow down every command. A file given with
+ * {@code -Dlogback.configurationFile} overrides it.
  */
 public final class StandardErrorLog extends ContextAwareBase implements Configurator {
     private static final String PATTERN = "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %msg%n%ex{short}";
@@ -28,7 +29,7 @@ public final class StandardErrorLog extends ContextAwareBase implements Configur
         Logger root = loggers.getLogger(Logger.ROOT_LOGGER_NAME);
         root.setLevel(Level.WARN);
         root.addAppender(appender(loggers));
-        // A node that is down makes Ratis warn without end; what matters of it is told in our own lines.
+        // Ratis logs endless warnings while a node is down. The server logs the important events itself.
         loggers.getLogger("org.apache.ratis").setLevel(Level.OFF);
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
@@ -55,7 +56,10 @@ public final class StandardErrorLog extends ContextAwareBase implements Configur
         return encoder;
     }
 
-    /** Reads its pattern and the time zones for the first line, which most commands never write. */
+    /**
+     * Parses its pattern and loads the time zones only when the first line is logged, because most commands log
+     * nothing.
+     */
     private static final class LazyLayout extends PatternLayout {
         @Override
         public synchronized String doLayout(ILoggingEvent event) {

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 
-/** Where the program prints. It remembers why that failed, which writers keep to themselves. */
+/** Wraps standard output and remembers why a write failed, because {@code PrintWriter} swallows the exception. */
 final class StandardOutput extends FilterOutputStream {
     private volatile String problem = "";
 
@@ -29,7 +29,10 @@ final class StandardOutput extends FilterOutputStream {
         }
     }
 
-    /** The exit code of a command that ended with this one: what is cut must not pass for whole. */
+    /**
+     * Returns the final exit code. If output was lost, it prints an error and turns a success into a failure, so that
+     * scripts do not take truncated output for complete.
+     */
     int codeAfter(int code, PrintWriter err) {
         if (problem.isEmpty() || BrokenPipe.isCauseOf(problem)) {
             return code;

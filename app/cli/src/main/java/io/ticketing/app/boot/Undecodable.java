@@ -9,13 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds arguments and variables whose bytes Java could not read in this locale, and has replaced without a word. */
+/**
+ * Finds arguments and environment variables that Java could not decode in this locale. Java silently replaces such
+ * bytes with U+FFFD.
+ */
 final class Undecodable {
     private static final String REPLACEMENT = "\uFFFD";
 
     private Undecodable() {}
 
-    /** Why this process must not act on these arguments or its environment; empty if all arrived whole. */
+    /** Returns an error message if an argument or a {@code TICKETING_} variable could not be decoded. */
     static Optional<String> problem(List<String> arguments) {
         String encoding = System.getProperty("sun.jnu.encoding", "UTF-8");
         boolean isUtf8 = encoding.equals("UTF-8");
@@ -36,7 +39,10 @@ final class Undecodable {
                 .findFirst();
     }
 
-    /** UTF-8 can carry the replacement character itself, and a key may have it. Only Linux lets the bytes be seen. */
+    /**
+     * Returns whether the user really typed U+FFFD, which is valid in a key. Only Linux exposes the raw bytes, so the
+     * answer is true on other systems.
+     */
     private static boolean wasTyped(String argument) {
         try {
             return Files.readString(Path.of("/proc/self/cmdline"), StandardCharsets.ISO_8859_1)

@@ -11,29 +11,35 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Java on Windows passes its arguments through the system's code page, where every letter that this lacks becomes a question mark: two
- * Korean keys would be the same lock. Windows itself still has them whole.
+ * Recovers the Unicode arguments of this process from Windows. Java converts arguments to the system's code page, where
+ * every missing character becomes a question mark, so two different Korean keys would name the same lock.
  */
 final class WindowsArguments {
     private WindowsArguments() {}
 
-    /** The arguments of this process, given those that Java passed on. On other systems those themselves. */
+    /**
+     * Returns the arguments as they were typed. On systems other than Windows it returns {@code fromJava} unchanged.
+     */
     static String[] restore(String[] fromJava) {
         if (!System.getProperty("os.name").startsWith("Windows")) {
             return fromJava;
         }
         List<String> line = commandLine();
-        // The launcher of an installed package names no class.
+        // The command line of an installed package's launcher contains no main class.
         int first = System.getProperty("jpackage.app-path") != null ? 1 : line.indexOf(Main.class.getName()) + 1;
         List<String> typed = line.subList(first, line.size());
         Charset codePage = Charset.forName(System.getProperty("sun.jnu.encoding"));
-        // Where nothing was lost, Java's are better: it has expanded *.yaml, which no shell does here.
+        // If no character was lost, prefer Java's arguments: Java has expanded patterns such as *.yaml, which Windows
+        // shells do not do.
         return first == 0 || typed.stream().allMatch(codePage.newEncoder()::canEncode)
                 ? fromJava
                 : typed.toArray(String[]::new);
     }
 
-    /** Read once for a process, so what Windows allocates for it is not freed. */
+    /**
+     * Asks Windows for the command line. It is called once per process, so the memory that Windows allocates is never
+     * freed.
+     */
     @SuppressWarnings("restricted")
     private static List<String> commandLine() {
         MemorySegment line = new ForeignLibrary("kernel32")

@@ -1,4 +1,4 @@
-/** The main class, and what it makes of the standard streams. */
+/** The main class, and the setup of arguments, standard streams and logging. */
 @NullMarked
 package io.ticketing.app.boot;
 

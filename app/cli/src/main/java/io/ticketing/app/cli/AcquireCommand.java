@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code ticketing acquire}. */
+/** Implements {@code ticketing acquire}. */
 @CommandLine.Command(
         name = "acquire",
         description =
@@ -74,7 +74,8 @@ final class AcquireCommand extends BaseCommand {
         long asked = owner == null ? new OwnerSource(new SecureRandom()).next() : owner;
         Audit audit = new Audit(server, errors());
         CompletableFuture<Boolean> toldToEnd = new CompletableFuture<>();
-        // From before the request on, so that no signal falls between the grant and the command.
+        // Defer shutdown before sending the request, so that a signal between the grant and the start of the command
+        // cannot leave the lock held.
         try (NettyTicketingClient client = server.openClient();
                 DeferredShutdown _ = DeferredShutdown.withoutLimit(() -> toldToEnd.complete(true))) {
             AcquireRequest request = new AcquireRequest(KeySet.of(key), waitSeconds, leaseSeconds, asked);
@@ -98,7 +99,7 @@ final class AcquireCommand extends BaseCommand {
         }
     }
 
-    /** Says nothing when all is well: what is printed is the command's. */
+    /** Releases the key. It prints nothing on success, because standard output belongs to the user's command. */
     private ExitCode release(NettyTicketingClient client, Audit audit, long token) {
         ReleaseOutcome outcome = audit.release(client, key, token);
         return outcome instanceof ReleaseOutcome.Released

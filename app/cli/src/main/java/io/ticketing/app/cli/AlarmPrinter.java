@@ -15,7 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Prints each start and end of an alarm as a line. */
+/** Prints one line when an alarm starts and one when it ends. */
 final class AlarmPrinter {
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -36,7 +36,6 @@ final class AlarmPrinter {
         }
     }
 
-    /** Whether nobody reads any more. */
     boolean isClosed() {
         return out.isClosed();
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** A cluster that is running already, to be mixed in. */
+/** The options of {@code ticketing drill} for a cluster that is already running. */
 final class AttachOption extends CommandPart {
     @Option(
             names = "--attach",
@@ -39,7 +39,10 @@ final class AttachOption extends CommandPart {
         return !clients.isEmpty();
     }
 
-    /** The cluster, reached and marked as the console has saved it. */
+    /**
+     * Returns the cluster, with the TLS settings and the production or read-only marks that the console has saved for
+     * it.
+     */
     Target target() {
         List<Endpoint> nodes = ClientAddressList.byConvention(clients, spec.commandLine());
         return KnownAccess.to(new Target("", nodes, Tokens.NONE, tls.tls()), clients);

@@ -47,13 +47,19 @@ final class Audit {
         errors.line("ticketing: " + problem);
     }
 
-    /** An acquire is about to be sent; a script that needs the lock is not held up by a full disk, but told. */
+    /**
+     * Records an acquire that is about to be sent. If the audit file cannot be written, it only prints a warning, so
+     * that a full disk does not block a script that needs the lock.
+     */
     void acquires(Key key, int waitSeconds, int leaseSeconds, long owner) {
         begin(RequestEntry.acquire(++lastId, key, waitSeconds, leaseSeconds, owner, 0), KeySet.of(key))
                 .ifPresent(this::warn);
     }
 
-    /** Sends a release, likewise, and notes its outcome. */
+    /**
+     * Sends a release and records the request and its outcome. If the audit file cannot be written, it only prints a
+     * warning.
+     */
     ReleaseOutcome release(TicketingClient client, Key key, long fencingToken) {
         begin(RequestEntry.release(++lastId, Kind.RELEASE, key, fencingToken, "", 0), KeySet.of(key))
                 .ifPresent(this::warn);
@@ -64,9 +70,9 @@ final class Audit {
     }
 
     /**
-     * Releases somebody else's locks in the guarded way, and waits for the results.
+     * Force-releases locks through {@link Releaser}, which applies the safeguards, and waits for the results.
      *
-     * @param marked the server with the marks of all its nodes
+     * @param marked the server, with the production and read-only marks of all its nodes
      */
     List<ReleaseResult> force(Target marked, TicketingClient client, ReleaseOrder order) {
         List<RequestEntry> requests = order.requests(lastId + 1, 0);
@@ -83,7 +89,7 @@ final class Audit {
         return trail.begin(target, target.clientText(), entry, keys).map(Problem::toString);
     }
 
-    /** What became of the last request, as far as it is known by now. */
+    /** Records the outcome of the last request, as far as it is known. */
     void ended(RequestStatus status) {
         trail.ended(Map.of(lastId, status));
     }

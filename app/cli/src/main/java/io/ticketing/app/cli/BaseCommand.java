@@ -4,9 +4,9 @@ import io.ticketing.server.config.ServerFlags;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
 
-/** What all commands have: a place to print to, and an exit code. */
+/** The base class of commands. It provides printers for output and errors, and turns the result into an exit code. */
 abstract class BaseCommand extends CommandPart implements Callable<Integer> {
-    /** Does what is asked. */
+    /** Runs the command. */
     abstract ExitCode run() throws InterruptedException;
 
     @Override
@@ -14,7 +14,7 @@ abstract class BaseCommand extends CommandPart implements Callable<Integer> {
         try {
             return run().number();
         } catch (OutOfMemoryError full) {
-            // What filled the memory is garbage by now.
+            // The objects that filled the heap are unreachable now, so there is memory for the message.
             return fail(ExitCode.BROKEN, "The command has run out of memory" + whichMemory(full))
                     .number();
         }
@@ -31,7 +31,7 @@ abstract class BaseCommand extends CommandPart implements Callable<Integer> {
         return new TokenOption(spec);
     }
 
-    /** What was typed for its {@link SettingOptions}. */
+    /** Returns the values given for this command's {@link SettingOptions}. */
     final ServerFlags serverFlags() {
         return SettingOptions.given(spec);
     }
@@ -56,7 +56,7 @@ abstract class BaseCommand extends CommandPart implements Callable<Integer> {
         return new OutcomePrinter(new Printer(out(), json), errors());
     }
 
-    /** Whoever reads a program's output expects one shape. */
+    /** Rejects a command line that asks for both JSON and CSV. */
     final void checkOneShape(boolean json, boolean csv) {
         if (json && csv) {
             throw wrong("--json and --csv are two ways to print the same. Give one of them.");

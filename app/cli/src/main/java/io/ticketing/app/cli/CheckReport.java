@@ -6,7 +6,7 @@ import io.ticketing.server.config.ConfigOutcome;
 import io.ticketing.server.config.ConfigProblem;
 import java.util.List;
 
-/** What a check of a server's start found, a line for each thing. */
+/** Prints the result of {@code ticketing serve --check}, one line for each check. */
 final class CheckReport {
     private static final int WHAT_COLUMNS = 18;
 
@@ -16,7 +16,7 @@ final class CheckReport {
         this.out = out;
     }
 
-    /** The settings cannot be followed, so nothing else could be checked. */
+    /** Prints the errors in the settings. No other check can run while the settings are invalid. */
     ExitCode print(ConfigOutcome.Invalid invalid) {
         invalid.problems().forEach(problem -> line("WRONG", "settings", problem.toString()));
         return end(invalid.problems().size());

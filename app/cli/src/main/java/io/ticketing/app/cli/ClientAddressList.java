@@ -8,7 +8,10 @@ import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads the client ports of a server or cluster. A list is read whole, since a port alone is on the host before it. */
+/**
+ * Parses the client addresses of a server or cluster. It parses the list as a whole, because a port without a host uses
+ * the host of the previous entry.
+ */
 final class ClientAddressList implements ITypeConverter<List<HostPort>> {
     @Override
     public List<HostPort> convert(String text) {
@@ -19,7 +22,10 @@ final class ClientAddressList implements ITypeConverter<List<HostPort>> {
         }
     }
 
-    /** With the observer ports where convention puts them; a port that is too high for it is a wrong argument. */
+    /**
+     * Pairs each client address with its default observer port, the client port + 100. A port that is too high for that
+     * is a usage error.
+     */
     static List<Endpoint> byConvention(List<HostPort> clients, CommandLine command) {
         try {
             return clients.stream().map(Endpoint::at).toList();

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 
-/** {@code ticketing cluster}. */
+/** Implements {@code ticketing cluster}. */
 @CommandLine.Command(
         name = "cluster",
         modelTransformer = CertificateOptions.class,
@@ -59,7 +59,10 @@ final class ClusterCommand extends BaseCommand {
                                 "node " + slot + " leads, term " + term));
     }
 
-    /** The hook ends the process itself: a stop that was asked for is a success, and not 128 + the signal. */
+    /**
+     * Runs in the shutdown hook. It halts the JVM itself, so that a requested stop exits with code 0 instead of 128 +
+     * the signal number.
+     */
     private void stop(LocalCluster cluster) {
         stopping.set(true);
         cluster.close();
@@ -68,7 +71,7 @@ final class ClusterCommand extends BaseCommand {
         Runtime.getRuntime().halt(ExitCode.OK.number());
     }
 
-    /** Says what becomes of the nodes. */
+    /** Prints a line when a node starts to serve or exits. */
     private final class NodePrinter implements NodeEvents {
         private final CountDownLatch living;
 

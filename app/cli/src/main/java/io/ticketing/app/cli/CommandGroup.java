@@ -1,6 +1,6 @@
 package io.ticketing.app.cli;
 
-/** A command that only leads to others. */
+/** A command that only groups subcommands. */
 abstract class CommandGroup extends CommandPart implements Runnable {
     @Override
     public final void run() {

@@ -7,11 +7,14 @@ import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** What the help of all commands has in common. */
+/** Sets up the parts of the help that all commands share. */
 final class CommandHelp {
     private CommandHelp() {}
 
-    /** Gives this command and all below it {@code --help}, and a heading for their examples; returns the command. */
+    /**
+     * Adds {@code --help} and a heading for the examples to this command and all its subcommands, and returns the
+     * command.
+     */
     static CommandLine addTo(CommandLine command) {
         if (command.getCommandSpec().findOption("--help") == null) {
             command.getCommandSpec()
@@ -29,14 +32,14 @@ final class CommandHelp {
         return command;
     }
 
-    /** Never wrapped: an example has to survive being copied. */
+    /** Renders the footer without wrapping its lines, so that examples can be copied. */
     private static String footer(Help help) {
         return Stream.of(help.commandSpec().usageMessage().footer())
                 .map(line -> line.replace("%n", System.lineSeparator()).replace("%%", "%") + System.lineSeparator())
                 .collect(Collectors.joining());
     }
 
-    /** As picocli decides, except that it would take an empty NO_COLOR for a wish. */
+    /** Returns picocli's default colour scheme, but ignores an empty NO_COLOR, which picocli would treat as set. */
     static Help.ColorScheme colours() {
         boolean isMisread =
                 "".equals(System.getenv("NO_COLOR")) && System.getenv("TERM") != null && StandardStreams.isTerminal();

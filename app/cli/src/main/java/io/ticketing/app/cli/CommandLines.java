@@ -14,14 +14,14 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.TypeConversionException;
 
-/** Runs a command line: every ending is an exit code, every failure one line. */
+/** Parses and runs a command line. It maps every outcome to an exit code and prints usage errors as a single line. */
 public final class CommandLines {
     private CommandLines() {}
 
-    /** Runs with these arguments, and returns the exit code. */
+    /** Runs the command that the arguments name, and returns its exit code. */
     public static int run(PrintWriter out, PrintWriter err, String... arguments) {
         return describe(neededFor(List.of(arguments)))
-                // "@name" is a key or somebody's argument, not a file of more arguments.
+                // "@name" is a key or an argument of the user's command, not a file with more arguments.
                 .setExpandAtFiles(false)
                 .setColorScheme(CommandHelp.colours())
                 .setOut(out)
@@ -31,15 +31,15 @@ public final class CommandLines {
                 .execute(arguments);
     }
 
-    /** All commands with their options, to write about them elsewhere, such as in the manual page. */
+    /** Returns the model of all commands and options, for example to generate the man page. */
     public static CommandLine describe() {
         return describe(TicketingCommand.COMMANDS);
     }
 
-    /** @param commands classes of commands, or their summaries */
+    /** Builds the command line from command classes or from their {@link #summary summaries}. */
     private static CommandLine describe(List<?> commands) {
         CommandLine program = new CommandLine(new TicketingCommand());
-        // Only as a command line of its own does a command get the options of its model transformer.
+        // Picocli applies a command's model transformer only if the command has its own CommandLine.
         commands.forEach(command -> program.addSubcommand(new CommandLine(command)));
         return CommandHelp.addTo(program)
                 .setCaseInsensitiveEnumValuesAllowed(true)
@@ -54,8 +54,9 @@ public final class CommandLines {
     }
 
     /**
-     * Reading the options of all commands takes longer than running one. So the one that is called stands alone; where all may be
-     * listed, those that no argument names are only summaries.
+     * Returns the commands that are needed to parse these arguments. Building the options of all commands takes longer
+     * than running one, so usually only the called command is returned. If all commands may have to be listed, those
+     * that no argument names are returned as summaries.
      */
     private static List<?> neededFor(List<String> arguments) {
         for (Class<?> command : TicketingCommand.COMMANDS) {
@@ -72,7 +73,7 @@ public final class CommandLines {
         return command.getAnnotation(CommandLine.Command.class);
     }
 
-    /** As much of a command as the list in the help needs. */
+    /** Returns only the name and description of a command, which is enough for the list in the help. */
     private static CommandSpec summary(CommandLine.Command about) {
         CommandSpec summary = CommandSpec.create().name(about.name());
         summary.usageMessage().header(about.header()).description(about.description());

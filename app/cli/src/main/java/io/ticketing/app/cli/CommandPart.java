@@ -4,17 +4,17 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** A command, or options that are mixed into one: how it refuses what was typed, and warns of it. */
+/** The base class of commands and of picocli mixins, with methods to report usage errors and warnings. */
 abstract class CommandPart {
     @Spec
     CommandSpec spec = CommandSpec.create();
 
-    /** Whether this option stands on the command line. */
+    /** Returns whether this option was given on the command line. */
     final boolean isGiven(String option) {
         return spec.commandLine().getParseResult().hasMatchedOption(option);
     }
 
-    /** What was asked for cannot be; the sentence says why. */
+    /** Returns a usage error with this message, for the caller to throw. */
     final ParameterException wrong(String sentence) {
         return new ParameterException(spec.commandLine(), sentence);
     }

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** Two recordings side by side, in words and as JSON. */
+/** Formats the comparison of two recordings as text or JSON. */
 final class ComparisonReport {
     private static final int KEY_COLUMNS = 28;
     private static final String KEY_ROW = "%s %13s %11s %11s %11s %15s %15s";
@@ -87,7 +87,7 @@ final class ComparisonReport {
         return String.format(Locale.ROOT, "%.3f s", millis / 1e3);
     }
 
-    /** Recordings of different lengths are compared by what happened in a second. */
+    /** Formats a count with its rate per second, so that recordings of different lengths can be compared. */
     private static String rate(RecordingTotals recording, ToLongFunction<Totals> count) {
         long counted = count.applyAsLong(recording.all());
         double seconds = Math.max(1e-3, recording.lengthNanos() / 1e9);
@@ -141,7 +141,7 @@ final class ComparisonReport {
         return object;
     }
 
-    /** Only these keys of the moment. */
+    /** Prints the state of the given keys in both recordings at one moment. */
     static void print(Printer out, AlignedMoment then, List<KeyPair> keys, Names names) {
         int keyColumns = keyColumns(keys.stream().map(KeyPair::key));
         out.line(sides(keyColumns, "KEY", "FIRST", "SECOND", "DIFFERS"));

@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code ticketing console}. */
+/** Implements {@code ticketing console}. */
 @CommandLine.Command(
         name = "console",
         description = "Open the desktop console.",
@@ -119,7 +119,7 @@ final class ConsoleCommand extends BaseCommand {
         }
     }
 
-    /** What has no scheme is a file, also one that is not there: the console says so. */
+    /** Treats any text without a URL scheme as a file. If the file does not exist, the console reports that. */
     private static boolean isFile(String text) {
         return !text.contains("://");
     }

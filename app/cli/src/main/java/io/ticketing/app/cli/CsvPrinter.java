@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Prints tables as CSV, with the names of the columns once; times as this machine's zone has them. */
+/** Prints rows as CSV, with the header before the first row. Times are in this machine's time zone. */
 final class CsvPrinter {
     private final Csv csv = new Csv(ZoneId.systemDefault());
     private final PrintWriter out;
@@ -42,7 +42,7 @@ final class CsvPrinter {
         print(PatternColumns.ALL.sheet(patterns, now));
     }
 
-    /** Those of the events that pass, and how many are missing before them. */
+    /** Prints the events that pass the filter, after a row with the number of missed events if there are any. */
     void events(ObserverSignal.Events batch, Predicate<ObservedEvent> passes, String node) {
         List<EventLine> lines = new ArrayList<>();
         if (batch.missed() > 0) {

@@ -4,8 +4,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Holds the end of the process back at Ctrl-C and SIGTERM until the work that is under way has ended.
- * Closed once it has, by whoever does it.
+ * Delays the exit of the process at Ctrl-C or SIGTERM until the current work is done. The code that does the work
+ * closes this object when it has finished.
  */
 final class DeferredShutdown implements AutoCloseable {
     private static final long GRACE_SECONDS = 10;
@@ -18,15 +18,15 @@ final class DeferredShutdown implements AutoCloseable {
     }
 
     /**
-     * For some seconds at most.
+     * Delays the exit for at most 10 seconds.
      *
-     * @param tell tells the work to end, on a thread of its own
+     * @param tell asks the work to stop; it runs on the thread of the shutdown hook
      */
     static DeferredShutdown telling(Runnable tell) {
         return hold(tell, GRACE_SECONDS);
     }
 
-    /** Likewise, however long the work takes. */
+    /** Delays the exit for as long as the work takes. Otherwise it is the same as {@link #telling}. */
     static DeferredShutdown withoutLimit(Runnable tell) {
         return hold(tell, Long.MAX_VALUE);
     }
@@ -52,7 +52,7 @@ final class DeferredShutdown implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException ending) {
-            // The process ends already, now without waiting.
+            // Shutdown has already begun, and the hook no longer waits.
         }
     }
 }

@@ -18,7 +18,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code ticketing demo}. */
+/** Implements {@code ticketing demo}. */
 @CommandLine.Command(
         name = "demo",
         description = {
@@ -73,7 +73,6 @@ final class DemoCommand extends BaseCommand {
             description = "What happens: one of the stories above (default: everyday).")
     private Story story = Story.EVERYDAY;
 
-    /** Reads the name of a story. */
     static final class StoryName implements CommandLine.ITypeConverter<Story> {
         @Override
         public Story convert(String text) {

@@ -34,7 +34,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code ticketing diagnose}. */
+/** Implements {@code ticketing diagnose}. */
 @CommandLine.Command(
         name = "diagnose",
         description = {
@@ -128,7 +128,10 @@ final class DiagnoseCommand extends BaseCommand {
         return now.diagnosis().needsAttention() ? ExitCode.ALARM : ExitCode.OK;
     }
 
-    /** Returns what was typed to name the server and reach it, so that a printed command goes to the same one. */
+    /**
+     * Returns the options that select the server and configure the connection, so that a suggested command goes to the
+     * same server.
+     */
     private List<String> serverArguments() {
         return spec.commandLine().getParseResult().matchedOptionsSet().stream()
                 .filter(option -> !List.of("--json", "--at").contains(option.longestName()))
@@ -170,7 +173,7 @@ final class DiagnoseCommand extends BaseCommand {
         return new FindingPrinter(new Printer(out(), json), assessment, names);
     }
 
-    /** An empty output must not pass for a calm server. */
+    /** Warns about time that was not observed, so that empty output is not mistaken for a healthy server. */
     private void warnIfUnobserved(Assessment assessment, FindingPrinter printer) {
         Diagnosis diagnosis = assessment.diagnosis();
         if (diagnosis.scope().sight() != Scope.Sight.LIVE) {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code ticketing doctor}. */
+/** Implements {@code ticketing doctor}. */
 @CommandLine.Command(
         name = "doctor",
         description = "Find out step by step whether a server or cluster can be used, and what to do if not.",

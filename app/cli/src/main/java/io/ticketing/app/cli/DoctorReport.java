@@ -6,7 +6,7 @@ import io.ticketing.app.doctor.Diagnosis;
 import java.util.List;
 import java.util.Locale;
 
-/** What the doctor found, in words or as JSON. */
+/** Prints the results of {@code ticketing doctor} as text or JSON. */
 final class DoctorReport {
     private static final int NAME_COLUMNS = 14;
 

@@ -40,7 +40,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code ticketing drill}. */
+/** Implements {@code ticketing drill}. */
 @CommandLine.Command(
         name = "drill",
         modelTransformer = CertificateOptions.class,
@@ -55,7 +55,10 @@ import picocli.CommandLine.Option;
 final class DrillCommand extends BaseCommand {
     private static final Duration WHOLE_PATIENCE = Duration.ofSeconds(90);
 
-    /** In the console's list. Not that of its own local cluster, whose results differ by its wire and its steady load. */
+    /**
+     * The cluster name under which the console lists these results. It differs from the name of the console's own local
+     * cluster, whose results are not comparable because it uses another wire and a steady load.
+     */
     private static final String LOCAL_NAME = "ticketing drill";
 
     @Option(
@@ -214,7 +217,7 @@ final class DrillCommand extends BaseCommand {
                 : new LocalFaults(cluster, transfers::awayFrom);
     }
 
-    /** At Ctrl-C no node and no data stay behind. */
+    /** Stops the nodes and removes their temporary data at Ctrl-C. */
     private void end(LocalCluster cluster) {
         cluster.close();
         local.cleanUp(cluster.plan());
@@ -292,7 +295,10 @@ final class DrillCommand extends BaseCommand {
         return result;
     }
 
-    /** For the console's list. A pipeline may have no place for that, which does not fail its drill. */
+    /**
+     * Saves the result for the console's list. A CI job may have no writable directory for it, so a failure is only a
+     * warning.
+     */
     private void keep(DrillRecord result) {
         SettingsFile.standard().ifPresent(settings -> {
             DrillResults kept = new DrillResults();

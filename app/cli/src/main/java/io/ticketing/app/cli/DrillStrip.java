@@ -5,7 +5,10 @@ import io.ticketing.app.drill.DrillPhase;
 import io.ticketing.app.drill.Fault;
 import java.io.PrintWriter;
 
-/** A drill as it goes: a mark for each tenth of a second, the higher the more grants came in it. Used by one thread. */
+/**
+ * Prints the progress of a drill as one bar for each tenth of a second; a higher bar means more grants. This class is
+ * not thread-safe.
+ */
 final class DrillStrip {
     private static final String MARKS = "▁▂▃▄▅▆▇█";
     private static final char NOTHING = '·';
@@ -40,7 +43,7 @@ final class DrillStrip {
         return grants == 0 ? NOTHING : MARKS.charAt((int) (grants * (MARKS.length() - 1) / most));
     }
 
-    /** Ends the line of this phase. */
+    /** Ends the output line of the current phase. */
     void end() {
         if (!phase.isEmpty()) {
             out.println();

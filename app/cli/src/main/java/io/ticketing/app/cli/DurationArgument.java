@@ -5,7 +5,7 @@ import java.time.temporal.ChronoUnit;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads a duration for an option that counts in whole units. The command checks the range. */
+/** Parses a duration into a whole number of seconds or milliseconds. The command checks the range. */
 abstract class DurationArgument implements ITypeConverter<Integer> {
     private final ChronoUnit unit;
 
@@ -16,21 +16,19 @@ abstract class DurationArgument implements ITypeConverter<Integer> {
     @Override
     public Integer convert(String text) {
         try {
-            // A row of nines is how scripts say "for ever".
+            // Clamp instead of failing, because scripts write 99999999999 to mean "forever".
             return Math.clamp(DurationText.whole(text, unit), Integer.MIN_VALUE, Integer.MAX_VALUE);
         } catch (IllegalArgumentException bad) {
             throw new TypeConversionException(bad.getMessage());
         }
     }
 
-    /** In seconds. */
     static final class Seconds extends DurationArgument {
         Seconds() {
             super(ChronoUnit.SECONDS);
         }
     }
 
-    /** In milliseconds. */
     static final class Millis extends DurationArgument {
         Millis() {
             super(ChronoUnit.MILLIS);

@@ -3,7 +3,10 @@ package io.ticketing.app.cli;
 import io.ticketing.protocol.KeyText;
 import picocli.CommandLine.Option;
 
-/** Whether keys are typed as tables print them, to be mixed in. Not by default: a script's C:\temp has to stay the same lock. */
+/**
+ * The {@code --escaped} option, which parses keys in the escaped form that tables print. It is off by default, so that
+ * a key such as C:\temp in an existing script still names the same lock.
+ */
 final class EscapedOption extends CommandPart {
     private static final String ESCAPES = "\\t is a tab, \\u{0} a character by its hex number, \\\\ a backslash.";
 
@@ -14,7 +17,7 @@ final class EscapedOption extends CommandPart {
         return escaped;
     }
 
-    /** What the text means; a wrong escape is a wrong argument of this command. */
+    /** Returns the text, unescaped if the option is given. An invalid escape sequence is a usage error. */
     String read(String typed) {
         return escaped
                 ? KeyText.unescaped(typed)

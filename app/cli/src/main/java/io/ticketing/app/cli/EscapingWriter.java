@@ -10,21 +10,24 @@ import java.nio.charset.CharsetEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
 
-/** Writes what an encoding lacks as the escapes of keys, since question marks would make two keys look alike. Any thread. */
+/**
+ * A writer that replaces characters missing from its encoding with the escape sequences used for keys. Question marks
+ * would make different keys look the same. This class is thread-safe.
+ */
 public final class EscapingWriter extends Writer {
-    /** As much as a pipe holds: each write wakes its reader. */
+    /** The buffer is as large as a pipe's, because each write wakes the reading process. */
     private static final int BUFFER_BYTES = 65_536;
 
     private final Writer out;
     private final Charset charset;
 
-    /** Onto this stream, which it closes with itself. */
+    /** Creates a writer for this stream. Closing the writer closes the stream. */
     public EscapingWriter(OutputStream to, Charset charset) {
         this.out = new OutputStreamWriter(new BufferedOutputStream(to, BUFFER_BYTES), charset);
         this.charset = charset;
     }
 
-    /** The text as this encoding can carry it. */
+    /** Returns the text with an escape sequence for each character that the charset cannot encode. */
     static String escaped(String text, Charset charset) {
         if (charset.equals(StandardCharsets.UTF_8)) {
             return text;

@@ -11,7 +11,7 @@ import io.ticketing.protocol.Key;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Prints events, one a line, and says where some are missing. */
+/** Prints one line for each event, and a line with the count where events were missed. */
 final class EventPrinter {
     private final Predicate<Key> passes;
     private final Printer out;
@@ -23,7 +23,7 @@ final class EventPrinter {
         this(passes, out, Optional.empty(), NameTable.EMPTY);
     }
 
-    /** @param table where events go instead, if they are wanted as CSV */
+    /** Creates a printer that writes to {@code table} if CSV is wanted, and to {@code out} otherwise. */
     EventPrinter(Predicate<Key> passes, Printer out, Optional<CsvPrinter> table, Names names) {
         this.passes = passes;
         this.out = out;
@@ -31,7 +31,11 @@ final class EventPrinter {
         this.names = names;
     }
 
-    /** Prints what comes until the time is over, the reader goes, or the server refuses; 0 seconds is no limit. */
+    /**
+     * Prints events until the time is up, the output is closed or the server refuses the connection.
+     *
+     * @param seconds the time limit, or 0 for none
+     */
     ExitCode follow(ObservedTable observed, long seconds, Printer err) throws InterruptedException {
         LinkNotices notices = new LinkNotices(err);
         WatchTimer timer = new WatchTimer(seconds, System.nanoTime());
@@ -49,7 +53,11 @@ final class EventPrinter {
         return timer.end(err);
     }
 
-    /** @param node that told them; empty for a single server */
+    /**
+     * Prints a batch of events.
+     *
+     * @param node the name of the node that sent them; empty for a single server
+     */
     void print(ObserverSignal.Events batch, String node) {
         table.ifPresentOrElse(csv -> csv.events(batch, this::passes, node), () -> printLines(batch, node));
     }

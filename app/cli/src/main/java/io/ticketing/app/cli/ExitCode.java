@@ -1,34 +1,43 @@
 package io.ticketing.app.cli;
 
-/** How a command ended, for scripts. Source: {@code docs/command-line.md}, exit codes. */
+/** The exit codes of all commands. See {@code docs/command-line.md}. */
 public enum ExitCode {
-    /** Granted, released, printed, or stopped as asked. */
+    /** The command succeeded, or stopped on request. */
     OK(0),
-    /** A bug: the message says what to report. */
+    /** The program has a bug. The message contains what to report. */
     BUG(1),
-    /** A wrong flag, value or file, a server that cannot start with these settings or data, or output that could not be written whole. */
+    /**
+     * A flag, value or file is invalid, a server cannot start with its settings or data, or the output could not be
+     * written completely.
+     */
     USAGE(2),
-    /** The wait ended before the lock was free. */
+    /** The wait timed out before the lock was free. */
     TIMED_OUT(3),
-    /** A limit of the server is reached. */
+    /** The server has reached one of its limits. */
     BUSY(4),
-    /** The token is not the current one, or nobody holds the key: nothing was released. */
+    /** Nothing was released, because the token is not the current one or the key is not held. */
     NOT_CURRENT(5),
-    /** No connection, or the server refused it. */
+    /** The server is unreachable or refused the connection. */
     NO_CONNECTION(6),
-    /** The request was sent and no reply came. */
+    /** The request was sent, but no reply arrived. */
     UNKNOWN(7),
-    /** The operator said no. */
+    /** The user did not confirm. */
     DECLINED(8),
-    /** The command that ran while the lock was held did not end with 0. */
+    /** The command that ran while the lock was held exited with a code other than 0. */
     COMMAND_FAILED(9),
-    /** Out of memory, or a server had to stop or cannot start yet, as with a full disk. Starting it again may help. */
+    /**
+     * The process ran out of memory, or a server had to stop or cannot start yet, for example because the disk is full.
+     * A restart may help.
+     */
     BROKEN(10),
-    /** A drill or a check found what no lock service may do. */
+    /** A drill or a check found a violation of the lock service's guarantees. */
     VIOLATED(11),
-    /** A threshold was passed while it was watched, or a diagnosis has a critical finding or a warning. */
+    /** A watched threshold was exceeded, or a diagnosis has a critical finding or a warning. */
     ALARM(12),
-    /** A drill or a check found nothing wrong, but could not look at everything; or a copy of locks may be incomplete. */
+    /**
+     * A drill or a check found no violation but could not check everything, or the locks copied from a server may be
+     * incomplete.
+     */
     UNCHECKED(13);
 
     private final int number;
@@ -37,7 +46,7 @@ public enum ExitCode {
         this.number = number;
     }
 
-    /** For the operating system. */
+    /** Returns the exit status of the process. */
     public int number() {
         return number;
     }

@@ -9,7 +9,7 @@ import io.ticketing.app.words.Formats;
 import java.util.List;
 import java.util.Optional;
 
-/** Judges step by step what {@code ticketing watch --fail-if} ends with. Has no clock of its own. */
+/** Decides when {@code ticketing watch --fail-if} exits, and with which code. The caller passes in the time. */
 final class FailIf {
     private static final long UNSEEN_NANOS = 10_000_000_000L;
 
@@ -23,9 +23,9 @@ final class FailIf {
     private int started;
 
     /**
-     * Begins to judge.
+     * Starts to watch the thresholds.
      *
-     * @param seconds how long to watch; 0 to end at the first alarm
+     * @param seconds how long to watch, or 0 to exit at the first alarm
      */
     FailIf(
             List<Threshold> thresholds,
@@ -44,7 +44,7 @@ final class FailIf {
         monitor.watch(thresholds, now);
     }
 
-    /** Looks once; what it all ends with, when it ends. */
+    /** Evaluates the thresholds once and prints new alarms. Returns the exit code if the command should exit now. */
     Optional<ExitCode> step(ConsoleState state, Moment now) {
         List<Alarm> news = monitor.evaluate(now);
         news.forEach(out::print);
@@ -59,7 +59,10 @@ final class FailIf {
         return firstIsEnough || timeIsOver || out.isClosed() ? Optional.of(over(state)) : Optional.empty();
     }
 
-    /** A server that is down is what was asked for, where nodes are watched. */
+    /**
+     * Returns whether the server has been unobservable for too long. With the threshold node-down it never has, because
+     * an unreachable server then raises an alarm.
+     */
     private boolean isUnseen(ConsoleState state, Moment now) {
         long unseenNanos = now.nanos() - seenNanos;
         return !watchesNodes

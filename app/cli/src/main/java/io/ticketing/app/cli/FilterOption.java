@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Which keys, and in which order. What the server can filter, it filters. */
+/** The options that filter and sort keys. The server does as much of the filtering as it can. */
 final class FilterOption extends CommandPart {
     @Option(names = "--prefix", paramLabel = "TEXT", description = "Keys that begin with this.")
     private String prefix = "";
@@ -54,7 +54,7 @@ final class FilterOption extends CommandPart {
             description = "key, waiters, wait, lease or change (default: key).")
     private Sort sort = Sort.KEY;
 
-    /** The orders. */
+    /** The values of {@code --sort}. */
     @SuppressWarnings("ImmutableEnumChecker") // The comparators have no state.
     enum Sort {
         KEY(KeyOrder.KEY_ORDER_KEY, Comparator.comparing(ObservedKey::key)),
@@ -77,7 +77,10 @@ final class FilterOption extends CommandPart {
         }
     }
 
-    /** What the server is asked for; a wrong filter is told here, before anything is connected. */
+    /**
+     * Returns the subscription to send to the server. An invalid filter is reported here, before a connection is
+     * opened.
+     */
     ObserverSubscription subscription(boolean events) {
         if (!problem().isEmpty()) {
             throw wrong("--filter is no regular expression: " + problem());
@@ -97,13 +100,15 @@ final class FilterOption extends CommandPart {
                 1_000);
     }
 
-    /** For output that is no table of keys at one moment: says which of the given options need one. */
+    /** Warns about each given option that affects only a table of keys, for output that is not such a table. */
     void warnWithoutTable(String printed) {
         warnIfGiven(printed, "--contended", "--expired");
         warnWithoutOrder(printed);
     }
 
-    /** For output that does not go through {@link #apply}. */
+    /**
+     * Warns about each given option that takes effect only in {@link #apply}, for output that does not use that method.
+     */
     void warnWithoutOrder(String printed) {
         warnIfGiven(printed, "--gone", "--first", "--sort");
     }
@@ -115,17 +120,17 @@ final class FilterOption extends CommandPart {
                         warn(option + " has no effect on " + printed + ". Choose keys with --prefix or --filter."));
     }
 
-    /** Those that pass, in their order. */
+    /** Returns the matching keys, sorted. */
     List<ObservedKey> apply(List<ObservedKey> keys) {
         return isLimited()
                 ? page(keys, first).keys()
                 : keys.stream().filter(matcher(keys)).sorted(order()).toList();
     }
 
-    /** The first keys of so many in all. */
+    /** The first matching keys, and the total number of matches. */
     record Page(List<ObservedKey> keys, int total) {}
 
-    /** The beginning of {@link #apply}, for which the others need not be sorted. */
+    /** Returns the first {@code most} keys that {@link #apply} would return, without sorting the rest. */
     Page page(List<ObservedKey> keys, int most) {
         List<ObservedKey> passing = keys.stream().filter(matcher(keys)).toList();
         int total = isLimited() ? Math.min(first, passing.size()) : passing.size();
@@ -136,7 +141,10 @@ final class FilterOption extends CommandPart {
         return sort.comparator.thenComparing(ObservedKey::key);
     }
 
-    /** What a server would send for the {@link #subscription} at this instant: a recording has all keys. */
+    /**
+     * Returns the filter that a server would apply for the {@link #subscription} at this instant. A recording needs it,
+     * because it contains all keys.
+     */
     Predicate<ObservedKey> subscribedAt(long nanos) {
         String beginning = prefix();
         return key -> key.key().text().startsWith(beginning)
@@ -150,7 +158,7 @@ final class FilterOption extends CommandPart {
         return key -> passes.test(key.key()) && isWantedHolder.test(key);
     }
 
-    /** Which keys the text lets pass; none while it has a {@link #problem}. */
+    /** Returns the predicate for {@code --filter}. It matches nothing while the filter has a {@link #problem}. */
     Predicate<Key> keyMatcher() {
         if (filter.isEmpty()) {
             return _ -> true;
@@ -163,7 +171,7 @@ final class FilterOption extends CommandPart {
                 || key.text().toLowerCase(Locale.ROOT).contains(wanted);
     }
 
-    /** Which keys the prefix and the text let pass; a wrong text is told here. */
+    /** Returns the predicate for {@code --prefix} and {@code --filter}. An invalid filter is a usage error. */
     Predicate<Key> checkedKeys() {
         var _ = subscription(false);
         Predicate<Key> passes = keyMatcher();
@@ -187,7 +195,7 @@ final class FilterOption extends CommandPart {
         return Pattern.compile(filter.substring(1, filter.length() - 1));
     }
 
-    /** Why the text is no regular expression, or empty. */
+    /** Returns the syntax error in the regular expression, or an empty string if there is none. */
     String problem() {
         try {
             var _ = isPattern() ? pattern() : null;
@@ -197,7 +205,7 @@ final class FilterOption extends CommandPart {
         }
     }
 
-    /** Whether only the first keys are wanted. */
+    /** Returns whether {@code --first} limits the number of keys. */
     boolean isLimited() {
         return first > 0;
     }
@@ -210,7 +218,7 @@ final class FilterOption extends CommandPart {
         filter = "";
     }
 
-    /** Adds a typed letter to the text, or takes one away at a backspace. */
+    /** Appends a typed character to the filter. Backspace removes the last character. */
     void type(char letter) {
         if (letter == 127 || letter == '\b') {
             filter = filter.isEmpty() ? "" : filter.substring(0, filter.offsetByCodePoints(filter.length(), -1));

@@ -44,9 +44,10 @@ final class FindingPrinter {
     }
 
     /**
-     * Prints the findings that stand, and then those that have ended.
+     * Prints the active findings, and then those that have ended.
      *
-     * @param commands gives the lines to print below a standing finding; they are not wrapped, so that they can be copied
+     * @param commands returns the lines to print below an active finding; they are not wrapped, so that they can be
+     *     copied
      */
     void printMoment(Function<Finding, List<String>> commands) {
         if (out.isJson()) {
@@ -81,13 +82,13 @@ final class FindingPrinter {
         printScope();
     }
 
-    /** Returns the moment of the diagnosis, in a form that {@code --at} reads. */
+    /** Returns the time of the diagnosis, in a form that {@code --at} accepts. */
     String moment() {
         return DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT)
                 .format(Instant.ofEpochMilli(at.nowWallMillis()).atZone(ZoneId.systemDefault()));
     }
 
-    /** Returns what was looked at, or why nothing can be said. */
+    /** Returns a description of what was examined, or the reason why no diagnosis is possible. */
     String scope() {
         return words.scope(diagnosis.scope());
     }
@@ -164,7 +165,7 @@ final class FindingPrinter {
         out.document(object);
     }
 
-    /** The fields are named as {@link NamedFields} names those of tables. */
+    /** Adds the service's fields, named in the same way as {@link NamedFields} names them in tables. */
     private static void putService(Map<String, Object> object, String field, Optional<Service> service) {
         object.put(field + "Service", service.map(Service::name).orElse(""));
         object.put(field + "Team", service.map(Service::team).orElse(""));

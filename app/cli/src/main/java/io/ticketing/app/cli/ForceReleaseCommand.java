@@ -27,7 +27,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 import picocli.CommandLine.Option;
 
-/** {@code ticketing force-release}: a compare-and-release with the token that was seen, of one lock or of many. */
+/**
+ * Implements {@code ticketing force-release}. It releases one lock or many, each only if it still has the expected
+ * fencing token.
+ */
 @CommandLine.Command(
         name = "force-release",
         description =
@@ -78,7 +81,10 @@ final class ForceReleaseCommand extends BaseCommand {
     private Key key = Key.of("-");
     private Names names = NameTable.EMPTY;
 
-    /** Other commands require the key that they share with this one. Here options can name the locks instead. */
+    /**
+     * Makes the KEY parameter optional. Other commands with this mixin require it, but here options can select the
+     * locks instead.
+     */
     static final class OptionalKey implements CommandLine.IModelTransformer {
         @Override
         public CommandSpec transform(CommandSpec command) {
@@ -153,10 +159,11 @@ final class ForceReleaseCommand extends BaseCommand {
 
     private ExitCode releaseOne(Key named) throws InterruptedException {
         key = named;
-        // Before the question: a token that cannot be read is told before anybody says yes.
+        // Read the client token first, so that a failure is reported before the user is asked to confirm.
         ClientOptions client = server.clientOptions();
         names = server.names();
-        // A key whose queue is watched comes whatever the filter says, so the filter can keep nearly all others out.
+        // The server always sends a key whose queue is watched, so the filter can be narrow enough to exclude nearly
+        // all other keys.
         ObserverSubscription subscription = new ObserverSubscription(
                 key.text(), true, false, 0, KeyOrder.KEY_ORDER_KEY, Set.of(key), false, false, 1_000);
         try (ObservedTable observed = ObservedTable.at(server.observedTarget(), subscription)) {
@@ -167,7 +174,7 @@ final class ForceReleaseCommand extends BaseCommand {
             if (observed.isCopy()) {
                 warn(observed.problem());
             }
-            // The queue comes right behind the snapshot.
+            // The queue arrives shortly after the snapshot.
             Optional<ObservedKey> seen =
                     observed.key(key, 1, now -> now.isEmpty() || now.get().waiters() == 0 || hasQueue(now.get()));
             ObservedHolder holder = seen.map(ObservedKey::holder).orElse(null);
@@ -223,12 +230,14 @@ final class ForceReleaseCommand extends BaseCommand {
         };
     }
 
-    /** Addresses are not replicated: a follower or a new leader has none. */
+    /**
+     * Describes the holder's client. Addresses are not replicated, so a follower or a new leader does not know them.
+     */
     private String who(ObservedHolder holder) {
         return holder.address().isEmpty() ? "a client of unknown address" : names.client(holder.address());
     }
 
-    /** The key, or the whole set that goes with it. */
+    /** Formats the key, or all keys of the set that it was granted with. */
     private static String words(ObservedKey seen) {
         return seen.grantedKeys().keys().stream().map(Key::toString).collect(Collectors.joining(" + "));
     }

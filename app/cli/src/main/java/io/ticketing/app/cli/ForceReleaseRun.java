@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The question and the sending that {@code force-release} has for one lock and for many. */
+/** Asks for confirmation and sends the releases of {@code force-release}, for one lock or many. */
 final class ForceReleaseRun {
     private static final long POLL_MILLIS = 50;
 
@@ -27,14 +27,17 @@ final class ForceReleaseRun {
         this.errors = errors;
     }
 
-    /** Asks the operator. A production server wants the key or the number of locks, which nobody types out of habit. */
+    /**
+     * Asks the user to confirm. For a production server the user must type the key or the number of locks, because
+     * "yes" is typed out of habit.
+     */
     boolean isConfirmed(String question, List<SeenLock> locks) throws InterruptedException {
         boolean production = markedTarget().safeguards().production();
         errors.line(question + " A holder is not told and may still be working. Type "
                 + (production ? ReleaseOrder.confirmationOf(locks) : "yes") + " to release:");
         CompletableFuture<String> typed =
                 CompletableFuture.supplyAsync(StandardStreams::readLine, Thread::startVirtualThread);
-        // The leader may change while somebody thinks.
+        // Keep following the cluster, because the leader may change before the user answers.
         while (!typed.isDone()) {
             var _ = observed.next(POLL_MILLIS);
         }
@@ -42,7 +45,9 @@ final class ForceReleaseRun {
         return production ? order(locks).isConfirmed() : typed.join().equals("yes");
     }
 
-    /** A script that is not asked has named every token, and that counts as its confirmation. */
+    /**
+     * Builds the order. A script that runs with {@code --yes} has named every token, which counts as its confirmation.
+     */
     private ReleaseOrder order(List<SeenLock> locks) {
         return new ReleaseOrder(locks, reason, answer.orElseGet(() -> ReleaseOrder.confirmationOf(locks)));
     }
@@ -51,14 +56,17 @@ final class ForceReleaseRun {
         return server.markedTarget(observed.clientAddresses());
     }
 
-    /** Releases the locks; there is a result for each, in their order. */
+    /** Releases the locks and returns one result for each, in the same order. */
     List<ReleaseResult> send(Audit audit, ClientOptions options, List<SeenLock> locks) {
         try (NettyTicketingClient client = NettyTicketingClient.open(toLeader(options))) {
             return audit.force(markedTarget(), client, order(locks));
         }
     }
 
-    /** What was typed may be the only way there, such as a tunnel: it stays if it has the leader and differs from what nodes tell. */
+    /**
+     * Returns options that reach the leader. It keeps the typed addresses if they include the leader and differ from
+     * those that the nodes advertise, because they may be the only route, such as a tunnel.
+     */
     private ClientOptions toLeader(ClientOptions typed) {
         boolean hasLeader = typed.addresses().size() >= observed.nodes().all().size()
                 || observed.nodes().leader().filter(leader -> !leader.told()).isPresent();

@@ -9,12 +9,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** A program that runs while a lock is held. The lock is released when all that it started has ended, however long that takes. */
+/**
+ * Runs a program while a lock is held. The lock is released only after the program and all processes that it started
+ * have exited.
+ */
 final class GuardedProgram {
     private static final long TICK_MILLIS = 200;
     private static final int TICKS_PER_SECOND = 5;
 
-    /** By SIGHUP, SIGINT and SIGTERM. Ctrl-C may end the program before this process has heard of it. */
+    /**
+     * The exit codes after SIGHUP, SIGINT and SIGTERM. Ctrl-C can end the program before this process has received the
+     * signal.
+     */
     private static final Set<Integer> ENDED_BY_SIGNAL = Set.of(129, 130, 143);
 
     private final List<String> command;
@@ -24,7 +30,11 @@ final class GuardedProgram {
     private final int leaseSeconds;
     private boolean hasWarned;
 
-    /** @param toldToEnd done when this process is told to end */
+    /**
+     * Prepares the program without starting it.
+     *
+     * @param toldToEnd completes when this process receives a signal to exit
+     */
     GuardedProgram(
             List<String> command, Printer err, CompletableFuture<?> toldToEnd, LeaseEstimate lease, int leaseSeconds) {
         this.command = List.copyOf(command);
@@ -34,7 +44,7 @@ final class GuardedProgram {
         this.leaseSeconds = leaseSeconds;
     }
 
-    /** Runs it to its end, then releases. */
+    /** Runs the program until it exits, and then calls {@code release}. */
     ExitCode run(long token, Supplier<ExitCode> release) throws InterruptedException {
         ExitCode ran = toldToEnd.isDone() ? ExitCode.OK : runToItsEnd(token);
         ExitCode after = release.get();
@@ -47,7 +57,10 @@ final class GuardedProgram {
         return ran == ExitCode.OK ? after : ran;
     }
 
-    /** The program sees the token in its environment, to hand it to what it writes to. */
+    /**
+     * Runs the program with the fencing token in its environment, so that it can pass the token to the resources that
+     * it writes to.
+     */
     private ExitCode runToItsEnd(long token) throws InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
         builder.environment().put("TICKETING_FENCING_TOKEN", Long.toUnsignedString(token));
@@ -75,7 +88,7 @@ final class GuardedProgram {
                 !toldToEnd.isDone() && !tree.program().waitFor(TICK_MILLIS, TimeUnit.MILLISECONDS);
                 tick++) {
             warnIfLeaseHasEnded();
-            // No more often, since it goes through all processes of the machine.
+            // Look for child processes only once a second, because that scans all processes of the machine.
             if (tick % TICKS_PER_SECOND == 0) {
                 var _ = tree.running();
             }

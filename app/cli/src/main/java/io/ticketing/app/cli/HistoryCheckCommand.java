@@ -16,7 +16,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code ticketing history check}. */
+/** Implements {@code ticketing history check}. */
 @CommandLine.Command(
         name = "check",
         description = "Check whether a correct lock service could have answered as a history tells.",

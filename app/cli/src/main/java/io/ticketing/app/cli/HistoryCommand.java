@@ -2,7 +2,7 @@ package io.ticketing.app.cli;
 
 import picocli.CommandLine;
 
-/** {@code ticketing history}: leads to its commands. */
+/** Groups the subcommands of {@code ticketing history}. */
 @CommandLine.Command(
         name = "history",
         description = "What clients saw of a lock service, as it was written down.",

@@ -3,13 +3,16 @@ package io.ticketing.app.cli;
 import io.ticketing.app.past.ServerAssessor.History;
 import java.util.Optional;
 
-/** Says why a command that reads a server's history had to do without it. */
+/** Formats the warning that a command could not use the server's history. */
 final class HistoryNote {
     private static final String INSTEAD = "only its keys and its last events were looked at.";
 
     private HistoryNote() {}
 
-    /** Returns the warning; empty if the history was read, or if the server was not seen, which the command says itself. */
+    /**
+     * Returns the warning. It is empty if the history was read, or if the server was unreachable, which the command
+     * reports itself.
+     */
     static Optional<String> of(History history) {
         return switch (history) {
             case History.Read _, History.NotReached _ -> Optional.empty();

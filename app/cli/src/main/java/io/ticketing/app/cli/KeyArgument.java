@@ -6,7 +6,7 @@ import io.ticketing.protocol.KeyText;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** The key that a command is about, to be mixed in. */
+/** The KEY parameter of a command, as a picocli mixin. */
 final class KeyArgument extends CommandPart {
     @Parameters(index = "0", paramLabel = "KEY", description = "1..128 bytes, no space.")
     private String typed = "";
@@ -14,7 +14,7 @@ final class KeyArgument extends CommandPart {
     @Mixin
     private EscapedOption escaped = new EscapedOption();
 
-    /** The key; what is none is a wrong argument. */
+    /** Returns the key. An invalid key is a usage error. */
     Key read() {
         String text = escaped.read(typed);
         Key.problemOf(text).map(KeyProblem::sentence).ifPresent(sentence -> {
@@ -26,12 +26,15 @@ final class KeyArgument extends CommandPart {
         return Key.of(text);
     }
 
-    /** Another text of the same command line, such as a prefix, read in the same way as the key. */
+    /** Unescapes another argument, such as a prefix, in the same way as the key. */
     String readLikeKey(String text) {
         return escaped.read(text);
     }
 
-    /** Hands the code on; where the key was not held, says first if it may have been copied from a table. */
+    /**
+     * Returns {@code code} unchanged. If the key was not held and looks as if it was copied from a table, it first
+     * suggests {@code --escaped}.
+     */
     ExitCode explained(ExitCode code) {
         if (code == ExitCode.NOT_CURRENT && !hasCodePoint()) {
             suggestEscaped();
@@ -39,7 +42,10 @@ final class KeyArgument extends CommandPart {
         return code;
     }
 
-    /** Hardly anybody means this letter for letter, so it is worth a word before anything fails. */
+    /**
+     * Returns whether the key contains a code point escape. Users rarely mean that literally, so they are warned before
+     * anything fails.
+     */
     private boolean hasCodePoint() {
         return typed.contains("\\u{");
     }

@@ -15,7 +15,7 @@ import java.util.function.Function;
 
 /** Lays out {@link KeyColumns} as lines of a terminal. */
 final class KeyTable {
-    /** A longer key moves the rest of its own line, not of all lines. */
+    /** The maximum width of the key column. A longer key shifts only the rest of its own line. */
     static final int MOST_KEY_COLUMNS = 80;
 
     private static final int LEAST_KEY_COLUMNS = 8;
@@ -33,7 +33,7 @@ final class KeyTable {
         ALL.forEach(column -> widths.put(column, Math.abs(column.characters())));
     }
 
-    /** Prints the table with nothing cut, so that a key can be searched for and copied. */
+    /** Prints the table without truncating anything, so that keys can be searched for and copied. */
     static void print(Printer out, List<ObservedKey> keys, long nowNanos, Names names) {
         KeyTable table = new KeyTable(false);
         table.fit(KEY, keys, KEY_COLUMNS, MOST_KEY_COLUMNS);
@@ -43,8 +43,8 @@ final class KeyTable {
     }
 
     /**
-     * For a screen of so many columns: keys get the room that the other columns leave, and are cut there. A narrow screen
-     * does without what stands behind the token, so that tokens stay whole.
+     * Returns a layout for a screen of this width. Keys get the space that the other columns leave, and are truncated
+     * to fit. On a narrow screen the columns after the token are dropped, so that tokens are never truncated.
      */
     static KeyTable fitting(List<ObservedKey> keys, int columns, Names names) {
         KeyTable table = new KeyTable(true);
@@ -59,7 +59,10 @@ final class KeyTable {
         return table;
     }
 
-    /** Behind the other columns, which so keep their places for scripts; each only if a line of so many columns has room for it. */
+    /**
+     * Appends the service and client columns, each only if it fits into the given width. They come last, so that the
+     * other columns keep their positions for scripts.
+     */
     private void addNames(List<ObservedKey> keys, Names names, int columns) {
         if (names.isEmpty()) {
             return;

@@ -20,7 +20,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code ticketing keys}. */
+/** Implements {@code ticketing keys}. */
 @CommandLine.Command(
         name = "keys",
         description = "Print the keys that the server holds, as they stand now.",
@@ -104,7 +104,7 @@ final class KeysCommand extends BaseCommand {
         }
     }
 
-    /** The filter reads a pattern as if it were a key. The stars can make a pattern too long for one, and it is then listed. */
+    /** Applies the key filter to a pattern. A pattern whose stars make it too long to be a key always passes. */
     private static boolean passes(String pattern, Predicate<Key> filter) {
         return Key.problemOf(pattern).isPresent() || filter.test(Key.of(pattern));
     }

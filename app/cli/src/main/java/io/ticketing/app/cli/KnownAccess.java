@@ -11,15 +11,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** How the console has saved the servers that a command names by their addresses. */
+/** Looks up the console's saved settings for a server that a command names by its address. */
 final class KnownAccess {
     private KnownAccess() {}
 
     /**
-     * These addresses and no others, reached and marked as they are saved.
+     * Returns the typed addresses with the saved TLS settings, wire and safeguards, if the console has saved this
+     * server.
      *
-     * @param typed as the options say; TLS that they ask for counts before the saved one
-     * @param named all client addresses that were named, of which the target may have only some
+     * @param typed the server as the options describe it; its TLS options override the saved ones
+     * @param named all client addresses that were given; {@code typed} may contain only some of them
      */
     static Target to(Target typed, List<HostPort> named) {
         return profilesIfReadable()
@@ -29,7 +30,10 @@ final class KnownAccess {
                 .orElse(typed);
     }
 
-    /** Looking at a server does no harm, whatever its marks are. */
+    /**
+     * Returns the saved servers, or none if the settings file is unreadable. That is safe for commands that only
+     * observe a server.
+     */
     static Profiles profilesIfReadable() {
         Optional<SettingsFile> settings = SettingsFile.standard();
         try {
@@ -39,7 +43,7 @@ final class KnownAccess {
         }
     }
 
-    /** False where the settings may hold a mark that cannot be read. */
+    /** Returns false if the settings file is unreadable, and so might hide a read-only or production mark. */
     static boolean areMarksKnown() {
         Optional<SettingsFile> settings = SettingsFile.standard();
         try {
@@ -52,12 +56,19 @@ final class KnownAccess {
         }
     }
 
-    /** Before anything is sent: fails where the settings may hold a mark that cannot be read. */
+    /**
+     * Throws if the settings file is unreadable, and so might hide a read-only or production mark. Call it before
+     * sending a request.
+     */
     static void requireMarks(Function<String, RuntimeException> wrong) {
         SettingsFile.standard().ifPresent(settings -> profiles(settings, wrong));
     }
 
-    /** The saved servers; {@code wrong} makes a failure of why they are not known. */
+    /**
+     * Returns the saved servers.
+     *
+     * @param wrong creates the exception to throw if the settings file is unreadable
+     */
     static Profiles profiles(SettingsFile settings, Function<String, RuntimeException> wrong) {
         try {
             return settings.profiles();

@@ -4,7 +4,10 @@ import io.ticketing.app.state.Nodes;
 import io.ticketing.protocol.HostPort;
 import java.util.Optional;
 
-/** Tells on standard error when a server or a cluster's leader is lost, found again, or changes: once, not at each attempt. */
+/**
+ * Reports on standard error when the connection to a server is lost or restored, or when the leader changes. It reports
+ * each change once, not at every retry.
+ */
 final class LinkNotices {
     private final Printer err;
     private Optional<HostPort> source = Optional.empty();
@@ -14,7 +17,7 @@ final class LinkNotices {
         this.err = err;
     }
 
-    /** Says what is new in this state. */
+    /** Prints a line if the state has changed since the last call. */
     void tell(Nodes nodes) {
         if (nodes.link().isLive()) {
             found(nodes);

@@ -7,11 +7,13 @@ import io.ticketing.app.state.Nodes;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Why the keys and events of a server, or of a cluster's leader, cannot be seen. */
+/** Explains why a server, or the leader of a cluster, cannot be observed. */
 final class LinkProblem {
     private LinkProblem() {}
 
-    /** In sentences; empty when they can, and while an attempt is under way that may still tell. */
+    /**
+     * Returns the explanation. It is empty if the server is being observed or a connection attempt is still under way.
+     */
     static Optional<String> of(Nodes nodes) {
         return switch (nodes.link()) {
             case Link.NoLeader _ -> nodes.missingLeader().flatMap(missing -> of(nodes, missing));
@@ -24,7 +26,7 @@ final class LinkProblem {
         };
     }
 
-    /** Whether the server, the leader or every node has refused, so that no attempt follows. */
+    /** Returns whether the server, the leader or every node refused the connection, in which case there is no retry. */
     static boolean isFinal(Nodes nodes) {
         return nodes.link() instanceof Link.Refused;
     }

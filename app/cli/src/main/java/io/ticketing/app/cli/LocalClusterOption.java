@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What a local cluster is to be, to be mixed in. */
+/** The options that describe a local cluster, as a picocli mixin. */
 final class LocalClusterOption extends CommandPart {
     private static final int HIGHEST_PORT = 65_535 - ClusterPlan.HIGHEST_OFFSET;
 
@@ -45,7 +45,10 @@ final class LocalClusterOption extends CommandPart {
             description = "Where the nodes keep their data (default: a directory that goes with the cluster).")
     private @Nullable Path directory;
 
-    /** The plan, if the numbers can be. What is not asked for is made: a fingerprint, a directory. */
+    /**
+     * Validates the options and returns the plan. It creates a fingerprint and a temporary directory if none were
+     * given.
+     */
     ClusterPlan plan(Optional<IdentityFingerprint> identity) {
         if (nodes != 3 && nodes != 5) {
             throw wrong("A cluster has 3 or 5 nodes, not " + nodes + ".");
@@ -76,12 +79,12 @@ final class LocalClusterOption extends CommandPart {
         }
     }
 
-    /** Whether the data goes with the cluster. */
+    /** Returns whether the data is deleted when the cluster stops. */
     boolean isTemporary() {
         return directory == null;
     }
 
-    /** Removes what was made only for this cluster, once its nodes have ended; what cannot be removed is said. */
+    /** Deletes the data directory if it is temporary, and warns if that fails. Call it after the nodes have exited. */
     void cleanUp(ClusterPlan plan) {
         if (!isTemporary()) {
             return;

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Which locks {@code force-release} is about, to be mixed in. */
+/** The options that select the locks for {@code force-release}, as a picocli mixin. */
 final class LockChoice extends CommandPart {
     @Option(names = "--same-client", description = "All keys of the client that holds KEY.")
     private boolean sameClient;
@@ -42,7 +42,7 @@ final class LockChoice extends CommandPart {
     private String beginning = "";
     private List<SeenLock> listed = List.of();
 
-    /** Checks that the options fit each other and the command's key and token, and reads the file. */
+    /** Validates the options together with the command's key and token, and reads the file of {@code --from}. */
     void read(Optional<Key> namedKey, Optional<Long> namedToken, UnaryOperator<String> likeKey) {
         key = namedKey;
         token = namedToken;
@@ -84,12 +84,15 @@ final class LockChoice extends CommandPart {
         return LockListFile.STANDARD_INPUT.equals(from);
     }
 
-    /** Whether the choice depends on the holders' addresses and connections. */
+    /** Returns whether the selection depends on the holders' addresses and connections. */
     boolean goesByClients() {
         return gone || sameClient;
     }
 
-    /** The chosen locks. Those of a file keep its order and its tokens, even if the keys have other holders by now. */
+    /**
+     * Returns the selected locks. Locks from a file keep the file's order and tokens, even if their keys have other
+     * holders by now.
+     */
     List<SeenLock> among(List<ObservedKey> keys) {
         if (isListed()) {
             Map<Key, ObservedKey> byKey = keys.stream().collect(Collectors.toMap(ObservedKey::key, state -> state));
@@ -123,7 +126,7 @@ final class LockChoice extends CommandPart {
                 : state -> state.key().equals(named);
     }
 
-    /** Why {@link #among} found nothing. */
+    /** Returns a message that explains why {@link #among} found no lock. */
     String whyNone() {
         if (isListed()) {
             return "The list names no lock.";

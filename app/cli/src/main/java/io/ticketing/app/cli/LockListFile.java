@@ -18,16 +18,23 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import picocli.CommandLine.ParameterException;
 
-/** Reads a list of locks: on each line a key as tables print it, a space, its token, and then anything. */
+/**
+ * Reads a list of locks. Each line has a key as tables print it, a space and the fencing token; the rest of the line is
+ * ignored.
+ */
 final class LockListFile {
     static final String STANDARD_INPUT = "-";
 
-    /** Several times what the longest list of a dry run takes. */
+    /** The size limit is several times the longest output of a dry run. */
     private static final int MAX_BYTES = 64 << 20;
 
     private LockListFile() {}
 
-    /** @param wrong makes the exception for a file that cannot be read or has a wrong line */
+    /**
+     * Reads the file, or standard input for "-".
+     *
+     * @param wrong creates the exception for an unreadable file or an invalid line
+     */
     static List<SeenLock> read(String file, Function<String, ParameterException> wrong) {
         List<String> lines = text(file, wrong).lines().toList();
         List<SeenLock> locks = new ArrayList<>();

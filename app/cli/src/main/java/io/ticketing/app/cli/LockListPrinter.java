@@ -20,12 +20,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Prints the locks of a {@code force-release} of many: before it as a dry run or a question, and after it with their outcomes. */
+/**
+ * Prints the locks of a bulk {@code force-release}: as a dry run, in the confirmation prompt, or with their outcomes.
+ */
 final class LockListPrinter {
     private static final List<ExitCode> BY_URGENCY =
             List.of(ExitCode.OK, ExitCode.NOT_CURRENT, ExitCode.USAGE, ExitCode.NO_CONNECTION, ExitCode.UNKNOWN);
 
-    /** Messages may name their keys, and thousands of them would bury the summary. */
+    /** Limits the error messages, because they can differ for each key and thousands of them would hide the summary. */
     private static final int MAX_MESSAGES = 5;
 
     private final List<SeenLock> locks;
@@ -34,7 +36,11 @@ final class LockListPrinter {
     private final Names names;
     private final Printer errors;
 
-    /** @param keys all keys of the server */
+    /**
+     * Creates a printer for these locks.
+     *
+     * @param keys all keys of the server
+     */
     LockListPrinter(List<SeenLock> locks, List<ObservedKey> keys, Names names, Printer errors) {
         this.locks = locks;
         this.keys = keys.stream().collect(Collectors.toMap(ObservedKey::key, state -> state));
@@ -62,7 +68,7 @@ final class LockListPrinter {
         return holderOf(lock).map(ObservedHolder::address).orElse("");
     }
 
-    /** It begins with what {@link LockListFile} reads. */
+    /** Formats a lock. The line starts with the key and the token, so that {@link LockListFile} can parse it. */
     private String line(SeenLock lock) {
         String others = lock.otherKeys().stream().map(KeyText::escaped).collect(Collectors.joining(" + "));
         return Stream.of(
@@ -86,7 +92,7 @@ final class LockListPrinter {
                 + ", and nothing was released. " + holders());
     }
 
-    /** The list, and the question about it. */
+    /** Returns the list of locks followed by the confirmation question. */
     String question(String server) {
         return Stream.concat(
                         locks.stream().map(this::line),

@@ -17,21 +17,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The wait of {@code ticketing acquire} for a grant that it can use. It releases a grant that may have grown old while the process was
- * paused, and one that arrives when the process has been told to end.
+ * Waits in {@code ticketing acquire} for a usable grant. It releases a grant that may have become stale while the
+ * process was paused, and a grant that arrives after a signal to exit.
  */
 final class LockWait {
-    /** How long a process that is told to end listens for a grant that may be on its way. */
+    /** How long to wait, after a signal to exit, for a grant that may already be on its way. */
     private static final long GRACE_MILLIS = 1_000;
 
-    /** How the wait ended. */
+    /** The result of the wait. */
     sealed interface Result {}
 
     record Held(AcquireOutcome.Granted grant, LeaseEstimate lease) implements Result {}
 
     record NotGranted(AcquireOutcome outcome) implements Result {}
 
-    /** Even the grant that was asked for after the wait had ended was not usable. */
+    /** The wait is over, and the one extra attempt after it also got a stale grant. */
     record TooLate() implements Result {}
 
     record ToldToEnd(String message) implements Result {}
@@ -48,7 +48,7 @@ final class LockWait {
         this.toldToEnd = toldToEnd;
     }
 
-    /** After a stale grant it asks again for the rest of the wait, and once more if the wait is over. */
+    /** Acquires the key. After a stale grant it retries for the rest of the wait, or once more if the wait is over. */
     Result await(AcquireRequest first) {
         long startNanos = System.nanoTime();
         Optional<Result> result = ask(first);
@@ -66,7 +66,7 @@ final class LockWait {
         return result.get();
     }
 
-    /** Returns nothing if the grant was stale. */
+    /** Sends one acquire. The result is empty if the grant was stale. */
     private Optional<Result> ask(AcquireRequest request) {
         Key key = request.keys().first();
         audit.acquires(key, request.waitSeconds(), request.leaseSeconds(), request.owner());
@@ -109,7 +109,10 @@ final class LockWait {
         }
     }
 
-    /** The exit code will be that of the signal, so no script would go on to release the lock. */
+    /**
+     * Releases a grant that arrived after a signal. The process will exit with the signal's code, so no script would go
+     * on to release the lock.
+     */
     private ToldToEnd releaseAtSignal(Key key, AcquireOutcome.Granted grant) {
         boolean isReleased = audit.release(client, key, grant.fencingToken()) instanceof ReleaseOutcome.Released;
         return new ToldToEnd(
@@ -119,7 +122,10 @@ final class LockWait {
                                 : " A grant still arrived, and its release is not confirmed. The key is free when the lease ends."));
     }
 
-    /** A loss of up to a second, or of up to a tenth of the lease, is within what a busy machine causes anyway. */
+    /**
+     * Warns if the lease has already lost more than a second and more than a tenth of its length. Smaller losses are
+     * normal on a busy machine.
+     */
     private void warnIfShortened(Duration remaining, Duration whole) {
         Duration lost = whole.minus(remaining);
         if (lost.compareTo(Duration.ofSeconds(1)) > 0 && lost.compareTo(whole.dividedBy(10)) > 0) {

@@ -5,7 +5,7 @@ import io.ticketing.server.config.ServerSettings;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 
-/** How much goes into the log. */
+/** The {@code --log-level} option, as a picocli mixin. */
 final class LogLevelOption {
     @Option(
             names = "--log-level",
@@ -20,7 +20,7 @@ final class LogLevelOption {
         return level;
     }
 
-    /** One of the four words, in any case. */
+    /** Parses error, warn, info or debug, ignoring case. */
     static final class Argument implements ITypeConverter<Level> {
 
         @Override

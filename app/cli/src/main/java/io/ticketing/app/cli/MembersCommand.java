@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Parameters;
 
-/** {@code ticketing members}: who belongs to a cluster, and who leads it. */
+/** Implements {@code ticketing members}, which manages the membership and leadership of a cluster. */
 @CommandLine.Command(
         name = "members",
         modelTransformer = MembersCommand.Options.class,
@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
             "  ticketing members add 2 10.0.0.9:5425"
         })
 final class MembersCommand extends BaseCommand {
-    /** Those from the table of settings. */
+    /** Adds the server settings that this command accepts as options. */
     static final class Options extends SettingOptions {
         Options() {
             super(List.of(
@@ -103,7 +103,10 @@ final class MembersCommand extends BaseCommand {
                 "The node at slot " + slot + " belongs to the cluster now."));
     }
 
-    /** A host or a port alone is completed from that slot among the peers, or else from the last of them. */
+    /**
+     * Parses a node's Raft address. A missing host or port is taken from the peer at that slot, or from the last peer
+     * if there is no such slot.
+     */
     private HostPort logAddress(String typed, int slot, ClusterConfig cluster) {
         try {
             return AddressText.toConnect(

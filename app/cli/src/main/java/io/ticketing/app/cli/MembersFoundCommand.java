@@ -16,7 +16,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code ticketing members found}. */
+/** Implements {@code ticketing members found}. */
 @CommandLine.Command(
         name = "found",
         description =
@@ -27,7 +27,10 @@ import picocli.CommandLine.Option;
             "  ticketing members found --config server.yaml --from 127.0.0.1:5325"
         })
 final class MembersFoundCommand extends NewGenerationCommand {
-    /** Far more than a server grants between its last word to an observer and its end. */
+    /**
+     * The gap left above the highest observed token if the server did not confirm its final state. It is far more than
+     * a server can grant between its last message to an observer and its exit.
+     */
     private static final long UNSEEN_TOKENS = 1_000_000_000L;
 
     private static final String LOSS =

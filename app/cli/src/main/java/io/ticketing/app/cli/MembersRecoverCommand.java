@@ -7,7 +7,7 @@ import io.ticketing.server.replica.Replica;
 import java.io.IOException;
 import picocli.CommandLine;
 
-/** {@code ticketing members recover}. */
+/** Implements {@code ticketing members recover}. */
 @CommandLine.Command(
         name = "recover",
         description =

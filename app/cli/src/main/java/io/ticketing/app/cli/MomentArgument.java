@@ -9,9 +9,12 @@ import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.stream.LongStream;
 
-/** The value of {@code --at}: a time of day or a date, an offset from the beginning ({@code +90s}) or one from the end ({@code -5m}). */
+/**
+ * Parses the value of {@code --at}: a time of day, a date and time, an offset from the start ({@code +90s}) or an
+ * offset from the end ({@code -5m}).
+ */
 final class MomentArgument {
-    /** A server's history that is read now may end so much earlier. */
+    /** How far the end of a server's history may lag behind the present. */
     private static final long HISTORY_LAG_MILLIS = 3_000;
 
     private final String typed;
@@ -22,7 +25,7 @@ final class MomentArgument {
         this.command = command;
     }
 
-    /** Returns the instant by the recording's clock. A time outside of the recording is a wrong argument. */
+    /** Returns the instant on the recording's clock. A time outside the recording is a usage error. */
     long in(Recording recording) {
         return inside(
                 recording,
@@ -32,7 +35,10 @@ final class MomentArgument {
                         : wallMillis(recording.wallMillis(recording.endNanos())).map(recording::nanos));
     }
 
-    /** Returns how long before {@code nowMillis} the moment was, to ask a server for the history around it. */
+    /**
+     * Returns how long before {@code nowMillis} the moment was. The caller uses it to request that part of the server's
+     * history.
+     */
     Duration age(long nowMillis) {
         long ageMillis =
                 isOffset() ? 0 : nowMillis - wallMillis(nowMillis).min().orElseThrow();

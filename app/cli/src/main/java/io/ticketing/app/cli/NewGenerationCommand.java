@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
-/** What {@code members found} and {@code members recover} share: they run on a stopped node, name what is lost, and ask. */
+/**
+ * The base class of {@code members found} and {@code members recover}. Both run on a stopped node, print what will be
+ * lost, and ask for confirmation.
+ */
 @CommandLine.Command(modelTransformer = NewGenerationCommand.Options.class)
 abstract class NewGenerationCommand extends BaseCommand {
 
@@ -34,7 +37,7 @@ abstract class NewGenerationCommand extends BaseCommand {
     @Option(names = "--yes", description = "Do not ask.")
     private boolean yes;
 
-    /** Those from the table of settings. */
+    /** Adds the server settings that these commands accept as options. */
     static final class Options extends SettingOptions {
         Options() {
             super(List.of(
@@ -45,7 +48,11 @@ abstract class NewGenerationCommand extends BaseCommand {
         }
     }
 
-    /** Does it for this node, which has this observer token; the exception has a sentence for people. */
+    /**
+     * Runs the command for this node.
+     *
+     * @throws IOException with a message for the user
+     */
     abstract ExitCode run(ClusterConfig node, ObserverToken token) throws IOException, InterruptedException;
 
     @Override
@@ -73,7 +80,7 @@ abstract class NewGenerationCommand extends BaseCommand {
         }
     }
 
-    /** Says where it writes and what is lost, and asks unless told not to. */
+    /** Prints the data directory and what will be lost, and asks for confirmation unless {@code --yes} is given. */
     final boolean isConfirmed(ClusterConfig node, NewGeneration generation, String loss) {
         words().line("Data directory: " + node.dataDirectory() + ". The node must start with the same.");
         words().line("Lost: " + loss);
@@ -93,7 +100,10 @@ abstract class NewGenerationCommand extends BaseCommand {
         return fail(ExitCode.DECLINED, "Nothing was changed.");
     }
 
-    /** Writes the generation, whose tokens also lie above {@code highestToken}, and says what to do next. */
+    /**
+     * Writes the new generation, whose fencing tokens start above {@code highestToken} and {@code --above}, and prints
+     * the next steps.
+     */
     final ExitCode begin(ClusterConfig node, NewGeneration generation, List<InitialHolder> holders, long highestToken)
             throws IOException {
         generation.write(holders, Math.max(highestToken, aboveToken)).ifPresent(kept -> words().line(

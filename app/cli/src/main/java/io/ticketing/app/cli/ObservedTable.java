@@ -31,8 +31,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The keys and events of a server, or of whichever node leads a cluster, found as the console finds them. While no leader can be
- * observed, the keys are a follower's copy. Used by one thread, and moves on only while that thread reads.
+ * Follows the keys and events of a server, or of a cluster's current leader, in the same way as the console. While no
+ * leader can be observed, the keys come from a follower. This class is not thread-safe, and its state advances only
+ * while its thread calls a method that waits for signals.
  */
 final class ObservedTable implements AutoCloseable {
     private static final int MAX_PENDING = 8;
@@ -40,10 +41,10 @@ final class ObservedTable implements AutoCloseable {
     private static final long QUIET_MILLIS = 10;
     private static final long CATCH_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** A command waits so many times longer while the server is heard and its table, which may have a million keys, is under way. */
+    /** Multiplies the timeout while the server is still sending its table, which may have a million keys. */
     private static final int PATIENCES_FOR_A_TABLE = 8;
 
-    /** Longer than an election takes. */
+    /** How long to wait for a leader before using a follower's keys. It is longer than an election takes. */
     private static final long LEADER_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final BlockingQueue<Pending> pending = new LinkedBlockingQueue<>(MAX_PENDING);
@@ -55,13 +56,13 @@ final class ObservedTable implements AutoCloseable {
     private String problem = "";
     private volatile boolean closed;
 
-    /** A signal on its way from a session's thread to the store. */
+    /** A signal that waits to be passed from a session's thread to the store. */
     private record Pending(HostPort node, ObserverSignal signal, Consumer<ObserverSignal> store) {}
 
-    /** Events, and the name of the cluster's node that told them; a single server has none. */
+    /** A batch of events with the name of the node that sent it. The name is empty for a single server. */
     record EventsOfNode(ObserverSignal.Events batch, String node) {}
 
-    /** Begins to look. */
+    /** Starts to observe the target. */
     ObservedTable(
             Target target,
             ObserverSubscription subscription,
@@ -77,18 +78,21 @@ final class ObservedTable implements AutoCloseable {
                         network.observe(node, wanted, signal -> put(new Pending(node, signal, signals))));
     }
 
-    /** Begins to look over TCP, with the target's TLS and observer token. */
+    /** Starts to observe the target over TCP, with its TLS settings and observer token. */
     static ObservedTable at(Target target, ObserverSubscription subscription) {
         return new ObservedTable(target, subscription, overTcp(target), System::nanoTime);
     }
 
-    /** How commands open a session with a node of this target. */
+    /** Returns the factory with which commands open observer sessions to the nodes of this target. */
     static ObserveOnlyConnections.Observing overTcp(Target target) {
         return (node, subscription, signals) ->
                 ObserverClient.open(target.observerOptions(node, "ticketing command line"), subscription, signals);
     }
 
-    /** A slow reader holds its sessions back, and so the server, which then coalesces and counts what it leaves out. */
+    /**
+     * Blocks while the queue is full. A slow reader therefore slows down the server, which then coalesces updates and
+     * counts the events that it drops.
+     */
     private void put(Pending signal) {
         try {
             boolean taken = false;
@@ -100,7 +104,7 @@ final class ObservedTable implements AutoCloseable {
         }
     }
 
-    /** Looks at something else from now on. */
+    /** Replaces the subscription. */
     void subscribe(ObserverSubscription subscription) {
         watching.subscribe(subscription);
     }
@@ -109,12 +113,12 @@ final class ObservedTable implements AutoCloseable {
         return store.state().nodes();
     }
 
-    /** The client addresses of all nodes, as far as they have told them. */
+    /** Returns the client addresses of all nodes known so far. */
     List<HostPort> clientAddresses() {
         return store.state().clientAddresses();
     }
 
-    /** Why the keys are not the server's or the leader's of now, or empty. */
+    /** Returns why the keys are not the current keys of the server or leader, or an empty string if they are. */
     String problem() {
         return follower()
                         .map(node ->
@@ -123,7 +127,7 @@ final class ObservedTable implements AutoCloseable {
                 + problem;
     }
 
-    /** Whether the keys are a follower's, who knows of no waiters. */
+    /** Returns whether the keys come from a follower. A follower does not know the waiters. */
     boolean isCopy() {
         return follower().isPresent();
     }
@@ -132,7 +136,10 @@ final class ObservedTable implements AutoCloseable {
         return store.state().replica().map(ReplicaState::node).flatMap(nodes()::node);
     }
 
-    /** The keys as they stand, once they are known; empty, with a {@link #problem}, when they are not in time. */
+    /**
+     * Waits for the current keys. If they do not arrive in time, the result is empty and {@link #problem} has the
+     * reason.
+     */
     Optional<List<ObservedKey>> snapshot(long seconds) throws InterruptedException {
         await(seconds, () -> currentKeys().isPresent());
         await(
@@ -147,7 +154,7 @@ final class ObservedTable implements AutoCloseable {
         return currentKeys().map(_ -> keys());
     }
 
-    /** The key, when it meets the condition within the time; otherwise as last seen. */
+    /** Waits until the key meets the condition or the time is up, and returns its last known state. */
     Optional<ObservedKey> key(Key key, long seconds, Predicate<Optional<ObservedKey>> condition)
             throws InterruptedException {
         await(seconds, () -> condition.test(Optional.ofNullable(keys.get(key))));
@@ -165,13 +172,13 @@ final class ObservedTable implements AutoCloseable {
         return nodes().link() instanceof Link.Lost || nodes().link() instanceof Link.Refused;
     }
 
-    /** Takes the next signal in, if one comes within the time; its events, if it has any. */
+    /** Processes the next signal if one arrives in time, and returns its events if it has any. */
     Optional<EventsOfNode> next(long millis) throws InterruptedException {
         Pending next = pending.poll(millis, TimeUnit.MILLISECONDS);
         return next == null ? Optional.empty() : take(next);
     }
 
-    /** Takes in all signals that have piled up; returns after a tenth of a second even if more keep coming. */
+    /** Processes all queued signals. It returns after a tenth of a second even if more keep arriving. */
     void catchUp() throws InterruptedException {
         long end = nanoTime.getAsLong() + CATCH_UP_NANOS;
         while (nanoTime.getAsLong() - end < 0) {
@@ -234,7 +241,7 @@ final class ObservedTable implements AutoCloseable {
         return node.map(keysByNode::get).filter(KeyMirror::isRead).map(KeyMirror::all);
     }
 
-    /** The keys as last seen. */
+    /** Returns the last known keys. */
     List<ObservedKey> keys() {
         return List.copyOf(keys.values());
     }

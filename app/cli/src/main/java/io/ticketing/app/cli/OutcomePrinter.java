@@ -5,7 +5,7 @@ import io.ticketing.client.Refusal;
 import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.protocol.Key;
 
-/** The client's outcomes in words, JSON and exit codes. */
+/** Prints the outcomes of acquires and releases as text or JSON, and maps them to exit codes. */
 final class OutcomePrinter {
     private final Printer out;
     private final Printer err;
@@ -57,14 +57,18 @@ final class OutcomePrinter {
     }
 
     /**
-     * How a request ended.
+     * The result of a request, ready to print.
      *
-     * @param outcome the word that JSON has for it
-     * @param message for people; empty after a success
+     * @param outcome the value of the JSON field "outcome"
+     * @param message the text for the user; empty after a success
      */
     record Ending(ExitCode code, String outcome, String message) {}
 
-    /** @param key what the message calls the key */
+    /**
+     * Maps the outcome of a release to an exit code and a message.
+     *
+     * @param key the text that refers to the key in the message
+     */
     static Ending ending(String key, ReleaseOutcome outcome) {
         return switch (outcome) {
             case ReleaseOutcome.Released _ -> new Ending(ExitCode.OK, "released", "");

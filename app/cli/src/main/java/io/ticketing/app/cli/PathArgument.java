@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads the path of any option or parameter, and says why something is none. */
+/** Parses the value of any option or parameter that is a path. */
 class PathArgument implements ITypeConverter<Path> {
     @Override
     public final Path convert(String text) {
@@ -25,7 +25,7 @@ class PathArgument implements ITypeConverter<Path> {
         return bad.getInput() + " is not a path: " + bad.getReason() + ".";
     }
 
-    /** Of the data of nodes. */
+    /** Parses the path of a node's data directory. */
     static final class DataDirectory extends PathArgument {
         @Override
         Path read(String text) {

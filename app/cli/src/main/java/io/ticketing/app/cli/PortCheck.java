@@ -12,15 +12,19 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Keeps a command from printing one server's locks under another's name, where an observer port was given or saved. */
+/**
+ * Checks that an explicit or saved observer port belongs to the same server as the client port, so that a command does
+ * not print one server's locks under another's name.
+ */
 final class PortCheck {
     private PortCheck() {}
 
     /**
-     * Why the target's observer ports must not be used; empty if they belong to its client ports, or if that cannot be told.
+     * Returns a problem if an observer port belongs to another server. The result is empty if the ports match or cannot
+     * be checked.
      *
-     * @param mayAsk whether a harmless request may go to a server whose nodes have these client addresses
-     * @param warnings told when a check is needed but may not be made
+     * @param mayAsk decides whether a harmless request may be sent to the server with these client addresses
+     * @param warnings receives a message if a check is needed but not allowed
      */
     static Optional<Problem> mismatch(
             Target target,

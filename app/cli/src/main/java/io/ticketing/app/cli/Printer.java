@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Prints either words or JSON, one object a line. Numbers that may exceed 2^53 are JSON strings. */
+/** Prints text, or JSON with one object on each line. Numbers that may exceed 2^53 are written as JSON strings. */
 final class Printer {
     private final PrintWriter out;
     private final boolean json;
@@ -23,25 +23,29 @@ final class Printer {
         return json;
     }
 
-    /** The sentence, or the fields; names and values in turn. */
+    /**
+     * Prints the sentence in text mode and the fields in JSON mode.
+     *
+     * @param fields names and values, alternating
+     */
     void print(String sentence, Object... fields) {
         out.println(json ? JsonMapper.shared().writeValueAsString(object(fields)) : sentence);
         out.flush();
     }
 
-    /** A line of words, in either case. */
+    /** Prints a line of text, even in JSON mode. */
     void line(String words) {
         out.println(words);
         out.flush();
     }
 
-    /** Many lines, with one flush. */
+    /** Prints the lines and flushes once at the end. */
     void lines(Stream<String> lines) {
         lines.forEachOrdered(line -> out.print(line + System.lineSeparator()));
         out.flush();
     }
 
-    /** Whether the reader has gone, such as a closed pipe. */
+    /** Returns whether writing has failed, for example because the pipe was closed. */
     boolean isClosed() {
         return out.checkError();
     }
@@ -59,7 +63,9 @@ final class Printer {
         out.flush();
     }
 
-    /** A document that is a list, an element at a time: that of a million keys would take gigabytes. */
+    /**
+     * Prints a JSON array one element at a time, because building the array for a million keys would take gigabytes.
+     */
     void list(Stream<?> elements) {
         out.print('[');
         for (Iterator<?> each = elements.iterator(); each.hasNext(); ) {
@@ -69,7 +75,7 @@ final class Printer {
         line("]");
     }
 
-    /** The components of a record, by their names. */
+    /** Returns the components of a record as a map from name to value. */
     static Map<String, Object> fields(Record record) {
         return JsonMapper.shared().convertValue(record, new TypeReference<>() {});
     }

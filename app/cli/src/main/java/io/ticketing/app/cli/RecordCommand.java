@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code ticketing record}. */
+/** Implements {@code ticketing record}. */
 @CommandLine.Command(
         name = "record",
         description = "Record what a server, or the nodes of a cluster, let be seen into a file, until Ctrl-C or"
@@ -57,7 +57,7 @@ final class RecordCommand extends BaseCommand {
     private volatile boolean isStopped;
     private boolean hasConnected;
 
-    /** What a session reported. */
+    /** A signal and the node whose session reported it. */
     private record Reported(HostPort node, ObserverSignal signal) {}
 
     @Override
@@ -71,7 +71,7 @@ final class RecordCommand extends BaseCommand {
             warnOfOlderHalf();
             ExitCode code = recordInto(begun, target);
             if (isStopped) {
-                // A stop that was asked for is a success, and not 128 + the signal.
+                // A requested stop exits with the command's own code instead of 128 + the signal number.
                 Runtime.getRuntime().halt(code.number());
             }
             return code;
@@ -89,7 +89,7 @@ final class RecordCommand extends BaseCommand {
         }
     }
 
-    /** No refusal: a script that removes only FILE before each run counts on it. */
+    /** Warns if FILE.1 exists. This is not an error, because scripts may delete only FILE before each run. */
     private void warnOfOlderHalf() {
         Path older = Recorder.olderHalfOf(file);
         if (Files.exists(older)) {
@@ -110,8 +110,8 @@ final class RecordCommand extends BaseCommand {
     }
 
     /**
-     * Looks as the console does, so that the recording shows what the console would have shown. The file is closed before the
-     * sessions, which may take longer to end than there is time.
+     * Observes the server in the same way as the console, so that the recording contains what the console would have
+     * shown. The file is closed before the sessions, because closing them may outlast the time allowed for shutdown.
      */
     private ExitCode record(Recorder recorder, Target target) throws InterruptedException, IOException {
         BlockingQueue<Reported> reports = new ArrayBlockingQueue<>(MAX_PENDING);
@@ -131,7 +131,10 @@ final class RecordCommand extends BaseCommand {
         });
     }
 
-    /** A slow disk holds the session back, and so the server, which then coalesces and counts what it leaves out. */
+    /**
+     * Blocks while the queue is full. A slow disk therefore slows down the server, which then coalesces updates and
+     * counts the events that it drops.
+     */
     private static void put(BlockingQueue<Reported> reports, Reported report) {
         try {
             reports.put(report);
@@ -176,7 +179,7 @@ final class RecordCommand extends BaseCommand {
                         + Math.ceilDiv(neededBytes, BYTES_PER_MEBIBYTE) + " or more.");
     }
 
-    /** More may come meanwhile, for as long as the sessions are open. */
+    /** Records only the signals that are queued now, because more keep arriving while the sessions are open. */
     private void takeRest(BlockingQueue<Reported> reports, Recorder recorder) throws IOException {
         List<Reported> rest = new ArrayList<>();
         reports.drainTo(rest);
@@ -191,7 +194,7 @@ final class RecordCommand extends BaseCommand {
         tell(report.signal());
     }
 
-    /** Says what is recorded, and what keeps a node from it. */
+    /** Prints a line when a node accepts or refuses the connection. */
     private void tell(ObserverSignal signal) {
         if (signal instanceof ObserverSignal.Refused refused) {
             errors().line("ticketing: " + refused.sentence());

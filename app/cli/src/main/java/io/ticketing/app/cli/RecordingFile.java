@@ -10,11 +10,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 
-/** Opens the recording that a command was given, and turns what is wrong with it into warnings and wrong arguments. */
+/** Opens the recording that a command was given, and reports damage as warnings or usage errors. */
 final class RecordingFile {
     private RecordingFile() {}
 
-    /** What a command does with a recording. */
+    /** The part of a command that works with the open recording. */
     interface Reader {
         ExitCode read(Recording recording) throws IOException;
     }

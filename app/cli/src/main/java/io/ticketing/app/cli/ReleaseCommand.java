@@ -8,7 +8,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code ticketing release}. */
+/** Implements {@code ticketing release}. */
 @CommandLine.Command(
         name = "release",
         description = "Release a key with the token of its grant.",

@@ -13,7 +13,10 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Writes the {@code force-release} commands that carry out a finding's next step. They name the token, and ask before they release. */
+/**
+ * Builds the {@code force-release} commands that a finding suggests. Each command includes the fencing token and asks
+ * for confirmation.
+ */
 final class ReleaseHint {
     private static final int MAX_COMMANDS = 5;
     private static final Pattern PLAIN = Pattern.compile("[\\w@%+=:,./-]+");
@@ -21,9 +24,9 @@ final class ReleaseHint {
     private ReleaseHint() {}
 
     /**
-     * Returns lines for a POSIX shell; none if the next step is no release.
+     * Returns command lines for a POSIX shell, or none if the finding suggests no release.
      *
-     * @param serverArguments the options that name the server and say how to reach it
+     * @param serverArguments the options that select the server and configure the connection
      */
     static List<String> commands(Finding finding, List<String> serverArguments) {
         if (!(finding.nextStep() instanceof NextStep.Release release)) {
@@ -31,7 +34,7 @@ final class ReleaseHint {
         }
         List<ObservedKey> keys =
                 release.keys().stream().filter(key -> key.holder() != null).toList();
-        // Other findings spare the keys that a living holder rightly has.
+        // Only a dead holder loses all its keys. With other findings the holder is alive and may need its other keys.
         if (finding.kind() == FindingKind.DEAD_HOLDER && keys.size() > 1 && areOfOneClient(keys)) {
             return List.of(command(keys.getFirst(), List.of("--same-client"), serverArguments));
         }

@@ -27,7 +27,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code ticketing replay}. */
+/** Implements {@code ticketing replay}. */
 @CommandLine.Command(
         name = "replay",
         description = "Read a recording, without any server: its events, or the keys as they stood at a time.",

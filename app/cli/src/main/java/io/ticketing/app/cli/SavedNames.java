@@ -12,11 +12,17 @@ import java.nio.file.InvalidPathException;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The table of names that the console has for a server. Commands ask no name server: their output would have to wait for it. */
+/**
+ * Loads the table of names that the console has saved for a server. Commands make no DNS lookups, because those would
+ * delay their output.
+ */
 final class SavedNames {
     private SavedNames() {}
 
-    /** Returns the names that can be read. A faulty file stops no command; {@code warn} is told what is wrong with it. */
+    /**
+     * Returns the names that can be read. An invalid file does not stop the command; its errors are passed to
+     * {@code warn}.
+     */
     static Names of(Target target, Consumer<String> warn) {
         return SettingsFile.standard()
                 .flatMap(settings -> fileOf(target, settings))

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A server that the console has saved, with its tokens from where the console has them. */
+/** A server profile saved by the console. Its tokens are loaded from where the console stores them. */
 final class SavedServer {
     private final Profile profile;
     private final Target target;
@@ -23,14 +23,14 @@ final class SavedServer {
     private final Function<String, RuntimeException> wrong;
     private @Nullable Tokens kept;
 
-    /** Asks whoever sits at the terminal. */
+    /** Asks the user for a secret. */
     @FunctionalInterface
-    @SuppressWarnings("SystemConsoleNull") // Since Java 25 it is null again without a terminal.
+    @SuppressWarnings("SystemConsoleNull") // Since Java 25, System.console() again returns null without a terminal.
     interface Prompt {
-        /** What was typed, without showing it; empty where nobody can be asked. */
+        /** Reads a secret without echoing it. The result is empty if there is no terminal. */
         Optional<char[]> secret(String question);
 
-        /** At this process' terminal, if it has one. */
+        /** Asks at the terminal of this process, if it has one. */
         static Optional<char[]> atTerminal(String question) {
             Console console = System.console();
             return console == null || !console.isTerminal()
@@ -39,7 +39,11 @@ final class SavedServer {
         }
     }
 
-    /** @param wrong makes a failure out of a sentence */
+    /**
+     * Creates the server for a profile.
+     *
+     * @param wrong creates the exception to throw for an error message
+     */
     SavedServer(Profile profile, TokenStore tokenStore, Prompt prompt, Function<String, RuntimeException> wrong) {
         this.profile = profile;
         this.tokenStore = tokenStore;
@@ -50,7 +54,7 @@ final class SavedServer {
                         + " has no addresses that can be read. Save it anew in the console."));
     }
 
-    /** Where and how it is reached, without tokens. */
+    /** Returns the addresses and connection settings, without tokens. */
     Target target() {
         return target;
     }

@@ -2,7 +2,7 @@ package io.ticketing.app.cli;
 
 import picocli.CommandLine;
 
-/** {@code ticketing scenario}: leads to its commands. */
+/** Groups the subcommands of {@code ticketing scenario}. */
 @CommandLine.Command(
         name = "scenario",
         description = "Play stories that show the rows of the specification, and check what comes of them.",

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
-/** {@code ticketing scenario list}. */
+/** Implements {@code ticketing scenario list}. */
 @CommandLine.Command(
         name = "list",
         description = "List the scenarios and lessons that come with the program, with the rows that they show.",

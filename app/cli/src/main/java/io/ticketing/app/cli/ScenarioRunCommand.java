@@ -24,7 +24,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code ticketing scenario run}. */
+/** Implements {@code ticketing scenario run}. */
 @CommandLine.Command(
         name = "run",
         description =
@@ -100,7 +100,10 @@ final class ScenarioRunCommand extends BaseCommand {
         return mismatch.isEmpty();
     }
 
-    /** What cannot be arranged there is said, and is no failure. */
+    /**
+     * Runs the scenario on the real server. A scenario that cannot run there is reported as "not run" and does not
+     * count as failed.
+     */
     private boolean passesThere(Scenario scenario) throws InterruptedException {
         boolean cluster = server.clientOptions().addresses().size() > 1;
         String prefix = "scenario-" + HexFormat.of().toHexDigits(new SecureRandom().nextInt()) + ":";

@@ -2,7 +2,7 @@ package io.ticketing.app.cli;
 
 import picocli.CommandLine.Option;
 
-/** How long a command goes on, to be mixed in. */
+/** The {@code --seconds} option, which limits how long a command runs, as a picocli mixin. */
 final class SecondsOption {
     @Option(
             names = "--seconds",
@@ -11,7 +11,7 @@ final class SecondsOption {
             description = "End after this long, such as 90 or 5min; 0 goes on (default).")
     private int seconds;
 
-    /** 0 for ever. */
+    /** Returns the limit, or 0 for none. */
     long seconds() {
         return seconds;
     }

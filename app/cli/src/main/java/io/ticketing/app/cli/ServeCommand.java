@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
-/** {@code ticketing serve}. */
+/** Implements {@code ticketing serve}. */
 @CommandLine.Command(
         name = "serve",
         modelTransformer = ServeCommand.Options.class,
@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
 final class ServeCommand extends BaseCommand {
     private static final Logger LOG = LoggerFactory.getLogger(ServeCommand.class);
 
-    /** A log that is broken, or a disk that hangs, may never close. */
+    /** The timeout for closing the server. With a broken Raft log or a hanging disk, closing may never finish. */
     private static final Duration LONGEST_STOP = Duration.ofSeconds(20);
 
     @Option(names = "--config", paramLabel = "FILE", description = "A YAML file; see docs/configuration.md.")
@@ -54,7 +54,7 @@ final class ServeCommand extends BaseCommand {
             description = "Stop when standard input ends: for a parent that may be killed.")
     private boolean stopWithStdin;
 
-    /** Those from the table of settings. */
+    /** Adds all server settings as options. */
     static final class Options extends SettingOptions {
         Options() {
             super(ServerSettings.all());
@@ -84,14 +84,14 @@ final class ServeCommand extends BaseCommand {
         };
     }
 
-    /** Known even where the other settings cannot be followed. */
+    /** Returns whether the log format is JSON. This works even if other settings are invalid. */
     private boolean logsJson() {
         return SettingValues.of(serverFlags(), System.getenv())
                 .get(ServerSettings.LOG_FORMAT)
                 .equals("json");
     }
 
-    /** On standard error there is one kind of lines. */
+    /** Reports a problem in the log's format, so that standard error never mixes JSON and plain lines. */
     private void complain(String problem) {
         if (logsJson()) {
             LOG.error(problem);
@@ -115,7 +115,7 @@ final class ServeCommand extends BaseCommand {
         return switch (outcome) {
             case StartOutcome.Failed(String problem, boolean isTransient) -> {
                 complain(problem);
-                // Service managers are told to give up at USAGE, and to start the server again at any other code.
+                // The service definitions give up at USAGE and restart the server at any other failure.
                 yield isTransient ? ExitCode.BROKEN : ExitCode.USAGE;
             }
             case StartOutcome.Started(TicketingServer server) -> serve(server);
@@ -130,7 +130,7 @@ final class ServeCommand extends BaseCommand {
     }
 
     private ExitCode serve(TicketingServer server) {
-        // The hook ends the process itself: a stop that was asked for is a success, and not 128 + the signal.
+        // The hook halts the JVM itself, so that a requested stop exits with code 0 instead of 128 + the signal number.
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server, ExitCode.OK, "stopped"), "ticketing-stop"));
         if (!server.broken().toCompletableFuture().isDone()) {
             announce(server);
@@ -143,23 +143,28 @@ final class ServeCommand extends BaseCommand {
             complain(problem);
             stop(server, ExitCode.BROKEN, "stopped: " + problem);
         } finally {
-            // Without memory even that may fail, and the other threads would keep the process alive.
+            // Stopping can itself run out of memory, and the other threads would then keep the process alive.
             Runtime.getRuntime().halt(ExitCode.BROKEN.number());
         }
         return ExitCode.BROKEN;
     }
 
-    /** What comes is of no interest, only that there is somebody who could send it. */
+    /**
+     * Exits when standard input is closed, which means that the parent process is gone. The input itself is discarded.
+     */
     private static void stopWhenStdinEnds() {
         try {
             System.in.transferTo(OutputStream.nullOutputStream());
         } catch (IOException gone) {
-            // That is an end too.
+            // A read error also means that the parent is gone.
         }
         Runtime.getRuntime().exit(ExitCode.OK.number());
     }
 
-    /** The last words say why once more: what the log has to say in between may be long. */
+    /**
+     * Closes the server and halts. The last line repeats the reason, because closing may log many lines after the first
+     * report.
+     */
     private void stop(TicketingServer server, ExitCode code, String lastWords) {
         try {
             Thread closing =

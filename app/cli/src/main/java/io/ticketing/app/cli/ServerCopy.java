@@ -26,8 +26,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The locks of a single server, kept up to date until it ends. Source: {@code docs/observer.md}, the final state. Signals come on one
- * thread; any may wait for the results.
+ * Keeps a copy of a single server's locks up to date until that server stops. See the final state in
+ * {@code docs/observer.md}. Signals must arrive on one thread; any thread may wait for the results.
  */
 final class ServerCopy implements Consumer<ObserverSignal> {
     private final CompletableFuture<Optional<String>> begun = new CompletableFuture<>();
@@ -39,17 +39,20 @@ final class ServerCopy implements Consumer<ObserverSignal> {
     private boolean followsEmptyDelta;
 
     /**
-     * @param highestToken that was seen; a single server's tokens stay far below 2^63, so they are positive
-     * @param doubt why later grants may be missing, as a sentence; empty if the server said that there are none
+     * The last known state of the server.
+     *
+     * @param highestToken the highest token seen; it is never negative, because a single server's tokens stay far below
+     *     2^63
+     * @param doubt why the last grants may be missing; empty if the server confirmed its final state
      */
     record Result(List<InitialHolder> holders, long highestToken, Optional<String> doubt) {}
 
-    /** Waits until all keys have been read once; else tells why they cannot be, as a sentence. */
+    /** Waits until all keys have been read once. Returns an error message if they cannot be read. */
     Optional<String> awaitSnapshot() throws InterruptedException {
         return valueOf(begun);
     }
 
-    /** After the snapshot: waits as long as the server runs. */
+    /** Waits until the server stops. Call it after {@link #awaitSnapshot}. */
     Result awaitEnd() throws InterruptedException {
         return valueOf(ended);
     }
@@ -71,7 +74,7 @@ final class ServerCopy implements Consumer<ObserverSignal> {
             case ObserverSignal.Connected(HostPort address, Welcome welcome) -> welcomed(address, welcome);
             case ObserverSignal.Snapshot _ -> begun.complete(Optional.empty());
             case ObserverSignal.Figures told -> read(told.figures());
-            // The next attempt shows whether it was the server that ended, or only the connection.
+            // The next connection attempt shows whether the server has stopped or only the connection broke.
             case ObserverSignal.Lost _ when connected -> connected = false;
             case ObserverSignal.Lost lost -> end(Optional.of(lost.reason()));
             case ObserverSignal.Refused refused -> end(Optional.of(refused.sentence()));
@@ -101,7 +104,8 @@ final class ServerCopy implements Consumer<ObserverSignal> {
 
     private void read(NodeFigures figures) {
         highestToken = Math.max(highestToken, figures.getHighestToken());
-        // Figures belong to no subscription; the delta shows that this one's frames were not dropped.
+        // Statistics are sent regardless of the subscription. Only the empty delta before them proves that no frame of
+        // this subscription was dropped.
         if (figures.getRole() == Role.ROLE_STOPPED && followsEmptyDelta) {
             end(Optional.empty());
         }
@@ -112,7 +116,10 @@ final class ServerCopy implements Consumer<ObserverSignal> {
         ended.complete(new Result(holders(), highestToken, doubt));
     }
 
-    /** Each key of a set tells of the whole set. Where a copy was cut short, a set may overlap a later grant, which shows it has ended. */
+    /**
+     * Returns the grants without duplicates, since each key of a set reports the whole set. In an incomplete copy a set
+     * may overlap a later grant; that set has ended and is left out.
+     */
     private List<InitialHolder> holders() {
         List<InitialHolder> grants = keys.all().values().stream()
                 .flatMap(ServerCopy::grantOf)

@@ -23,9 +23,12 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Which server a command talks to. */
+/** The options that select the server for a command, as a picocli mixin. */
 final class ServerOption extends CommandPart {
-    /** What a profile says itself, and stricter than somebody in a hurry might. */
+    /**
+     * The options that cannot be combined with {@code --profile}, so that a hurried user cannot weaken the profile's
+     * settings.
+     */
     private static final List<String> SAID_BY_PROFILE = List.of("--server", "--tls", "--tls-ca", "--tls-insecure");
 
     @Option(
@@ -81,7 +84,7 @@ final class ServerOption extends CommandPart {
                         () -> wrong("The console has saved no server with the name \"" + name + "\" on this machine."));
     }
 
-    /** Without tokens. */
+    /** Returns the server without its tokens. */
     Target target() {
         return saved().map(SavedServer::target).orElseGet(this::named);
     }
@@ -102,7 +105,7 @@ final class ServerOption extends CommandPart {
         return new Target(servers.getFirst().toString(), endpoints, Tokens.NONE, tls.tls());
     }
 
-    /** The first of them. */
+    /** Returns the first client address. */
     HostPort client() {
         return saved().map(server -> server.target().client()).orElseGet(() -> servers.getFirst());
     }
@@ -115,7 +118,7 @@ final class ServerOption extends CommandPart {
         }
     }
 
-    /** Reads them from the disk. */
+    /** Reads the server's saved table of names from disk. */
     Names names() {
         return SavedNames.of(target(), this::warn);
     }
@@ -124,12 +127,12 @@ final class ServerOption extends CommandPart {
         return NettyTicketingClient.open(clientOptions());
     }
 
-    /** Without tokens, with its own marks and those of these nodes of its cluster. */
+    /** Returns the server without tokens, with its own safeguards and those saved for these nodes of its cluster. */
     Target markedTarget(List<HostPort> nodes) {
         return target().with(safeguardsOf(nodes));
     }
 
-    /** Refuses where one of these nodes of its cluster is marked as read-only. */
+    /** Throws a usage error if the server or one of these nodes is marked as read-only. */
     void checkWritable(List<HostPort> nodes) {
         checkWritable(safeguardsOf(nodes));
     }
@@ -146,7 +149,7 @@ final class ServerOption extends CommandPart {
         }
     }
 
-    /** For requests; refuses where the console would only look. */
+    /** Returns the options for sending requests. Throws a usage error if the server is marked as read-only. */
     ClientOptions clientOptions() {
         KnownAccess.requireMarks(this::wrong);
         Target target = target();
@@ -157,7 +160,7 @@ final class ServerOption extends CommandPart {
                 .withIdentity(tokens.identity());
     }
 
-    /** What the options or the environment say counts before what is kept. */
+    /** Returns the client token. A token from the options or the environment overrides the saved one. */
     private ClientToken clientToken() {
         ClientToken given = tokens.clientToken();
         return given.isNone() ? saved().map(SavedServer::clientToken).orElse(given) : given;
@@ -168,7 +171,10 @@ final class ServerOption extends CommandPart {
         return given.isNone() ? saved().map(SavedServer::observerToken).orElse(given) : given;
     }
 
-    /** To be looked at, with the observer token. Refuses an observer port that belongs to another server than the client port. */
+    /**
+     * Returns the server with its observer token. Throws a usage error if the observer port and the client port belong
+     * to different servers.
+     */
     Target observedTarget() {
         Target target = target();
         List<Endpoint> endpoints = observer == null ? target.endpoints() : List.of(observedAt(observer));
@@ -183,7 +189,10 @@ final class ServerOption extends CommandPart {
         return observed;
     }
 
-    /** With {@code --observer} alone no client port is meant, except by the command that also sends to one. */
+    /**
+     * Checks that both ports belong to one server. With {@code --observer} alone the client port is unused and the
+     * check is skipped, except for {@code force-release}, which uses both.
+     */
     private void checkPorts(Target observed) {
         boolean isObserverAlone = observer != null && profile == null && !isGiven("--server");
         if (isObserverAlone && !(spec.commandLine().getCommand() instanceof ForceReleaseCommand)) {

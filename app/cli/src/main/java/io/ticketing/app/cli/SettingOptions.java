@@ -17,7 +17,10 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Gives a command options for rows of {@link ServerSettings}, as its model transformer. The server checks their values. */
+/**
+ * A picocli model transformer that adds options for rows of {@link ServerSettings} to a command. The server validates
+ * their values.
+ */
 abstract class SettingOptions implements CommandLine.IModelTransformer {
     private final List<Setting<?>> settings = new ArrayList<>();
     private final Map<String, Setting<?>> limits = new LinkedHashMap<>();
@@ -64,7 +67,7 @@ abstract class SettingOptions implements CommandLine.IModelTransformer {
         };
     }
 
-    /** For an option whose value is needed while the command line is read. */
+    /** Parses a value at once, for an option that is needed while the command line is being parsed. */
     static <T> T read(Setting<T> setting, String text) {
         try {
             return setting.type().read(text);
@@ -82,7 +85,7 @@ abstract class SettingOptions implements CommandLine.IModelTransformer {
         return name;
     }
 
-    /** What was typed for such options of this command and of those above it. */
+    /** Returns the values given for the setting options of this command and of its parent commands. */
     static ServerFlags given(CommandSpec command) {
         ServerFlags flags = command.parent() == null ? ServerFlags.NONE : given(command.parent());
         if (command.modelTransformer() instanceof SettingOptions options) {

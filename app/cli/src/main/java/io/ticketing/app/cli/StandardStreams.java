@@ -9,16 +9,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
 
-/** What standard input, output and error can carry. Any thread. */
+/** Reports the encodings and capabilities of standard input, output and error. This class is thread-safe. */
 public final class StandardStreams {
     private StandardStreams() {}
 
-    /** Of what people read on standard output. */
+    /** Returns the encoding for text on standard output. */
     public static Charset outputCharset() {
         return charset("stdout.encoding");
     }
 
-    /** Of standard error. */
+    /** Returns the encoding of standard error. */
     public static Charset errorCharset() {
         return charset("stderr.encoding");
     }
@@ -27,26 +27,26 @@ public final class StandardStreams {
         return charset("stdin.encoding");
     }
 
-    /** ASCII is what a missing locale looks like; the terminal behind it speaks UTF-8. */
+    /** Treats ASCII as UTF-8. Java reports ASCII when no locale is set, and the terminal then usually uses UTF-8. */
     private static Charset charset(String property) {
         Charset charset = Charset.forName(System.getProperty(property, "UTF-8"), StandardCharsets.UTF_8);
         return charset.equals(StandardCharsets.US_ASCII) ? StandardCharsets.UTF_8 : charset;
     }
 
-    /** Whether both input and output are a terminal. */
+    /** Returns whether both standard input and standard output are a terminal. */
     public static boolean isTerminal() {
         return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
     }
 
-    /** Whether colours are welcome; an empty NO_COLOR says nothing. */
+    /** Returns whether NO_COLOR is unset or empty. */
     static boolean allowsColour() {
         return System.getenv().getOrDefault("NO_COLOR", "").isEmpty();
     }
 
-    /** The answer to a question; empty when the input has ended. */
+    /** Reads a line from standard input. Returns an empty string at the end of the input. */
     static String readLine() {
         try {
-            // Not closed: standard input is not ours.
+            // The reader is not closed, because that would close standard input.
             return Objects.requireNonNullElse(
                     new BufferedReader(new InputStreamReader(System.in, inputCharset())).readLine(), "");
         } catch (IOException gone) {

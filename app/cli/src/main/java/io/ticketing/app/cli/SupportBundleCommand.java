@@ -8,7 +8,7 @@ import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Parameters;
 
-/** {@code ticketing support-bundle}. */
+/** Implements {@code ticketing support-bundle}. */
 @CommandLine.Command(
         name = "support-bundle",
         description = "Put versions, settings, logs and facts of this machine into a zip file, without tokens.",

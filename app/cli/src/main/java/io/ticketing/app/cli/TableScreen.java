@@ -16,8 +16,9 @@ import org.jline.utils.Display;
 import org.jline.utils.InfoCmp.Capability;
 
 /**
- * The whole screen of a terminal, given back as it was found, also when the process is told to end. Ctrl-C is passed to
- * the owner instead; Ctrl-Z gives the screen back until the shell lets the process go on. Drawn on and closed by one thread.
+ * Takes over the whole terminal screen and restores it afterwards, also when a signal ends the process. Ctrl-C is
+ * passed to a callback. Ctrl-Z restores the screen until the shell resumes the process. Draw and close from one thread
+ * only.
  */
 final class TableScreen implements AutoCloseable {
     private static final int DISABLED = 0;
@@ -36,7 +37,7 @@ final class TableScreen implements AutoCloseable {
         this.display = new Display(terminal, true);
     }
 
-    /** Takes the screen over; {@code interrupted} is called, on another thread, at Ctrl-C. */
+    /** Takes over the screen of the system terminal. At Ctrl-C, {@code interrupted} is called on another thread. */
     static TableScreen open(Runnable interrupted) throws IOException {
         return on(
                 TerminalBuilder.builder()
@@ -48,7 +49,7 @@ final class TableScreen implements AutoCloseable {
                 interrupted);
     }
 
-    /** The same on this terminal, which it closes at the end. */
+    /** Takes over the screen of this terminal, as {@link #open} does. Closing the screen closes the terminal. */
     static TableScreen on(Terminal terminal, Runnable interrupted) {
         TableScreen screen = new TableScreen(terminal);
         Runtime.getRuntime().addShutdownHook(screen.restoring);
@@ -59,8 +60,9 @@ final class TableScreen implements AutoCloseable {
     }
 
     /**
-     * Ctrl-Z is read as a key: as a signal it would stop a script around this process at once, and the shell would have the terminal
-     * before it is put right. The modes come first, as setting them stops a job in the background before it draws.
+     * Switches to raw mode and the alternate screen. Ctrl-Z is read as a key, because as a signal it would stop an
+     * enclosing script at once, and the shell would get the terminal before it is restored. The modes are set first,
+     * because that stops a background job before it draws anything.
      */
     private void take() {
         terminal.enterRawMode();
@@ -79,13 +81,16 @@ final class TableScreen implements AutoCloseable {
         terminal.setAttributes(found);
     }
 
-    /** Stops the whole job, as the terminal would have. The shell that does it is stopped with it, and so ends after fg. */
+    /**
+     * Suspends the whole job, as the terminal would at Ctrl-Z. The shell that sends the signal is suspended too, so
+     * waiting for it ends after fg.
+     */
     private void suspend() throws InterruptedException {
         giveBack();
         try {
             new ProcessBuilder("/bin/sh", "-c", "kill -s TSTP 0").start().waitFor();
         } catch (IOException noJobControl) {
-            // Windows suspends nothing: the table goes on.
+            // Windows has no job control, so the table keeps running.
         }
         continued = true;
     }
@@ -98,7 +103,7 @@ final class TableScreen implements AutoCloseable {
         return terminal.getWidth();
     }
 
-    /** Draws what differs; all of it where the terminal has another size than before. */
+    /** Redraws the lines that changed, or the whole screen if the terminal was resized. */
     synchronized void show(Supplier<List<AttributedString>> lines) {
         if (restored) {
             return;
@@ -117,7 +122,10 @@ final class TableScreen implements AutoCloseable {
         display.update(withLineEnds(lines.get()), 0);
     }
 
-    /** Without them the terminal would be given one long line that wraps. One after the last would scroll. */
+    /**
+     * Adds line breaks, without which the terminal would get one long, wrapping line. The last line gets none, because
+     * that would scroll the screen.
+     */
     private static List<AttributedString> withLineEnds(List<AttributedString> lines) {
         return IntStream.range(0, lines.size())
                 .mapToObj(row -> row == lines.size() - 1
@@ -126,7 +134,10 @@ final class TableScreen implements AutoCloseable {
                 .toList();
     }
 
-    /** The key that was pressed within the time, if any; empty for good once the screen is given back. */
+    /**
+     * Returns the key that is pressed within the timeout, if any. After the screen has been restored, the result is
+     * always empty.
+     */
     OptionalInt pressed(long millis) throws IOException, InterruptedException {
         int key = isRestored() ? -1 : terminal.reader().read(millis);
         if (key > DISABLED && key == found.getControlChar(ControlChar.VSUSP)) {
@@ -139,7 +150,10 @@ final class TableScreen implements AutoCloseable {
         return restored;
     }
 
-    /** Past the terminal's own writer, which may be closed already while the process ends. */
+    /**
+     * Restores the screen from the shutdown hook. It writes to {@code System.out}, because the terminal's writer may
+     * already be closed.
+     */
     private synchronized void restoreAtEnd() {
         restored = true;
         System.out.print(sequence(Capability.cursor_normal) + sequence(Capability.exit_ca_mode));
@@ -160,7 +174,10 @@ final class TableScreen implements AutoCloseable {
         terminal.close();
     }
 
-    /** Whether the process ends already, so that restoring is the hook's. */
+    /**
+     * Removes the shutdown hook. Returns true if shutdown has already begun, in which case the hook restores the
+     * screen.
+     */
     private boolean isEnding() {
         try {
             return !Runtime.getRuntime().removeShutdownHook(restoring);

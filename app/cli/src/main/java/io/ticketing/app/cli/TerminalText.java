@@ -5,27 +5,27 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jline.utils.AttributedString;
 
-/** Text in the columns of a terminal, where a Korean syllable or an emoji is two wide. */
+/** Measures and pads text in terminal columns. A Korean syllable or an emoji takes two columns. */
 final class TerminalText {
     private TerminalText() {}
 
-    /** The text at the left of so many columns: filled up with spaces, or cut with an ellipsis. */
+    /** Left-aligns the text in this width, padding it with spaces or truncating it with an ellipsis. */
     static String left(String text, int columns) {
         String shown = width(text) <= columns ? text : cut(text, columns - 1) + "…";
         return padded(shown, columns);
     }
 
-    /** The whole text, filled up with spaces to so many columns. */
+    /** Pads the text with spaces to this width. A longer text is not truncated. */
     static String padded(String text, int columns) {
         return text + " ".repeat(Math.max(0, columns - width(text)));
     }
 
-    /** How wide a column of these texts is made: that of the widest, within these bounds. */
+    /** Returns the width of the widest text, clamped to the given bounds. */
     static int widest(Stream<String> texts, int least, int most) {
         return Math.clamp(texts.mapToInt(TerminalText::width).max().orElse(0), least, Math.max(least, most));
     }
 
-    /** Breaks the text at spaces into lines of at most so many columns. A longer word gets a line of its own. */
+    /** Wraps the text at spaces into lines of at most this width. A longer word gets a line of its own. */
     static List<String> wrapped(String text, int columns) {
         List<String> lines = new ArrayList<>();
         String line = "";
@@ -41,7 +41,7 @@ final class TerminalText {
         return lines;
     }
 
-    /** As many whole characters as the columns take. */
+    /** Truncates the text to this width without splitting a code point. */
     private static String cut(String text, int columns) {
         int end = 0;
         for (int next = 0; next < text.length() && width(text.substring(0, next)) <= columns; ) {

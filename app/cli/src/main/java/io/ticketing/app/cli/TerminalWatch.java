@@ -14,7 +14,7 @@ import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
 import org.jline.utils.AttributedStyle;
 
-/** The keys in a terminal, drawn again some times a second; follows the terminal's size. */
+/** Shows a live table of keys in a terminal. It redraws four times a second and adapts to the terminal's size. */
 final class TerminalWatch {
     private static final long FRAME_MILLIS = 250;
     private static final char ESCAPE = 27;
@@ -35,13 +35,17 @@ final class TerminalWatch {
         this.err = err;
     }
 
-    /** Has the title begin with this: the table covers what was printed before. */
+    /** Puts the server's name at the start of the title, because the table hides what was printed before. */
     TerminalWatch named(String server) {
         name = server + ": ";
         return this;
     }
 
-    /** Until q or Ctrl-C is pressed or the time is over; 0 seconds is no limit. */
+    /**
+     * Shows the table until the user presses q or Ctrl-C, or the time is up.
+     *
+     * @param seconds the time limit, or 0 for none
+     */
     ExitCode run(long seconds) throws InterruptedException {
         try {
             return run(TableScreen.open(() -> quit = true), seconds);
@@ -74,7 +78,8 @@ final class TerminalWatch {
     private void waitForFrame(TableScreen screen) throws InterruptedException, IOException {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(FRAME_MILLIS);
         while (!quit && System.nanoTime() - end < 0) {
-            // A terminal takes a tenth of a second to say that no key was pressed; nodes report more often.
+            // Process all queued signals at once: polling the keyboard takes a tenth of a second, and nodes report more
+            // often than that.
             observed.catchUp();
             OptionalInt pressed = screen.pressed(1);
             if (pressed.isPresent()) {
@@ -112,7 +117,10 @@ final class TerminalWatch {
         }
     }
 
-    /** The first keys by another order or filter are other keys, which the server has not sent yet. */
+    /**
+     * Subscribes again after the order or the filter has changed. With {@code --first}, the server has not yet sent the
+     * keys that now come first.
+     */
     private void resubscribe() {
         if (filter.isLimited() && filter.problem().isEmpty()) {
             observed.subscribe(filter.subscription(false));

@@ -6,9 +6,12 @@ import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Option;
 
 /**
- * {@code ticketing}: leads to its commands. A new one is a line in {@link #COMMANDS}, and a class that extends {@link BaseCommand}: its
- * {@code @Command} has name, description and examples ({@code footer}); {@code ExitCode run()} prints by {@code words().line} and
- * refuses by {@code throw wrong(sentence)}. Help, manual page and completions follow from that.
+ * The top-level command, which lists all others.
+ *
+ * <p>To add a command, write a subclass of {@link BaseCommand} and add it to {@link #COMMANDS}. Its {@code @Command}
+ * annotation holds the name, the description and, in {@code footer}, the examples. Its {@code run()} method prints with
+ * {@code words().line} and reports usage errors with {@code throw wrong(message)}. The help, the man page and the shell
+ * completions are generated from the annotations.
  */
 @CommandLine.Command(
         name = "ticketing",
@@ -26,7 +29,7 @@ import picocli.CommandLine.Option;
             "--client-token-file and --observer-token-file."
         })
 final class TicketingCommand extends CommandGroup {
-    /** In the order of the help. */
+    /** The commands, in the order in which the help lists them. */
     static final List<Class<?>> COMMANDS = List.of(
             ServeCommand.class,
             ClusterCommand.class,
@@ -54,7 +57,7 @@ final class TicketingCommand extends CommandGroup {
             description = "Show the version.")
     boolean versionAsked;
 
-    /** From the jar's manifest. */
+    /** Reads the version from the jar's manifest. */
     static final class Version implements IVersionProvider {
         @Override
         public String[] getVersion() {

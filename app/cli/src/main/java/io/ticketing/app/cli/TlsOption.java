@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 
-/** Whether a client command speaks TLS, and whom it trusts; to be mixed in. */
+/** The TLS options of client commands, as a picocli mixin. */
 final class TlsOption extends CommandPart {
     @ArgGroup
     private Choice choice = new Choice();
 
     private @Nullable ClientTls chosen;
 
-    /** One of them at most. */
+    /** These options are mutually exclusive. */
     static final class Choice {
         @Option(names = "--tls", description = "Speak TLS, and trust the authorities that this Java trusts.")
         private boolean systemRoots;
@@ -29,7 +29,7 @@ final class TlsOption extends CommandPart {
         private boolean insecure;
     }
 
-    /** The choice, checked; the one that trusts anybody is warned of, once. */
+    /** Returns the validated TLS settings. The first call warns about {@code --tls-insecure}. */
     ClientTls tls() {
         if (chosen == null) {
             chosen = checked(choose());

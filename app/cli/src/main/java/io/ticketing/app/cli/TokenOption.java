@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
-/** Where tokens come from: the environment or a file, never an argument itself, which others could see. */
+/**
+ * Reads the client and observer tokens from the environment or from files. A token is never passed as an argument,
+ * because other users could see it in the process list.
+ */
 final class TokenOption extends CommandPart {
     @Option(
             names = "--client-token-file",
@@ -29,25 +32,23 @@ final class TokenOption extends CommandPart {
             description = "A file that holds the observer token (default: $TICKETING_OBSERVER_TOKEN).")
     private @Nullable String observerTokenFile;
 
-    /** To be mixed in. */
+    /** Creates the picocli mixin. */
     TokenOption() {}
 
-    /** Without the options, for a command that connects to nothing but its own server. */
+    /** Creates an instance that reads only the environment, for a command that connects only to its own server. */
     TokenOption(CommandSpec command) {
         this.spec = command;
     }
 
-    /** All of them, for the console. */
+    /** Returns both tokens and the identity fingerprint, for the console. */
     ConsoleSecrets consoleSecrets() {
         return new ConsoleSecrets(new Tokens(clientToken(), observerToken()), identity());
     }
 
-    /** The client token, or none where none is given. */
     ClientToken clientToken() {
         return ClientToken.of(secret(SecretName.CLIENT_TOKEN, clientTokenFile));
     }
 
-    /** The observer token, or none where none is given. */
     ObserverToken observerToken() {
         return ObserverToken.of(secret(SecretName.OBSERVER_TOKEN, observerTokenFile));
     }
@@ -64,7 +65,7 @@ final class TokenOption extends CommandPart {
         };
     }
 
-    /** The fingerprint of the cluster that clients belong to, if they were told one. */
+    /** Returns the cluster's identity fingerprint from the environment, if it is set. */
     Optional<IdentityFingerprint> identity() {
         try {
             return IdentityFingerprint.ofVariable(System.getenv(IdentityFingerprint.VARIABLE));

@@ -4,7 +4,7 @@ import io.ticketing.app.words.UnsignedText;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads an unsigned 64-bit number: a token or an owner, in decimal or in hex behind 0x. */
+/** Parses a fencing token or an owner: an unsigned 64-bit number, in decimal or in hexadecimal with the prefix 0x. */
 final class UnsignedArgument implements ITypeConverter<Long> {
     @Override
     public Long convert(String text) {

@@ -15,7 +15,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code ticketing watch}. */
+/** Implements {@code ticketing watch}. */
 @CommandLine.Command(
         name = "watch",
         description = {
@@ -66,7 +66,8 @@ final class WatchCommand extends BaseCommand {
             return failIf();
         }
         boolean asLines = events || json || csv || !StandardStreams.isTerminal();
-        // Lines need no keys but the word that the server's state is known, which the smallest table gives.
+        // Printing events needs no keys, only the snapshot that marks the server as live. Contended keys make the
+        // smallest snapshot.
         ObserverSubscription wanted =
                 asLines ? filter.subscription(true).withContendedOnly() : filter.subscription(false);
         try (ObservedTable observed = ObservedTable.at(server.observedTarget(), wanted)) {
@@ -104,7 +105,7 @@ final class WatchCommand extends BaseCommand {
 
     private ExitCode watch(Store store, FailIf judge) throws InterruptedException {
         Target target = server.observedTarget();
-        // No threshold looks at a key without waiters.
+        // No threshold depends on the state of a key without waiters.
         ObserverSubscription wanted = ObserverSubscription.EVERYTHING.withContendedOnly();
         try (ObserveOnlyConnections _ =
                 new ObserveOnlyConnections(store, target, wanted, ObservedTable.overTcp(target))) {

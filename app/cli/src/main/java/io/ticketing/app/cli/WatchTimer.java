@@ -5,18 +5,22 @@ import io.ticketing.app.state.Nodes;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The time of {@code --seconds}. It runs from when the server is first seen or found unreachable, so that neither a busy machine nor
- * a large table uses it up. Instants are monotonic. One thread.
+ * Tracks the time limit of {@code --seconds}. The time starts when the server is first observed or found unreachable,
+ * so that a busy machine or a large table does not use it up. Instants are monotonic. This class is not thread-safe.
  */
 final class WatchTimer {
-    /** For a server that answers and never tells its keys. */
+    /** How long to wait for the keys of a server that accepts the connection but never sends them. */
     static final long READING_PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final long seconds;
     private long startNanos;
     private boolean hasSeen;
 
-    /** @param seconds 0 for no limit */
+    /**
+     * Creates a timer.
+     *
+     * @param seconds the time limit, or 0 for none
+     */
     WatchTimer(long seconds, long nowNanos) {
         this.seconds = seconds;
         this.startNanos = nowNanos + READING_PATIENCE_NANOS;
@@ -26,7 +30,10 @@ final class WatchTimer {
         return seconds > 0;
     }
 
-    /** How a watch ends whose time is over: that nothing was printed must not pass for a quiet server. */
+    /**
+     * Returns the exit code after the time is up. If the server was never reached it prints an error, so that empty
+     * output is not mistaken for an idle server.
+     */
     ExitCode end(Printer err) {
         if (hasSeen) {
             return ExitCode.OK;
@@ -36,7 +43,7 @@ final class WatchTimer {
         return ExitCode.NO_CONNECTION;
     }
 
-    /** To be asked some times a second. */
+    /** Returns whether the time is up. Call it several times a second, because it also detects when the time starts. */
     boolean isOver(Nodes nodes, long nowNanos) {
         hasSeen |= nodes.link().isLive() || nodes.link() instanceof Link.NoLeader;
         if (nowNanos - startNanos < 0

@@ -1,4 +1,4 @@
-/** The command line: each command a class, each ending an exit code. Source: {@code docs/command-line.md}. */
+/** The command line, with one class for each command. See {@code docs/command-line.md}. */
 @NullMarked
 package io.ticketing.app.cli;
 

@@ -21,19 +21,24 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Runs the short commands against a server of its own. Java loads all classes of a cache at every start, so one of these alone is
- * quicker for them than that of the whole {@link Rehearsal}. They write an audit file: give it a home folder of its own.
+ * The training run for the JVM's AOT cache of the short commands. It runs them against an embedded server. Java loads
+ * all classes of a cache at every start, so these commands start faster with their own cache than with that of the full
+ * {@link Rehearsal}. They write an audit file, so run this class with a separate home directory.
  */
 public final class CommandsRehearsal {
     private CommandsRehearsal() {}
 
-    /** Ends with 0, or with 1 when a command failed. */
+    /** Exits with code 0, or with 1 if a command failed. */
     public static void main(String[] arguments) throws IOException {
         run();
         Main.main(new String[] {"--version"});
     }
 
-    /** @throws IOException with what a command said that failed */
+    /**
+     * Runs each short command at least once.
+     *
+     * @throws IOException with the error output of a command that failed
+     */
     static void run() throws IOException {
         output("--help");
         for (String command : CommandLines.describe().getSubcommands().keySet()) {
@@ -52,7 +57,7 @@ public final class CommandsRehearsal {
     }
 
     private static void use(String server, String observer) throws IOException {
-        // No key is waited for, but without a wait a busy machine has only two seconds to connect.
+        // The keys are free, but without a wait a busy machine would have only two seconds to connect.
         String wait = "--wait=60";
         String token = output("acquire", server, wait, "--lease", "600", "first");
         output("acquire", server, wait, "--json", "--lease", "600", "second");
@@ -65,7 +70,7 @@ public final class CommandsRehearsal {
         output("acquire", server, wait, "third", "--", java.toString(), "--version");
     }
 
-    /** Commands look for the marks of saved servers, where the console has been used. */
+    /** Loads the classes that read saved servers, which commands need on machines where the console has been used. */
     private static void readSaved(Target server) throws IOException {
         Path folder = Files.createTempDirectory("ticketing-rehearsal");
         SettingsFile file = new SettingsFile(folder.resolve("console.json"));

@@ -14,7 +14,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Hands leadership around a cluster in this process, under load. */
+/** Starts a cluster in this process and transfers leadership from node to node under load. */
 final class LeadersInTurn implements Runnable {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Duration BEFORE = Duration.ofMillis(800);
@@ -23,7 +23,7 @@ final class LeadersInTurn implements Runnable {
 
     private Optional<String> problem = Optional.of("It did not end.");
 
-    /** Why it was not done, once it has ended. */
+    /** Returns why the run failed, if it did. Call it after {@link #run} has returned. */
     Optional<String> problem() {
         return problem;
     }

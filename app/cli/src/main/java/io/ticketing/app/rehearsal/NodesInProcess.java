@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Three nodes of one cluster in this process, whose data goes with them. Used by one thread. */
+/** Runs a cluster of three nodes in this process and deletes their data on close. This class is not thread-safe. */
 final class NodesInProcess implements AutoCloseable {
     private static final int SIZE = 3;
 
@@ -77,7 +77,7 @@ final class NodesInProcess implements AutoCloseable {
         try {
             DataRemoval.of(plan.directory());
         } catch (IOException left) {
-            // The system clears its directory for temporary files itself.
+            // The operating system cleans up its temporary directory.
         }
     }
 }

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A step of the build: raises the class files of Java 5 in a jar to those of Java 8. Java's start caches leave out classes without
- * stack maps, as picocli's are, and all that extend them. The instructions stay the same.
+ * A build step that upgrades the Java 5 class files in a jar to Java 8, without changing their instructions. The JVM's
+ * start-up caches skip classes without stack maps, such as picocli's, and all their subclasses.
  */
 final class OldClassFiles {
     private static final String NOTICE =
@@ -32,7 +32,7 @@ final class OldClassFiles {
 
     private OldClassFiles() {}
 
-    /** Argument: the folder with the copy of picocli to change. */
+    /** Upgrades the picocli jar in the directory that the first argument names. */
     public static void main(String[] arguments) throws IOException {
         try (DirectoryStream<Path> jars = Files.newDirectoryStream(Path.of(arguments[0]), "picocli-*.jar")) {
             for (Path jar : jars) {
@@ -41,9 +41,12 @@ final class OldClassFiles {
         }
     }
 
-    /** A jar without any is not written, so that caches of it stay valid. */
+    /**
+     * Upgrades the old class files in this jar. A jar that has none is not modified, so that caches built from it stay
+     * valid.
+     */
     static void raiseIn(Path jar) throws IOException {
-        // Only code that is written anew gets stack maps.
+        // Stack maps are generated only for method bodies that are rewritten.
         ClassTransform transform = RAISE.andThen(ClassTransform.transformingMethodBodies(CodeTransform.ACCEPT_ALL));
         try (FileSystem inside = FileSystems.newFileSystem(jar)) {
             ClassFile format = ClassFile.of(

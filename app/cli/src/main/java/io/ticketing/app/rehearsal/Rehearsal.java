@@ -4,16 +4,16 @@ import io.ticketing.app.boot.Main;
 import java.io.IOException;
 
 /**
- * Does in one process and some seconds what the program does in its life: commands, the demo, and a cluster whose nodes all lead in turn.
- * Java, told to write a cache, keeps what was loaded and how often it ran, and every start from that cache is quicker; so is a
- * node's first time as the leader, for which its clients wait.
+ * The training run for the JVM's AOT cache. In one process and a few seconds, it runs the commands, the demo and a
+ * cluster whose nodes each lead once. The JVM caches the loaded classes and the method profiles. That speeds up every
+ * later start, and also a node's first takeover as leader, during which clients wait.
  */
 public final class Rehearsal {
     private static final String SECONDS = "10";
 
     private Rehearsal() {}
 
-    /** Ends with 0, or with 1 when something of it failed. */
+    /** Exits with code 0, or with 1 if a part of the run failed. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         CommandsRehearsal.run();
         LeadersInTurn leaders = new LeadersInTurn();

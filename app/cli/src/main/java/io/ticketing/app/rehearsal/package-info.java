@@ -1,4 +1,6 @@
-/** The program run once while it is built, for Java to keep what it loaded and how it ran. */
+/**
+ * Training runs that exercise the program during the build, so that the JVM can cache its classes and method profiles.
+ */
 @NullMarked
 package io.ticketing.app.rehearsal;
 

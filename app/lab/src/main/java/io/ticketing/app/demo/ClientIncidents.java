@@ -8,9 +8,11 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The incidents that clients cause. Each goes on until the demo ends, or until an operator releases what blocks it. */
+/**
+ * The demo's incidents that clients cause. Each lasts until the demo ends or an operator releases the blocking lock.
+ */
 final class ClientIncidents {
-    /** An incident begins after so many seconds of ordinary work. */
+    /** The seconds of normal work before an incident begins. */
     private static final int CALM_SECONDS = 5;
 
     private static final int HOUR = 3_600;
@@ -34,7 +36,7 @@ final class ClientIncidents {
         }
     }
 
-    /** Every third run takes 5 s under a lease of 3 s. */
+    /** Runs a job with a lease of 3 s. Every third run takes 5 s. */
     static void leaseOverrun(Performance play) throws IOException {
         AtomicInteger runs = new AtomicInteger();
         for (int i = 0; i < 2; i++) {
@@ -67,7 +69,10 @@ final class ClientIncidents {
         return String.format(Locale.ROOT, "shard:%03d", shard);
     }
 
-    /** The connection breaks between a grant and its reply, and the client library repeats the request with the same owner. */
+    /**
+     * Breaks the connection between a grant and its reply, so that the client library retries the request with the same
+     * owner.
+     */
     static void orphanedGrant(Performance play) throws IOException {
         Worker fulfilment = play.worker(6, 0);
         AtomicInteger orders = new AtomicInteger(7_000);
@@ -117,7 +122,7 @@ final class ClientIncidents {
         }
     }
 
-    /** The demo's server has 64 places in a queue. */
+    /** Sends 100 threads after one key. The demo's server allows only 64 waiters for a key. */
     static void capacity(Performance play) throws IOException {
         for (int i = 0; i < 4; i++) {
             Worker mailer = play.worker(10, i);
@@ -127,7 +132,7 @@ final class ClientIncidents {
         }
     }
 
-    /** Keys are left to expire on purpose. That is healthy, but it passes the default threshold {@code expiries>10/min}. */
+    /** Lets keys expire on purpose. That is healthy, but it exceeds the default threshold {@code expiries>10/min}. */
     static void threshold(Performance play) throws IOException {
         Worker notifier = play.worker(12, 0);
         play.repeat(0, 500, () -> notifier.acquire("notified:user-" + play.between(1, 100_000), 0, 2));

@@ -2,17 +2,17 @@ package io.ticketing.app.demo;
 
 import java.util.List;
 
-/** The keys of the demo. */
+/** The keys that {@link DemoLoad} uses. */
 final class DemoKeys {
-    /** Everybody wants these. */
+    /** The keys with heavy contention. */
     static final List<String> HOT = List.of("order:2026-1042", "stock:A", "payment:77", "주문-1042");
-    /** Held for long. */
+    /** The keys that are held for a long time. */
     static final List<String> SLOW = List.of("job:nightly", "report:q3");
-    /** More want it than its queue has places. */
+    /** A key with more clients than its queue can hold. */
     static final String CROWDED = "seat:front-row";
-    /** Whose holders die. */
+    /** The keys whose holders crash. */
     static final List<String> ABANDONED = List.of("session:7f", "import:customers");
-    /** All sorts, also with a tab and an emoji in them. */
+    /** A mix of keys, including one with a tab and one with an emoji. */
     static final List<String> ALL = List.of(
             "order:2026-1042",
             "order:2026-1043",

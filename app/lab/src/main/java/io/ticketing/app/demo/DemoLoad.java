@@ -17,8 +17,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * A believable day at a lock service: clients that contend for hot keys, hold slowly, die with a lock in their hands and
- * fill a queue to its limit. A bounded number of clients and requests; the same seed makes the same choices.
+ * Generates a realistic load: clients that contend for hot keys, hold locks for a long time, crash while holding a
+ * lock, and fill a queue to its limit. The number of clients and requests is bounded, and a fixed seed makes their
+ * choices repeatable.
  */
 public final class DemoLoad implements AutoCloseable {
     private static final long SEED = 20_261_201L;
@@ -33,7 +34,7 @@ public final class DemoLoad implements AutoCloseable {
         this.server = server;
     }
 
-    /** Begins the load on the server at this address; closing it ends the load. */
+    /** Starts the load against the server at this address. Close the result to stop the load. */
     public static DemoLoad start(HostPort server) {
         DemoLoad load = new DemoLoad(server);
         load.begin();
@@ -67,7 +68,7 @@ public final class DemoLoad implements AutoCloseable {
         }
     }
 
-    /** One round of a client; returns the pause after it, in milliseconds. */
+    /** One iteration of a client's loop. It returns the pause before the next iteration, in milliseconds. */
     private interface Round {
         int run() throws InterruptedException;
     }
@@ -95,7 +96,7 @@ public final class DemoLoad implements AutoCloseable {
         return timing.pauseMillis(random);
     }
 
-    /** So that a lease runs out. */
+    /** Acquires a key and disconnects without releasing it, so that its lease expires. */
     private int crashWhileHolding(Random random) throws InterruptedException {
         KeySet key = oneOf(DemoKeys.ABANDONED, random);
         try (TicketingClient client = NettyTicketingClient.open(ClientOptions.to(server))) {

@@ -9,7 +9,10 @@ import java.io.IOException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A sandbox whose load is a story. The story decides whether the embedded server or a local cluster is started. Used by one thread. */
+/**
+ * A sandbox that plays a story as its load. The story decides whether the embedded server or a local cluster is
+ * started. This class is not thread-safe.
+ */
 public final class DemoSandbox implements Sandbox {
     private static final int NODES = 3;
 
@@ -19,10 +22,10 @@ public final class DemoSandbox implements Sandbox {
     private @Nullable Performance playing;
 
     /**
-     * Nothing runs yet.
+     * Creates the sandbox without starting it.
      *
-     * @param port for the embedded server's clients, or 0 for a free one
-     * @param announce is told where the server or the cluster listens, as a line for the terminal
+     * @param port the client port of the embedded server, or 0 for a free port
+     * @param announce receives a line for the terminal with the address of the server or cluster
      */
     public DemoSandbox(Story story, int port, Consumer<String> announce) {
         this.story = story;
@@ -64,7 +67,7 @@ public final class DemoSandbox implements Sandbox {
         return embedded.startCluster(nodes);
     }
 
-    /** What runs its cluster. */
+    /** Returns the lab that runs the local cluster. */
     public LocalLab lab() {
         return embedded.lab();
     }

@@ -20,10 +20,11 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * An incident, the same at every run. After 5 seconds the holder of {@code payment:settle} hangs. From second 10 a client gets
- * stuck behind it every two seconds until they are 40, four of them through an invoice that the first one holds. At second 20 the
- * holder of {@code refund:batch} dies, and at 30 two transfers wait for each other's account. Whoever gets a key after all gives
- * everything back, so three forced releases end the incident. One thread at a time.
+ * A scripted incident that is the same in every run. At second 5, the holder of {@code payment:settle} hangs. From
+ * second 10, another client gets stuck behind it every two seconds, up to 40 clients; four of them wait for an invoice
+ * that the first stuck client holds. At second 20, the holder of {@code refund:batch} crashes. At second 30, two
+ * transfers deadlock on each other's account. A waiter that gets its key releases all its keys, so three forced
+ * releases end the incident. Use this class from one thread at a time.
  */
 public final class PaymentsStory implements AutoCloseable {
     private static final String SETTLE = "payment:settle";
@@ -46,19 +47,22 @@ public final class PaymentsStory implements AutoCloseable {
     private int second;
     private int orders;
 
-    /** At its beginning, for the server whose wire 0.3 has this address. */
+    /** Prepares the story for the server that listens for wire 0.3 at this address. */
     public PaymentsStory(HostPort server) {
         this.server = server;
         this.shop = new Worker();
     }
 
-    /** Goes on by the machine's clock, on a thread of its own, until it is closed. */
+    /** Plays the story in real time on its own thread, until it is closed. */
     public PaymentsStory playOn() {
         var _ = clock.scheduleAtFixedRate(this::playSecond, 0, 1, TimeUnit.SECONDS);
         return this;
     }
 
-    /** Does what happens in the next second, the first being 0; returns when only requests that have to wait lack a reply. */
+    /**
+     * Plays the next second of the story, starting with second 0. When it returns, only the requests that have to wait
+     * are still unanswered.
+     */
     public void playSecond() {
         takeOrders();
         if (second == HANGS_AT_SECOND) {
@@ -75,7 +79,7 @@ public final class PaymentsStory implements AutoCloseable {
         second++;
     }
 
-    /** The usual business, which slows down while nothing can be settled. */
+    /** Generates the normal traffic, which slows down while {@code payment:settle} is blocked. */
     private void takeOrders() {
         boolean isSettled = shop.hold(SETTLE);
         shop.releaseAll().join();
@@ -94,7 +98,8 @@ public final class PaymentsStory implements AutoCloseable {
 
     private void dieWhileHolding() {
         Worker dying = new Worker();
-        // A client that takes one key and leaves at once would look like a command that holds it on purpose.
+        // Acquire twice, because a client that takes one key and disconnects looks like a command that holds the key on
+        // purpose.
         dying.hold(REFUNDS);
         dying.releaseAll().join();
         dying.hold(REFUNDS);
@@ -119,13 +124,16 @@ public final class PaymentsStory implements AutoCloseable {
         clients.forEach(TicketingClient::close);
     }
 
-    /** A process with a connection and an owner of its own. */
+    /** A simulated process with its own connection and owner. */
     private final class Worker {
         private final TicketingClient client;
         private final long owner = random.nextLong();
         private final List<ReleaseRequest> held = new CopyOnWriteArrayList<>();
 
-        /** Waits for its first attempt to connect, which on a busy machine may take longer than a request without a wait allows. */
+        /**
+         * Waits for the first connection attempt, which on a busy machine may take longer than the timeout of a request
+         * without a wait.
+         */
         Worker() {
             CompletableFuture<ConnectionState> attempted = new CompletableFuture<>();
             client = NettyTicketingClient.open(ClientOptions.to(server).withOnConnection(state -> {
@@ -137,7 +145,7 @@ public final class PaymentsStory implements AutoCloseable {
             var _ = attempted.join();
         }
 
-        /** Whether the key was free. */
+        /** Tries to acquire the key without waiting, and returns whether it was granted. */
         boolean hold(String key) {
             return acquire(key, 0).join();
         }

@@ -13,7 +13,9 @@ import java.util.concurrent.Executors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One playing of a story: its server, its clients and their threads. Closing it ends the clients and leaves the server. */
+/**
+ * One run of a story, with its server, its clients and their threads. Closing it stops the clients but not the server.
+ */
 final class Performance implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Performance.class);
 
@@ -24,7 +26,7 @@ final class Performance implements AutoCloseable {
     private final Random random = new Random(20_261_226L);
     private Target target;
 
-    /** What a story does on one of its threads. */
+    /** An action that a story runs on one of its threads. */
     interface Step {
         void run() throws IOException, InterruptedException;
     }
@@ -39,40 +41,43 @@ final class Performance implements AutoCloseable {
         return sandbox;
     }
 
-    /** The client address of the server, or of a cluster's first node. */
+    /** Returns the client address of the server, or of a cluster's first node. */
     HostPort server() {
         return server;
     }
 
-    /** What the console is to connect to. */
+    /** Returns the target that the console should connect to. */
     Target target() {
         return target;
     }
 
-    /** Leads the console's observer connection through a tunnel, which the story can close. Call it before the story returns. */
+    /**
+     * Routes the console's observer connection through a tunnel that the story can close. Call it before the story's
+     * script returns.
+     */
     Relay tunnel() throws IOException {
         Relay tunnel = keep(new Relay(target.observer(), server.host()));
         target = new Target(target.name(), server, tunnel.address());
         return tunnel;
     }
 
-    /** Closes the part when the performance ends. */
+    /** Registers a resource to be closed together with this run, and returns it. */
     <T extends AutoCloseable> T keep(T part) {
         parts.add(part);
         return part;
     }
 
-    /** A client on the machine 127.0.{@code team}.{@code 10 + number}. */
+    /** Creates a client whose source address is {@code 127.0.team.(10 + number)}. */
     Worker worker(int team, int number) throws IOException {
         return keep(new Worker(server, "127.0." + team + "." + (10 + number)));
     }
 
-    /** A number from {@code least} to {@code most}, both included. */
+    /** Returns a random number between the two bounds, both inclusive. */
     int between(int least, int most) {
         return random.nextInt(least, most + 1);
     }
 
-    /** Runs the step on a thread of its own, after so many seconds. */
+    /** Runs the step on its own thread after this delay. */
     void after(int seconds, Step step) {
         threads.execute(() -> {
             try {
@@ -86,7 +91,7 @@ final class Performance implements AutoCloseable {
         });
     }
 
-    /** From so many seconds on, repeats the step with pauses of about this length. */
+    /** Repeats the step from {@code fromSecond} on, with random pauses that average {@code pauseMillis}. */
     void repeat(int fromSecond, int pauseMillis, Step step) {
         after(fromSecond, () -> {
             while (true) {

@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A port on loopback that passes connections on to a server, from a chosen source address. It lets the demo's clients appear as
- * different machines, and it can fail as a proxy or a tunnel does. Thread-safe.
+ * A TCP proxy on loopback that connects to a server from a chosen source address. It lets the demo's clients appear as
+ * different machines, and it can fail as a proxy or a tunnel does. This class is thread-safe.
  */
 final class Relay implements AutoCloseable {
     private static final int BUFFER_BYTES = 8_192;
@@ -24,7 +24,11 @@ final class Relay implements AutoCloseable {
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean losesNextReply = new AtomicBoolean();
 
-    /** @param source an address in 127/8; where the system lacks it, as macOS does, connections come from 127.0.0.1 */
+    /**
+     * Opens the proxy on a free port.
+     *
+     * @param source an address in 127/8; if the system lacks it, as macOS does, connections come from 127.0.0.1
+     */
     Relay(HostPort server, String source) throws IOException {
         this.server = server;
         this.source = isOfThisMachine(source) ? source : HostPort.DEFAULT.host();
@@ -72,7 +76,7 @@ final class Relay implements AutoCloseable {
                 passReplies(upstream, client);
             }
         } catch (IOException ended) {
-            // One end has gone, and the other learns of it when its socket closes.
+            // One side has disconnected. The other side notices when its socket is closed.
         } finally {
             sockets.remove(client);
         }

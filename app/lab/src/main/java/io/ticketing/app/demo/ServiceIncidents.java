@@ -4,9 +4,9 @@ import io.ticketing.app.drill.Fault;
 import java.io.IOException;
 import java.time.Duration;
 
-/** The incidents of servers and of the way to them. */
+/** The demo's incidents that affect servers or the network path to them. */
 final class ServiceIncidents {
-    /** An incident begins after so many seconds, so that the console has seen the service work. */
+    /** The seconds before an incident begins, so that the console first sees a healthy service. */
     private static final int CALM_SECONDS = 10;
 
     private ServiceIncidents() {}

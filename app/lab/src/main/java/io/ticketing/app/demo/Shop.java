@@ -2,7 +2,9 @@ package io.ticketing.app.demo;
 
 import java.io.IOException;
 
-/** The light, healthy load beside an incident: three web servers that take about ten short locks a second. */
+/**
+ * The light, healthy load that runs alongside an incident: three web servers that take about ten short locks a second.
+ */
 final class Shop {
     private static final int TEAM = 1;
     private static final int SERVERS = 3;

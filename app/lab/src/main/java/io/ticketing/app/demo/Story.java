@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What the demo shows. Apart from the first two, each story leads to the kind of finding that has its name. */
+/** The stories of the demo. Except for the first two, each story causes the kind of finding that has the same name. */
 public enum Story {
     EVERYDAY(Venue.SERVER, play -> play.keep(DemoLoad.start(play.server()))),
     PAYMENTS(Venue.SERVER, play -> play.keep(new PaymentsStory(play.server()).playOn())),
@@ -30,15 +30,15 @@ public enum Story {
     @SuppressWarnings("ImmutableEnumChecker") // The scripts are functions without state.
     private final Script script;
 
-    /** Where a story is played. */
+    /** What a story runs on. */
     enum Venue {
         /** The embedded server. */
         SERVER,
-        /** The embedded server, beside a healthy load. */
+        /** The embedded server, with the healthy load of {@link Shop}. */
         SERVER_WITH_SHOP,
-        /** Three nodes as processes, which have a light load of their own. */
+        /** A local cluster of three processes, which has its own light load. */
         CLUSTER,
-        /** No server at all; see {@link DemoRecording}. */
+        /** No server runs. See {@link DemoRecording}. */
         RECORDING
     }
 
@@ -52,24 +52,24 @@ public enum Story {
         this.script = script;
     }
 
-    /** The story with this {@link #label}, in any case. */
+    /** Returns the story with this {@link #label}, ignoring case. */
     public static Optional<Story> labelled(String label) {
         return Arrays.stream(values())
                 .filter(story -> story.label().equalsIgnoreCase(label))
                 .findFirst();
     }
 
-    /** Its name on the command line, such as {@code hot-key}. */
+    /** Returns the story's name on the command line, such as {@code hot-key}. */
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Whether it is played on a local cluster, which takes some seconds to start. */
+    /** Returns whether the story runs on a local cluster, which takes a few seconds to start. */
     public boolean needsCluster() {
         return venue == Venue.CLUSTER;
     }
 
-    /** Whether it is shown from the {@link DemoRecording} instead of a sandbox. */
+    /** Returns whether the story is replayed from the {@link DemoRecording} instead of running in a sandbox. */
     public boolean isRecorded() {
         return venue == Venue.RECORDING;
     }

@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/** A client program of a story, with an address and owner numbers of its own. Its calls block; several threads may share it. */
+/**
+ * A simulated client program in a story, with its own address and owners. Its methods block, and several threads may
+ * share it.
+ */
 final class Worker implements AutoCloseable {
     private final Relay relay;
     private final TicketingClient client;
@@ -27,7 +30,7 @@ final class Worker implements AutoCloseable {
         client = NettyTicketingClient.open(ClientOptions.to(relay.address()));
     }
 
-    /** The release that gives the key back, or empty if the key was not granted. */
+    /** Acquires the key. Returns the request that releases it, or empty if the key was not granted. */
     Optional<ReleaseRequest> acquire(String key, int waitSeconds, int leaseSeconds) throws InterruptedException {
         KeySet keys = KeySet.of(Key.of(key));
         AcquireOutcome outcome =
@@ -50,7 +53,7 @@ final class Worker implements AutoCloseable {
         }
     }
 
-    /** The next reply does not arrive, and the connection breaks. */
+    /** Drops the server's next reply and breaks the connection. */
     void loseNextReply() {
         relay.loseNextReply();
     }

@@ -3,9 +3,9 @@ package io.ticketing.app.demo;
 import java.util.Random;
 
 /**
- * How a worker behaves. Times in milliseconds, from a least to a most.
+ * The ranges from which a worker of {@link DemoLoad} picks its random waits, holds and pauses.
  *
- * @param waitSeconds the longest wait that it asks for
+ * @param waitSeconds the longest wait that the worker requests
  */
 record WorkerTiming(int waitSeconds, int leaseSeconds, int leastHoldMillis, int mostHoldMillis, int mostPauseMillis) {
     static final WorkerTiming HASTY = new WorkerTiming(4, 10, 40, 600, 300);

@@ -1,4 +1,4 @@
-/** A believable load, for the demo and the sandbox. */
+/** The realistic load and the incident stories of the demo and the sandbox. */
 @NullMarked
 package io.ticketing.app.demo;
 

@@ -8,14 +8,20 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** When each client of a load was served and when it was turned away; between the spans it waited. Bounded and thread-safe. */
+/**
+ * Tracks the time spans in which each client of a load was served or rejected. Between spans the client was waiting.
+ * Memory use is bounded, and the class is thread-safe.
+ */
 public final class ClientSpans implements Consumer<Operation> {
     private static final long JOINED_NANOS = 400_000_000L;
     private static final int KEPT = 500;
 
     private final Map<String, ArrayDeque<Span>> spans = new TreeMap<>();
 
-    /** Answers of one kind in close succession, by {@link System#nanoTime}. */
+    /**
+     * A series of replies in quick succession that were all successes or all failures. The instants come from
+     * {@link System#nanoTime}.
+     */
     public record Span(long fromNanos, long toNanos, boolean isServed) {}
 
     ClientSpans() {}
@@ -41,7 +47,9 @@ public final class ClientSpans implements Consumer<Operation> {
         return spans.values().stream().map(List::copyOf).toList();
     }
 
-    /** Whether some client has been served without a break from the one instant to about the other. */
+    /**
+     * Returns whether any client was served without interruption from {@code fromNanos} until about {@code toNanos}.
+     */
     synchronized boolean wasServed(long fromNanos, long toNanos) {
         return spans.values().stream()
                 .map(ArrayDeque::getLast)

@@ -2,19 +2,19 @@ package io.ticketing.app.drill;
 
 import java.io.IOException;
 
-/** Leadership of a cluster that is not ours is handed over, once somebody says yes to it. */
+/** Transfers leadership in a cluster that this process did not start, after the operator has confirmed it. */
 public final class ConfirmedTransfer implements FaultInjector {
     private final Question question;
     private final LocalFaults.Transfer transfer;
 
-    /** Asks somebody. */
+    /** Asks the operator for confirmation. */
     @FunctionalInterface
     public interface Question {
-        /** Whether leadership may be taken from the node at this slot. */
+        /** Returns whether leadership may be moved away from the node at this slot. */
         boolean mayTransferFrom(int leaderSlot) throws IOException, InterruptedException;
     }
 
-    /** Somebody said no. */
+    /** Thrown if the operator does not confirm. */
     public static final class Declined extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -23,7 +23,6 @@ public final class ConfirmedTransfer implements FaultInjector {
         }
     }
 
-    /** Asks this, and then does this. */
     public ConfirmedTransfer(Question question, LocalFaults.Transfer transfer) {
         this.question = question;
         this.transfer = transfer;

@@ -14,7 +14,10 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** One drill: load, the fault, load, and what it came to. Used by one thread; interrupting that stops it. */
+/**
+ * Runs one drill: it starts a load, injects a fault, continues the load, and measures what the clients saw. Use it from
+ * one thread; interrupting that thread stops the drill.
+ */
 public final class Drill {
     private static final long STEP_MILLIS = 100;
 
@@ -29,11 +32,11 @@ public final class Drill {
     private volatile Optional<Injection> begun = Optional.empty();
 
     /**
-     * On a cluster that is running.
+     * Prepares a drill on a running cluster.
      *
-     * @param cluster all nodes' client addresses, and what they ask for
-     * @param observers their observer ports, in slot order
-     * @param progress told every tenth of a second, by one thread at a time
+     * @param cluster the client addresses of all nodes, with their tokens and TLS settings
+     * @param observers the observer addresses of the nodes, in slot order
+     * @param progress called every tenth of a second, by one thread at a time
      */
     public Drill(
             ClientOptions cluster,
@@ -51,15 +54,18 @@ public final class Drill {
     }
 
     /**
-     * Runs it.
+     * Runs the drill.
      *
-     * @throws IOException with a sentence for people, if it cannot be run
+     * @throws IOException with a message for the user, if the drill cannot be run
      */
     public DrillResult run() throws IOException, InterruptedException {
         return run(_ -> {});
     }
 
-    /** The same, and hands over the history that it checks, which is too large to be kept in a result. */
+    /**
+     * Runs the drill and passes the client history that it checked to {@code checked}. That history is too large to be
+     * part of the result.
+     */
     public DrillResult run(Consumer<History> checked) throws IOException, InterruptedException {
         try (LeaderWatch _ = LeaderWatch.open(observers, observerToken, cluster.tls(), nodes);
                 NettyTicketingClient once = NettyTicketingClient.open(cluster.withoutRetry());
@@ -74,7 +80,7 @@ public final class Drill {
         }
     }
 
-    /** What it has just come to as it is kept, under this name of its cluster. */
+    /** Wraps a result of this drill in the record that is stored, under this cluster name. */
     public DrillRecord recordOf(DrillResult result, String clusterName) {
         return new DrillRecord(
                 System.currentTimeMillis(),
@@ -116,7 +122,10 @@ public final class Drill {
                 .result(order);
     }
 
-    /** Who stops a drill at its end does not wait for the last answers, so there may be some still to come. */
+    /**
+     * Throws if the drill was stopped. A stopped drill does not wait for the last replies, so its client history may be
+     * incomplete.
+     */
     private static void endIfStopped() throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();

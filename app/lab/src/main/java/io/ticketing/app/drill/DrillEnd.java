@@ -2,14 +2,14 @@ package io.ticketing.app.drill;
 
 import io.ticketing.problem.Problem;
 
-/** How a drill that was ordered ended. */
+/** How a drill that was started through {@link Drills} ended. */
 public sealed interface DrillEnd {
-    /** With a result, which is the newest in {@link Drills#results}. */
+    /** The drill finished. Its result is the newest in {@link Drills#results}. */
     record Done() implements DrillEnd {}
 
-    /** Somebody stopped it. */
+    /** The operator stopped the drill. */
     record Stopped() implements DrillEnd {}
 
-    /** It could not be run; the sentence says why. */
+    /** The drill could not be run. */
     record Failed(Problem problem) implements DrillEnd {}
 }

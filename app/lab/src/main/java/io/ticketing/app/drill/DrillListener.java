@@ -2,14 +2,19 @@ package io.ticketing.app.drill;
 
 import java.util.Optional;
 
-/** Hears how a drill goes that was ordered. Called by one thread at a time, none of them the caller's. */
+/**
+ * Receives the progress of a drill. It is called by one thread at a time, normally not the one that started the drill.
+ */
 public interface DrillListener {
-    /** This far. */
+    /** Reports how far the drill has come. */
     void at(DrillMoment moment);
 
-    /** The drill waits until it sees this done, or gets {@link Drills#sign}; empty when it waits no more. */
+    /**
+     * Asks the operator to perform a step. The drill waits until it observes the step or {@link Drills#sign} is called.
+     * An empty value means that it has stopped waiting.
+     */
     void asks(Optional<DrillStep> step);
 
-    /** It is over; nothing more is told. */
+    /** Reports the end of the drill. No further calls follow. */
     void ended(DrillEnd end);
 }

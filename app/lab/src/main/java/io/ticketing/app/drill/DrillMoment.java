@@ -3,9 +3,9 @@ package io.ticketing.app.drill;
 import java.util.Optional;
 
 /**
- * How far a drill is, for those who watch it.
+ * The progress of a drill.
  *
- * @param grants since the load began
+ * @param grants the number of grants since the load began
  * @param injection the fault, once it has begun
  */
 public record DrillMoment(DrillPhase phase, long grants, Optional<Injection> injection) {}

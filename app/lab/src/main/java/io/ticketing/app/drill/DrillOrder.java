@@ -10,17 +10,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A drill that somebody wants, on a cluster that runs.
+ * A request to run a drill on a running cluster.
  *
- * @param afterSeconds between the fault and its end
- * @param typedName the cluster's name as the operator typed it, which production asks for
+ * @param afterSeconds how long the fault lasts
+ * @param typedName the cluster's name as the operator typed it, which a production cluster requires as confirmation
  */
 public record DrillOrder(Cluster cluster, Fault fault, int workers, int keys, int afterSeconds, String typedName) {
     /**
-     * Where it is to run.
+     * The cluster to run the drill on.
      *
-     * @param clients all its client addresses in slot order, and what they ask for
-     * @param observers its observer ports in slot order
+     * @param clients the client addresses of all nodes in slot order, with their tokens and TLS settings
+     * @param observers the observer addresses in slot order
      */
     public record Cluster(
             String name,
@@ -30,9 +30,9 @@ public record DrillOrder(Cluster cluster, Fault fault, int workers, int keys, in
             Safeguards safeguards) {}
 
     /**
-     * Why it must not run.
+     * Returns why the drill must not run, if there is a reason.
      *
-     * @param isLab whether its nodes were started by this process
+     * @param isLab whether this process started the cluster's nodes
      */
     public Optional<Problem> refusal(boolean isLab) {
         if (cluster.safeguards.readOnly()) {

@@ -1,18 +1,18 @@
 package io.ticketing.app.drill;
 
-/** What a drill is doing. */
+/** The phases of a drill. */
 public enum DrillPhase {
-    /** Nodes start, or come back after a run. */
+    /** The nodes are starting, or recovering from the previous run. */
     STARTING("waiting until all nodes are there"),
-    /** Load before the fault. */
+    /** The load runs, and the fault has not begun. */
     LOAD("load"),
-    /** Somebody is waited for. */
+    /** The drill waits for the operator to cause the fault. */
     WAITING("waiting for somebody's hand"),
-    /** Load from the fault on. */
+    /** The load runs while the fault is active. */
     FAULT("load, and the fault"),
-    /** Load after the fault was undone. */
+    /** The load runs after the fault was undone. */
     UNDONE("load, and the fault is undone"),
-    /** Nothing more is asked; what was answered is checked. */
+    /** The load has stopped, and the replies are being checked. */
     CHECKING("checking every answer");
 
     private final String words;
@@ -21,7 +21,7 @@ public enum DrillPhase {
         this.words = words;
     }
 
-    /** For people, in English. */
+    /** Returns an English description for the terminal. */
     public String words() {
         return words;
     }

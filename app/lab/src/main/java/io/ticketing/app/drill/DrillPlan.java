@@ -3,17 +3,17 @@ package io.ticketing.app.drill;
 import java.time.Duration;
 
 /**
- * How a drill goes.
+ * The parameters of a drill.
  *
- * @param workers that acquire and release
- * @param keys that they contend for
- * @param waitSeconds of every acquire
- * @param leaseSeconds of every acquire; what a lost reply may have locked is free again after it
- * @param before under load before the fault
- * @param after under load after it; longer than an election and a lease
- * @param undone under load after the fault was undone, to see a node come back
- * @param hold how long a worker keeps a key; zero for as much load as there can be
- * @param retries whether a worker whose acquire was not answered asks again with the same owner, as the published 0.3 clients do
+ * @param workers the number of workers that acquire and release
+ * @param keys the number of keys that the workers contend for
+ * @param waitSeconds the wait of every acquire
+ * @param leaseSeconds the lease of every acquire; a key whose grant reply was lost is free again after this time
+ * @param before how long the load runs before the fault
+ * @param after how long the load runs after the fault has begun; longer than an election plus a lease
+ * @param undone how long the load runs after the fault was undone, to measure a node's return
+ * @param hold how long a worker holds a key; zero for maximum load
+ * @param retries whether a worker retries an unanswered acquire with the same owner, as the published 0.3 clients do
  */
 public record DrillPlan(
         Fault fault,
@@ -26,7 +26,7 @@ public record DrillPlan(
         Duration undone,
         Duration hold,
         boolean retries) {
-    /** How long a drill waits after the fault, unless it is told otherwise. */
+    /** The default time for which the load runs after the fault has begun. */
     public static final int AFTER_SECONDS = 8;
 
     private static final Duration BEFORE = Duration.ofSeconds(3);
@@ -34,7 +34,7 @@ public record DrillPlan(
 
     private static final Duration LIGHT_HOLD = Duration.ofMillis(50);
 
-    /** With workers that never pause, and do not repeat an acquire. */
+    /** Creates a plan whose workers never pause and never retry an acquire. */
     public DrillPlan(
             Fault fault,
             int workers,
@@ -47,18 +47,23 @@ public record DrillPlan(
         this(fault, workers, keys, waitSeconds, leaseSeconds, before, after, undone, Duration.ZERO, false);
     }
 
-    /** The same with at most twenty grants a second for each worker, which can go on for long. */
+    /**
+     * Returns a copy with at most twenty grants a second for each worker, which is light enough to run for a long time.
+     */
     DrillPlan light() {
         return new DrillPlan(
                 fault, workers, keys, waitSeconds, leaseSeconds, before, after, undone, LIGHT_HOLD, retries);
     }
 
-    /** The same with workers that repeat an acquire that was not answered. */
+    /** Returns a copy whose workers retry an unanswered acquire. */
     public DrillPlan withRetries() {
         return new DrillPlan(fault, workers, keys, waitSeconds, leaseSeconds, before, after, undone, hold, true);
     }
 
-    /** Three seconds before the fault, and four after it was undone where it is. */
+    /**
+     * Returns the standard plan: three seconds of load before the fault and, if the fault is undone, four seconds after
+     * that.
+     */
     public static DrillPlan of(Fault fault, int workers, int keys, int afterSeconds) {
         return new DrillPlan(
                 fault,

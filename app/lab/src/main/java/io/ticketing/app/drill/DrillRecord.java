@@ -4,20 +4,23 @@ import java.util.List;
 import java.util.OptionalDouble;
 
 /**
- * A result that is kept. The names of its components, and of theirs, are those of the stored JSON.
+ * A stored drill result. The names of its components, including nested ones, are the field names of the stored JSON.
  *
- * @param wallMillis when the drill ended, since 1970
- * @param release of the servers
- * @param combined whether other faults had a part in it
+ * @param wallMillis when the drill ended, in milliseconds since 1970
+ * @param release the version of the servers
+ * @param combined whether other faults were active at the same time
  */
 public record DrillRecord(long wallMillis, String release, Setup setup, boolean combined, DrillResult result) {
     private static final int BASELINE_RUNS = 5;
-    /** Election time-outs are random, and short gaps are mostly noise: a regression exceeds both. */
+    /**
+     * An outage is a regression only if it exceeds the baseline by both this factor and {@link #REGRESSION_MILLIS},
+     * because election timeouts are random and short outages are mostly noise.
+     */
     private static final double REGRESSION_FACTOR = 1.5;
 
     private static final double REGRESSION_MILLIS = 200;
 
-    /** What besides the fault has to be the same for two results to be compared. */
+    /** The parameters, apart from the fault, that must be equal for two results to be comparable. */
     public record Setup(String cluster, int nodes, int workers, int keys, long holdMillis) {
         static Setup of(String cluster, int nodes, DrillPlan plan) {
             return new Setup(
@@ -26,9 +29,9 @@ public record DrillRecord(long wallMillis, String release, Setup setup, boolean 
     }
 
     /**
-     * The median gap of the last drills of its kind, in milliseconds, if its own is much longer.
+     * Returns the median outage of the last comparable drills, in milliseconds, if this drill's outage is much longer.
      *
-     * @param all newest first
+     * @param all the stored results, newest first
      */
     public OptionalDouble regressedFrom(List<DrillRecord> all) {
         List<Double> gaps = all.stream()
@@ -43,7 +46,10 @@ public record DrillRecord(long wallMillis, String release, Setup setup, boolean 
                 : OptionalDouble.empty();
     }
 
-    /** Clients that are cut off wait for as long as the cut lasts, which says nothing of the cluster. */
+    /**
+     * Returns whether the results are comparable. Cutting off clients never is, because clients then wait as long as
+     * the cut lasts, however well the cluster works.
+     */
     private boolean isLike(DrillRecord other) {
         Injection mine = result.injection();
         Injection theirs = other.result.injection();

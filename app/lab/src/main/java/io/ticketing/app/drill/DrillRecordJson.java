@@ -18,7 +18,10 @@ import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 
-/** A kept result as JSON, and back. Problems keep their codes, so that a report can be written later in any language. */
+/**
+ * Converts a {@link DrillRecord} to and from JSON. Problems keep their codes, so that a report can later be written in
+ * any language.
+ */
 final class DrillRecordJson {
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
@@ -27,7 +30,10 @@ final class DrillRecordJson {
             .addModule(stored(Operation.class, HistoryJson::line, node -> HistoryJson.operation(node.asString())))
             .build();
 
-    /** A violation's own component is only its English sentence. */
+    /**
+     * The stored form of a violation. The record component of {@link Violation} holds only the English sentence, not
+     * the problem.
+     */
     private record StoredViolation(Violation.Rule rule, Problem problem, List<Operation> evidence) {
         static StoredViolation of(Violation violation) {
             return new StoredViolation(violation.rule(), violation.problem(), violation.evidence());
@@ -40,7 +46,11 @@ final class DrillRecordJson {
         return JSON.writeValueAsString(kept);
     }
 
-    /** @throws JacksonException if it is none */
+    /**
+     * Parses a stored result.
+     *
+     * @throws JacksonException if the text is not a valid result
+     */
     static DrillRecord read(String text) {
         return JSON.treeToValue(JSON.readTree(text).requireNonNull(), DrillRecord.class);
     }
@@ -54,7 +64,10 @@ final class DrillRecordJson {
         return Map.of("code", problem.code(), "parts", problem.parts(), "english", problem.toString());
     }
 
-    /** The checker's problems are the library's; one that this release does not know stays English. */
+    /**
+     * Restores a problem of the history checker, whose codes belong to the client library. A code that this version
+     * does not know falls back to the stored English text.
+     */
     private static Problem problem(JsonNode node) {
         Object[] parts = node.path("parts")
                 .valueStream()

@@ -9,25 +9,26 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 
 /**
- * What a drill measured. Durations are in milliseconds, as clients on this machine saw it. Stored as part of a {@link DrillRecord}.
+ * The measurements of one drill. Durations are in milliseconds, as seen by clients on this machine. The result is
+ * stored as part of a {@link DrillRecord}.
  *
- * @param outageMillis the longest time without any grant that began before the fault was undone
- * @param undoneOutageMillis the longest time without any grant from that moment on; 0 where it is not undone
- * @param keyOutageMillis the longest time from the fault on without a grant of each key
- * @param lockedKeys how many keys stayed locked for a whole lease while the cluster served others; empty if the outage was too
- *     long to tell, and in results of earlier releases
- * @param newLeaderMillis from the fault to another leader's word; empty if there was none
- * @param firstGrantMillis from the fault to the end of the outage; empty if nothing was granted after it
- * @param acquires how many ended how
- * @param releases how many ended how
- * @param queueBefore owners that waited for one key, in the order in which they asked
- * @param queueAfter the same in the order in which they were granted it after the fault; empty if that is not known
- * @param operations that were checked
- * @param violations of what a lock service promises; empty if all is right
- * @param unchecked why the check gave up; empty if it did not
- * @param grantsPerTenth grants in each tenth of a second since the start
- * @param faultTenth the tenth in which the fault began
- * @param undoneTenth the tenth in which it was undone, if it was
+ * @param outageMillis the longest gap between grants that began before the fault was undone
+ * @param undoneOutageMillis the longest gap between grants after the fault was undone; 0 if it was not undone
+ * @param keyOutageMillis for each key, the longest gap between its grants from the fault on
+ * @param lockedKeys how many keys stayed locked for a whole lease while the cluster served other keys; empty if the
+ *     outage was too long to judge that, and in results of earlier releases
+ * @param newLeaderMillis the time from the fault until a new leader reported itself; empty if none did
+ * @param firstGrantMillis the time from the fault to the end of the outage; empty if nothing was granted afterwards
+ * @param acquires the number of acquires for each outcome
+ * @param releases the number of releases for each outcome
+ * @param queueBefore the owners that waited for one key, in the order of their requests
+ * @param queueAfter the same owners in the order in which they got the key after the fault; empty if that is not known
+ * @param operations the number of operations that were checked
+ * @param violations the violations of the lock service's guarantees
+ * @param unchecked why the check gave up; empty if it finished
+ * @param grantsPerTenth the number of grants in each tenth of a second since the start
+ * @param faultTenth the index of the tenth in which the fault began
+ * @param undoneTenth the index of the tenth in which the fault was undone, if it was
  */
 public record DrillResult(
         Injection injection,
@@ -47,7 +48,7 @@ public record DrillResult(
         List<Integer> grantsPerTenth,
         int faultTenth,
         OptionalInt undoneTenth) {
-    /** Whether something was wrong, as far as it was looked at. */
+    /** Returns the verdict of the check. */
     public Soundness soundness() {
         if (!violations.isEmpty()) {
             return Soundness.WRONG;
@@ -55,17 +56,17 @@ public record DrillResult(
         return unchecked.isEmpty() ? Soundness.SOUND : Soundness.UNCHECKED;
     }
 
-    /** Whether the queue lasted from before the fault until it was let in. */
+    /** Returns whether the test queue survived the fault, so that the order of its grants is known. */
     public boolean isOrderKnown() {
         return !queueAfter.isEmpty();
     }
 
-    /** The longest outage of any one key; 0 without keys. */
+    /** Returns the longest outage of any single key, or 0 if there are no keys. */
     public double worstKeyOutageMillis() {
         return keyOutageMillis.values().stream().mapToDouble(each -> each).max().orElse(0);
     }
 
-    /** How many violations there are of these rules. */
+    /** Returns the number of violations of these rules. */
     public long count(Violation.Rule... rules) {
         List<Violation.Rule> wanted = List.of(rules);
         return violations.stream()

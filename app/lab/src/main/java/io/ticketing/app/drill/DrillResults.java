@@ -17,7 +17,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 
-/** The latest 200 results. Each has a file of its own, so that consoles and commands share one folder. Thread-safe. */
+/**
+ * Stores the latest 200 drill results. Each result has its own file, so that several consoles and commands can share
+ * the directory. This class is thread-safe.
+ */
 public final class DrillResults {
     static final int KEPT = 200;
 
@@ -28,26 +31,29 @@ public final class DrillResults {
     private volatile List<DrillRecord> all = List.of();
     private volatile Optional<Problem> problem = Optional.empty();
 
-    /** None, and in memory only until {@link #keepBeside}. */
+    /** Creates an empty store, which keeps results only in memory until {@link #keepBeside} is called. */
     public DrillResults() {}
 
-    /** Newest first; the same object until one is added. Returns at once. */
+    /** Returns the results, newest first, without blocking. It returns the same list object until a result is added. */
     public List<DrillRecord> all() {
         return all;
     }
 
-    /** What could not be read or written last. Returns at once. */
+    /** Returns the last read or write error, without blocking. */
     public Optional<Problem> problem() {
         return problem;
     }
 
-    /** Reads those of the folder beside this settings file, which need not exist, and writes new ones there. */
+    /**
+     * Loads the results from the directory next to this settings file, and saves new results there. Neither has to
+     * exist yet.
+     */
     public synchronized void keepBeside(Path settings) {
         folder = Optional.of(settings.resolveSibling("drills"));
         refresh();
     }
 
-    /** Reads what other processes have added meanwhile. Waits for the disk. */
+    /** Loads the results that other processes have added. It blocks on disk I/O. */
     public synchronized void refresh() {
         folder.ifPresent(place -> {
             try {
@@ -79,7 +85,7 @@ public final class DrillResults {
         }
     }
 
-    /** Keeps one more, and forgets the oldest. Waits for the disk. */
+    /** Adds a result and drops the oldest beyond the limit. It blocks on disk I/O. */
     public synchronized void add(DrillRecord newest) {
         folder.ifPresent(place -> write(newest, place));
         list(newest);

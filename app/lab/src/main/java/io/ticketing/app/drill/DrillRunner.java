@@ -11,7 +11,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Runs drills on a thread of their own. Thread-safe. */
+/** Runs each drill on its own thread. This class is thread-safe. */
 public final class DrillRunner implements Drills {
     private static final long CLOSE_SECONDS = 15;
 
@@ -19,7 +19,6 @@ public final class DrillRunner implements Drills {
     private final Semaphore signs = new Semaphore(0);
     private @Nullable Thread running;
 
-    /** Nothing runs yet. */
     public DrillRunner(LocalLab lab) {
         this.lab = lab;
     }
@@ -63,7 +62,8 @@ public final class DrillRunner implements Drills {
             throw new ProblemException(refusal.get());
         }
         DrillPlan full = DrillPlan.of(order.fault(), order.workers(), order.keys(), order.afterSeconds());
-        // A person takes minutes, and a cluster that is not ours has other work.
+        // Use a light load unless the drill is automatic: an operator can take minutes, and an external cluster has
+        // real work to do.
         boolean isAutomatic = local.isPresent() && order.fault() != Fault.BY_HAND;
         DrillPlan plan = isAutomatic ? full : full.light();
         return isAutomatic ? inLab(local.get(), cluster, plan, listener) : withOperator(cluster, plan, listener);
@@ -76,7 +76,7 @@ public final class DrillRunner implements Drills {
         try {
             return drill(cluster, local, plan, listener);
         } finally {
-            // A drill that was stopped leaves no fault behind.
+            // Clear the interrupt, so that even a stopped drill undoes its fault.
             var _ = Thread.interrupted();
             local.repair();
         }

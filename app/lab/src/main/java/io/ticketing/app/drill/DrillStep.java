@@ -1,14 +1,13 @@
 package io.ticketing.app.drill;
 
-/** What a drill asks of the operator, about the node at this slot. */
+/** A step that the operator is asked to perform on the node at this slot. */
 public record DrillStep(Kind kind, int slot) {
-    /** What is to be done. */
     public enum Kind {
-        /** Confirm that its leadership is handed over. */
+        /** The operator confirms the transfer of leadership away from the node. */
         HAND_OVER,
-        /** Stop it. */
+        /** The operator stops the node. */
         STOP,
-        /** Start it again. */
+        /** The operator starts the node again. */
         START
     }
 }

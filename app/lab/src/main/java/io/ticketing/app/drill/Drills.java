@@ -1,23 +1,25 @@
 package io.ticketing.app.drill;
 
-/** Runs drills, one at a time. Every call returns at once but {@link #close}. */
+/** Runs drills, one at a time. Only {@link #close} blocks. */
 public interface Drills extends AutoCloseable {
-    /** The cluster on this machine. */
+    /** Returns the controls of the local cluster. */
     Lab lab();
 
-    /** What all drills came to, also the faults of the lab. */
+    /** Returns the results of all drills, including those of faults injected through the {@link Lab}. */
     DrillResults results();
 
-    /** Begins one; while another runs, it fails. */
+    /** Starts a drill. If another drill is running, the listener is notified of a failure. */
     void start(DrillOrder order, DrillListener listener);
 
-    /** What the drill waits for may be done now, or is done. */
+    /** Confirms the step that the drill is waiting for, either as permitted or as done. */
     void sign();
 
-    /** Ends the one that runs, and its fault in the lab; the listener hears when that is done. */
+    /**
+     * Stops the running drill and, on the local cluster, undoes its fault. The listener is notified when that is done.
+     */
     void stop();
 
-    /** The same, and waits for it, for some seconds at most. */
+    /** Stops the running drill and waits a few seconds at most for it to end. */
     @Override
     void close();
 }

@@ -2,31 +2,31 @@ package io.ticketing.app.drill;
 
 import io.ticketing.app.words.Texts;
 
-/** What a drill does to the leader, or a click in the console to any node. */
+/** The faults that a drill injects into the leader, or that the console injects into any node. */
 public enum Fault {
-    /** Leadership is handed over as planned. */
+    /** The leader transfers leadership in an orderly way. */
     TRANSFER("transfer"),
-    /** The leader is asked to stop, and started again. */
+    /** The leader is stopped with SIGTERM, and later restarted. */
     SIGTERM("sigterm"),
-    /** The leader is ended at once, and started again. */
+    /** The leader is killed with SIGKILL, and later restarted. */
     SIGKILL("sigkill"),
-    /** The leader is held still for longer than any lease, and goes on. */
+    /** The leader is paused with SIGSTOP for longer than any lease of the drill, and then resumed. */
     PAUSE("pause"),
-    /** The leader and the other nodes hear nothing of each other, nor do the leader and its clients. */
+    /** The leader is cut off from the other nodes and from its clients. */
     CUT("cut"),
-    /** The leader and the other nodes hear nothing of each other; clients reach all of them. */
+    /** The leader is cut off from the other nodes. Clients can still reach every node. */
     CUT_PEERS("cut-peers"),
-    /** The other nodes hear nothing of the leader, which hears them. */
+    /** The leader's messages do not reach the other nodes, but theirs reach the leader. */
     CUT_SENDING("cut-sending"),
-    /** The leader hears nothing of the other nodes, which hear it. */
+    /** The other nodes' messages do not reach the leader, but the leader's reach them. */
     CUT_HEARING("cut-hearing"),
-    /** Clients do not reach the leader; the nodes reach each other. */
+    /** Clients cannot reach the leader. The nodes still reach each other. */
     CUT_CLIENTS("cut-clients"),
-    /** Each flush of the leader takes 300 ms longer. */
+    /** Each disk flush of the leader takes 300 ms longer. */
     SLOW_DISK("slow-disk"),
-    /** Each write of the leader fails. */
+    /** Each disk write of the leader fails. */
     FULL_DISK("full-disk"),
-    /** Somebody else does something. */
+    /** The operator causes the fault manually. */
     BY_HAND("by-hand");
 
     private final String label;
@@ -35,7 +35,7 @@ public enum Fault {
         this.label = label;
     }
 
-    /** Whether it takes a network that can be cut. */
+    /** Returns whether the fault needs a network that can be cut. */
     public boolean isCut() {
         return switch (this) {
             case CUT, CUT_PEERS, CUT_SENDING, CUT_HEARING, CUT_CLIENTS -> true;
@@ -43,12 +43,12 @@ public enum Fault {
         };
     }
 
-    /** Whether it takes disks that can fail. */
+    /** Returns whether the fault needs a {@code FaultyDisk}. */
     public boolean isOfDisk() {
         return this == SLOW_DISK || this == FULL_DISK;
     }
 
-    /** Whether the drill undoes it after a while. */
+    /** Returns whether the drill undoes the fault after a while. */
     public boolean isUndone() {
         return switch (this) {
             case SIGTERM, SIGKILL, PAUSE, SLOW_DISK, FULL_DISK, CUT, CUT_PEERS, CUT_SENDING, CUT_HEARING, CUT_CLIENTS ->
@@ -57,12 +57,12 @@ public enum Fault {
         };
     }
 
-    /** As it is written on a command line. */
+    /** Returns the fault's name on the command line. */
     public String label() {
         return label;
     }
 
-    /** What happens, in English. */
+    /** Returns an English description of the fault. */
     public String words() {
         return Texts.beside(Fault.class).inEnglish().text("fault." + label);
     }

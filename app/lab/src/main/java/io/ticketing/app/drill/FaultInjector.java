@@ -2,26 +2,30 @@ package io.ticketing.app.drill;
 
 import java.io.IOException;
 
-/** Does to nodes what a drill asks for. */
+/** Injects the faults of a drill into nodes. */
 public interface FaultInjector {
     /**
-     * Does it, to the node at this slot, and says when it began. May wait, for somebody who does it by hand.
+     * Injects the fault into the node at this slot, and returns when and where it began. It may block until an operator
+     * has acted.
      *
-     * @throws IOException with a sentence for people, if it cannot be done
+     * @throws IOException with a message for the user, if the fault cannot be injected
      */
     Injection inject(Fault fault, int leaderSlot) throws IOException, InterruptedException;
 
-    /** Lets a node that was paused or ended be there again. */
+    /** Undoes the fault, for example by resuming or restarting the node. */
     default void repair() throws IOException, InterruptedException {}
 
     /** Waits for the operator. */
     @FunctionalInterface
     interface Operator {
-        /** Returns at the moment at which it is done to the leader at this slot. */
+        /** Blocks until the operator causes the fault on the leader at this slot. */
         void await(int leaderSlot) throws InterruptedException;
     }
 
-    /** Somebody else does something to the cluster, says when, and undoes it. */
+    /**
+     * Returns an injector that only waits until the operator reports a manual fault. The operator also has to undo the
+     * fault.
+     */
     static FaultInjector byHand(Operator operator) {
         return (_, leaderSlot) -> {
             operator.await(leaderSlot);

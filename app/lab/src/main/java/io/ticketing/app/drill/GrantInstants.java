@@ -4,8 +4,9 @@ import java.util.Arrays;
 import java.util.stream.LongStream;
 
 /**
- * When something was granted, in a bounded number of instants. Where there are too many, those go that have neighbours within a
- * grain, which grows with the time that they span; so every pause longer than the grain keeps its ends. Used by one thread at a time.
+ * Stores the times of grants in bounded memory. When it is full, it drops times whose neighbours are at most one grain
+ * apart, and doubles the grain if necessary. Every gap longer than the grain therefore keeps its exact start and end.
+ * Use it from one thread at a time.
  */
 final class GrantInstants {
     private static final long FIRST_GRAIN_NANOS = 500_000;
@@ -15,12 +16,16 @@ final class GrantInstants {
     private int count;
     private long grainNanos = FIRST_GRAIN_NANOS;
 
-    /** @param most instants that are kept, 16 or more */
+    /**
+     * Creates an empty set.
+     *
+     * @param most the maximum number of times to store, at least 16
+     */
     GrantInstants(int most) {
         this.most = most;
     }
 
-    /** In about the order of time. */
+    /** Adds a time. Times should arrive roughly in order. */
     void add(long atNanos) {
         if (count == most) {
             thinOut();
@@ -31,7 +36,7 @@ final class GrantInstants {
         times[count++] = atNanos;
     }
 
-    /** To half of them at most, so that it is seldom done; the grain grows only where it has to. */
+    /** Drops at least half of the times, so that this is rarely needed. The grain grows only if necessary. */
     private void thinOut() {
         Arrays.sort(times, 0, count);
         dropWithinGrain();
@@ -56,12 +61,12 @@ final class GrantInstants {
         return count;
     }
 
-    /** The last one up to this instant, or else what is given. */
+    /** Returns the last time at or before {@code atNanos}, or {@code otherwiseNanos} if there is none. */
     long lastUpTo(long atNanos, long otherwiseNanos) {
         return all().filter(time -> time <= atNanos).max().orElse(otherwiseNanos);
     }
 
-    /** Those after this instant, in order. */
+    /** Returns the times after this instant, sorted. */
     long[] after(long atNanos) {
         return all().filter(time -> time > atNanos).sorted().toArray();
     }

@@ -14,15 +14,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A history in a file, an operation a line. An operation may stand in it twice, when it was called and when it returned;
- * the return counts.
+ * Reads and writes a client history as a file with one operation on each line. An operation may appear twice, once for
+ * its call and once for its return; the line for the return is used.
  */
 public final class HistoryFile {
     private static final int MAX_BYTES = 1 << 30;
 
     private HistoryFile() {}
 
-    /** Writes a new file, instead of one that is there; whole or not at all. */
+    /** Writes the file atomically, replacing an existing one. */
     public static void write(Path path, List<Operation> operations) throws IOException {
         WholeFile.writeDocument(path, out -> {
             for (Operation operation : operations) {
@@ -32,16 +32,16 @@ public final class HistoryFile {
     }
 
     /**
-     * What a file holds.
+     * The contents of a file.
      *
-     * @param isCut whether it ends in the middle of a line, which is left out
+     * @param isCut whether the file ends in the middle of a line; that line is ignored
      */
     public record Content(History history, boolean isCut) {}
 
     /**
      * Reads a file.
      *
-     * @throws IOException if it cannot be read, or a line is no operation
+     * @throws IOException if the file cannot be read or a line is not a valid operation
      */
     public static Content read(Path path) throws IOException {
         String text = TextFile.read(path, MAX_BYTES);
@@ -57,7 +57,10 @@ public final class HistoryFile {
         return new Content(History.of(new ArrayList<>(operations.values())), isCut);
     }
 
-    /** False if it would hide another operation. In a file that was sorted, the call may stand behind its return. */
+    /**
+     * Adds the operation, and returns false if a different operation has the same id. In a sorted file, the call may
+     * come after its return.
+     */
     private static boolean add(Operation next, Map<Long, Operation> operations) {
         Operation earlier = operations.getOrDefault(next.id(), next);
         operations.put(

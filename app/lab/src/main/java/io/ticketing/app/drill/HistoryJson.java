@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 
-/** An operation as a line of JSON, and back. Source: {@code docs/history-checking.md}, the file. */
+/** Converts an operation to and from a line of JSON. The format is described in {@code docs/history-checking.md}. */
 final class HistoryJson {
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
@@ -76,9 +76,9 @@ final class HistoryJson {
     }
 
     /**
-     * The operation of a line.
+     * Parses a line.
      *
-     * @throws IllegalArgumentException with the reason, if it is none
+     * @throws IllegalArgumentException with the reason, if the line is not a valid operation
      */
     static Operation operation(String line) {
         JsonNode node = parsed(line);
@@ -91,7 +91,7 @@ final class HistoryJson {
                 outcome(node));
     }
 
-    /** Whether it begins like an operation and is no whole JSON. */
+    /** Returns whether the line starts like a JSON object but does not parse. */
     static boolean isUnfinished(String line) {
         try {
             var _ = JSON.readTree(line);

@@ -1,14 +1,14 @@
 package io.ticketing.app.drill;
 
 /**
- * The fault as it happened.
+ * A fault that was injected.
  *
- * @param slot the node that it was done to; -1 where nobody knows
- * @param atNanos when it began
- * @param onLeader whether that node led
+ * @param slot the slot of the affected node; -1 if it is unknown
+ * @param atNanos when the fault began
+ * @param onLeader whether that node was the leader
  */
 public record Injection(Fault fault, int slot, long atNanos, boolean onLeader) {
-    /** Done to the leader. */
+    /** Creates a fault that was injected into the leader. */
     public Injection(Fault fault, int slot, long atNanos) {
         this(fault, slot, atNanos, true);
     }

@@ -1,19 +1,20 @@
 package io.ticketing.app.drill;
 
-/** The cluster that this process has started: the only one whose nodes can be made to fail. Every call returns at once. */
+/**
+ * Controls the local cluster that this process has started, which is the only cluster whose nodes it can make fail. No
+ * method blocks.
+ */
 public interface Lab {
-    /** How it stands. */
     LabStatus status();
 
     /**
-     * Does it to a node and measures what clients see. It lasts until it is undone, except {@link Fault#SIGTERM}, which is a restart
-     * and ends all faults of that node.
+     * Injects a fault into a node and measures what clients see. The fault lasts until it is undone. The exception is
+     * {@link Fault#SIGTERM}, which restarts the node and ends all its faults.
      */
     void inject(Fault fault, int slot);
 
-    /** Ends a fault. */
     void undo(Fault fault, int slot);
 
-    /** Ends the nodes and removes their data. */
+    /** Stops the nodes and deletes their data. */
     void stop();
 }

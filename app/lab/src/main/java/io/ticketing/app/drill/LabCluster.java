@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** A running cluster of the lab, with its steady load and its faults. Thread-safe; all but {@link #status} may wait for seconds. */
+/**
+ * The lab's running cluster, with its steady load and its faults. This class is thread-safe. Methods other than
+ * {@link #status} may block for seconds.
+ */
 final class LabCluster implements FaultInjector, AutoCloseable {
     private static final long TICK_MILLIS = 100;
     private static final int KEPT_INJECTIONS = 200;
@@ -32,7 +35,7 @@ final class LabCluster implements FaultInjector, AutoCloseable {
     private boolean isClosed;
     private volatile LabStatus status = LabStatus.NONE;
 
-    /** Puts load on nodes that serve, and ends them when it is closed. */
+    /** Starts the steady load on nodes that are already serving. Closing this object stops the nodes. */
     LabCluster(TemporaryCluster processes, DrillResults results) {
         this.processes = processes;
         this.plan = processes.cluster().plan();
@@ -85,7 +88,7 @@ final class LabCluster implements FaultInjector, AutoCloseable {
         return processes.cluster().node(slot);
     }
 
-    /** For a drill, which measures by itself. */
+    /** Injects a fault without measuring it, because a drill takes its own measurements. */
     @Override
     public synchronized Injection inject(Fault fault, int slot) throws IOException, InterruptedException {
         nodes.awaitLeader();

@@ -7,13 +7,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * How the {@link Lab} stands. Immutable.
+ * An immutable snapshot of the state of the {@link Lab}.
  *
- * @param observers of its nodes in slot order; empty while there is no cluster
- * @param faults by slot; a process that has ended, for whatever reason, has {@link Fault#SIGKILL}
- * @param injections the latest, oldest first
- * @param clients what each client of the steady load got lately
- * @param problem why the last click did nothing
+ * @param observers the observer addresses of the nodes in slot order; empty while there is no cluster
+ * @param faults the active faults by slot; a process that has exited for any reason has {@link Fault#SIGKILL}
+ * @param injections the most recent faults, oldest first
+ * @param clients the recent spans of each client of the steady load
+ * @param problem why the last attempt to inject or undo a fault failed
  */
 public record LabStatus(
         List<HostPort> observers,
@@ -22,7 +22,7 @@ public record LabStatus(
         List<List<ClientSpans.Span>> clients,
         boolean isMeasuring,
         Optional<Problem> problem) {
-    /** No cluster. */
+    /** The status while no cluster runs. */
     public static final LabStatus NONE =
             new LabStatus(List.of(), List.of(), List.of(), List.of(), false, Optional.empty());
 }

@@ -1,4 +1,4 @@
 package io.ticketing.app.drill;
 
-/** A node said for the first time that it leads. */
+/** The first report of a node that it is the leader in this term. */
 public record LeaderSeen(int slot, long term, long atNanos) {}

@@ -23,15 +23,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * Workers that acquire and release, and write down every attempt: nothing is sent a second time behind their back, so what
- * is written down is what was asked.
+ * The workers of a drill, which acquire and release keys and record every attempt. The client never retries on its own,
+ * so the recorded history contains exactly the requests that were sent.
  */
 final class Load implements AutoCloseable {
     private static final int KEPT_OPERATIONS = 2_000_000;
-    /** Before the same is asked again where nobody leads. */
+    /** The pause before a retry while the cluster has no leader. */
     private static final long PAUSE_MILLIS = 10;
 
-    /** Keys that nobody else ever asks for: they tell when the cluster serves again, whatever lost replies have locked. */
+    /**
+     * The prefix of keys that are requested only once. Their grants show when the cluster serves again, even while lost
+     * replies keep other keys locked.
+     */
     static final String FRESH_KEYS = "drill-fresh-";
 
     private static final int FRESH_KEY_WORKERS = 2;
@@ -47,14 +50,20 @@ final class Load implements AutoCloseable {
     private final AtomicLong grants = new AtomicLong();
     private volatile boolean ending;
 
-    /** @param client that sends nothing again by itself */
+    /**
+     * Creates a load with untagged keys.
+     *
+     * @param client a client that never retries on its own
+     */
     Load(DrillPlan plan, TicketingClient client, Random random) {
         this(plan, client, random, "", _ -> {});
     }
 
     /**
-     * @param keyTag part of each key's name, for loads that overlap in time and are checked one by one
-     * @param watcher told each operation when it is called and when it returns
+     * Creates a load without starting it.
+     *
+     * @param keyTag a part of every key, which separates loads that overlap in time but are checked individually
+     * @param watcher receives each operation when it is called and again when it returns
      */
     Load(DrillPlan plan, TicketingClient client, Random random, String keyTag, Consumer<Operation> watcher) {
         this.keyTag = keyTag;
@@ -71,7 +80,8 @@ final class Load implements AutoCloseable {
             work(i, plan.retries(), (worker, turn) -> "drill-" + keyTag + (worker + turn) % plan.keys());
         }
         for (int i = 0; i < FRESH_KEY_WORKERS; i++) {
-            // A retry would wait behind its own lost grant, and that wait would pass for an outage of the cluster.
+            // These workers never retry. A retry would wait behind its own lost grant, which would look like an outage
+            // of the cluster.
             work(plan.workers() + i, false, (worker, turn) -> FRESH_KEYS + keyTag + worker + "-" + turn);
         }
     }
@@ -85,7 +95,7 @@ final class Load implements AutoCloseable {
         }));
     }
 
-    /** Which key a worker takes in which turn. */
+    /** Chooses the key that a worker acquires in a given iteration. */
     @FunctionalInterface
     private interface KeyChoice {
         String key(int worker, int turn);
@@ -129,7 +139,10 @@ final class Load implements AutoCloseable {
         };
     }
 
-    /** Until somebody says that it is given back, or is not held any more. */
+    /**
+     * Holds the key for the planned time, and then retries the release until the server answers "released" or "not
+     * current".
+     */
     private void giveBack(int worker, KeySet keys, long token) {
         pause(plan.hold().toMillis());
         Outcome outcome = release(worker, keys, token);
@@ -175,22 +188,22 @@ final class Load implements AutoCloseable {
         }
     }
 
-    /** How many so far. */
+    /** Returns the number of grants so far. */
     long grants() {
         return grants.get();
     }
 
-    /** What was asked and answered so far, as far as it can be kept. */
+    /** Returns the client history so far, up to the limit of stored operations. */
     History history() {
         return kept.history();
     }
 
-    /** Of all that was asked and answered; to be read when the load has ended. */
+    /** Returns the statistics of all operations. Read them only after the load has stopped. */
     OperationCounts counts() {
         return counts;
     }
 
-    /** Ends when every worker has its last answer. */
+    /** Stops the load and waits until every worker has its last reply. */
     @Override
     public void close() {
         ending = true;

@@ -9,7 +9,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** Faults of a cluster of processes on this machine. Used by one thread at a time. */
+/** Injects faults into a local cluster. Use it from one thread at a time. */
 public final class LocalFaults implements FaultInjector {
     private static final long END_SECONDS = 10;
 
@@ -17,18 +17,17 @@ public final class LocalFaults implements FaultInjector {
     private final Transfer transfer;
     private final List<Set<Fault>> active;
 
-    /** Hands leadership over. */
+    /** Transfers leadership. */
     @FunctionalInterface
     public interface Transfer {
         /**
-         * Away from the node at this slot. Returns the instant at which the cluster was asked.
+         * Moves leadership away from the node at this slot, and returns the instant at which the request was sent.
          *
-         * @throws IOException with a sentence for people, if it was not done
+         * @throws IOException with a message for the user, if the transfer failed
          */
         long from(int leaderSlot) throws IOException;
     }
 
-    /** On this cluster. */
     public LocalFaults(LocalCluster cluster, Transfer transfer) {
         this.cluster = cluster;
         this.transfer = transfer;
@@ -47,7 +46,7 @@ public final class LocalFaults implements FaultInjector {
         return new Injection(fault, slot, atNanos);
     }
 
-    /** What was done to this node and not undone. */
+    /** Returns the active faults of this node. */
     Set<Fault> of(int slot) {
         return Set.copyOf(active.get(slot));
     }
@@ -82,7 +81,7 @@ public final class LocalFaults implements FaultInjector {
         return node.disk().orElseThrow(() -> new IOException("This node's disk is not one that can fail."));
     }
 
-    /** Ends one fault, if the node has it. A node that it has ended is started again. */
+    /** Undoes one fault, if the node has it. If the fault stopped the node, the node is restarted. */
     void undo(Fault fault, int slot) throws IOException, InterruptedException {
         if (!active.get(slot).remove(fault)) {
             return;
@@ -109,9 +108,10 @@ public final class LocalFaults implements FaultInjector {
         }
     }
 
-    /** Ends all faults of this node. */
+    /** Undoes all faults of this node. */
     void repair(int slot) throws IOException, InterruptedException {
-        // In reverse, so that the disk is sound and the process awake before it is waited for and started.
+        // Undo in reverse order, so that the disk works and the process is resumed before we wait for its exit and
+        // restart it.
         for (Fault fault : List.copyOf(active.get(slot)).reversed()) {
             undo(fault, slot);
         }

@@ -12,24 +12,25 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
-/** The {@link Lab} as processes of this machine. Thread-safe. */
+/** Implements {@link Lab} with processes on this machine. This class is thread-safe. */
 public final class LocalLab implements Lab, AutoCloseable {
-    /** Of its cluster, in the top bar and in kept results. */
+    /** The name of the cluster in the console's top bar and in stored results. */
     static final String NAME = "Local cluster";
 
     private final DrillResults results;
     private final Executor clicks = new SerialExecutor("lab");
     private volatile Optional<LabCluster> running = Optional.empty();
 
-    /** Without a cluster yet. */
+    /** Creates a lab that has no cluster yet. */
     public LocalLab(DrillResults results) {
         this.results = results;
     }
 
     /**
-     * Starts 3 or 5 nodes, unless so many run, and waits until they serve. They speak wire 0.3, whose clients need no identity.
+     * Starts 3 or 5 nodes, unless a cluster of that size is running, and waits until they serve. They use wire 0.3,
+     * whose clients need no identity fingerprint.
      *
-     * @throws IOException with a sentence for people; nothing runs then
+     * @throws IOException with a message for the user; no node is left running
      */
     public synchronized Target start(int size) throws IOException, InterruptedException {
         if (running.filter(cluster -> cluster.plan().size() == size).isEmpty()) {
@@ -55,7 +56,7 @@ public final class LocalLab implements Lab, AutoCloseable {
         return results;
     }
 
-    /** Its cluster, if that is the one with these observer ports. */
+    /** Returns the running cluster if it has these observer addresses. */
     Optional<LabCluster> at(List<HostPort> observers) {
         return running.filter(cluster -> cluster.plan().observers().equals(observers));
     }
@@ -80,7 +81,7 @@ public final class LocalLab implements Lab, AutoCloseable {
         clicks.execute(this::close);
     }
 
-    /** Ends the cluster and waits for that; another one may be started. */
+    /** Stops the cluster and waits until it has stopped. Another cluster may be started afterwards. */
     @Override
     public synchronized void close() {
         running.ifPresent(LabCluster::close);

@@ -12,11 +12,11 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * A failover by hand: asks the operator to stop the leader and later to start it, and sees from the nodes' observer ports when each
- * is done. Thread-safe.
+ * Guides a manual failover. It asks the operator to stop the leader and later to restart it, and detects each step
+ * through the nodes' observer ports. This class is thread-safe.
  */
 final class ManualPlan implements FaultInjector, LeaderWatch.Listener {
-    /** Nodes speak twenty times a second. */
+    /** A node counts as stopped after this much silence. Nodes report twenty times a second. */
     private static final long SILENT_NANOS = 1_000_000_000L;
 
     private static final long POLL_MILLIS = 50;
@@ -28,10 +28,18 @@ final class ManualPlan implements FaultInjector, LeaderWatch.Listener {
     private volatile long newestTerm;
     private volatile long newestNanos;
 
-    /** @param ledNanos when it last said that it leads, or else when it was first heard */
+    /**
+     * The last report of a node.
+     *
+     * @param ledNanos when the node last reported that it leads, or else the time of its first report
+     */
     private record Heard(NodeFigures figures, long atNanos, long ledNanos) {}
 
-    /** @param signs released when the operator says that a step is done which cannot be seen from here */
+    /**
+     * Creates the injector.
+     *
+     * @param signs released when the operator confirms a step that cannot be observed from here
+     */
     ManualPlan(Consumer<Optional<DrillStep>> ask, Semaphore signs) {
         this.ask = ask;
         this.signs = signs;
@@ -67,12 +75,17 @@ final class ManualPlan implements FaultInjector, LeaderWatch.Listener {
         var _ = await(DrillStep.Kind.START, node -> isCurrent(node) && node.figures.getLeaderSlot() >= 0);
     }
 
-    /** Silence counts against the other nodes' words: when all are silent, it is this machine that hears nothing. */
+    /**
+     * Returns whether the node has reported recently and in the newest term. Silence is measured against the other
+     * nodes' reports, because if all nodes are silent, this machine has probably lost its connection.
+     */
     private boolean isCurrent(Heard node) {
         return newestNanos - node.atNanos < SILENT_NANOS && node.figures.getTerm() >= newestTerm;
     }
 
-    /** What showed that it is done; empty if the operator said so. */
+    /**
+     * Asks for a step and waits for it. Returns the report that showed the step, or empty if the operator confirmed it.
+     */
     private Optional<Heard> await(DrillStep.Kind kind, Predicate<Heard> isDone) throws InterruptedException {
         signs.drainPermits();
         ask.accept(Optional.of(new DrillStep(kind, stopped)));

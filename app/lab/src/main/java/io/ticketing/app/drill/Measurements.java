@@ -12,11 +12,11 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
- * What the calls and returns of one drill say of an outage. Pure.
+ * Computes a drill's result from its recorded operations. It has no side effects.
  *
- * @param history to be checked
- * @param counts of all operations, which may be more than those of the history
- * @param undoneNanos when the fault was undone, or the end where it was not
+ * @param history the client history to check
+ * @param counts the statistics of all operations, which may be more than the history contains
+ * @param undoneNanos when the fault was undone, or the end of the drill if it was not
  */
 record Measurements(
         History history,
@@ -27,7 +27,7 @@ record Measurements(
         List<LeaderSeen> leaders) {
     private static final double NANOS_PER_MILLI = 1_000_000.0;
 
-    /** A time without a grant. */
+    /** A period without a grant. */
     private record Gap(long fromNanos, long toNanos) {
         double millis() {
             return (toNanos - fromNanos) / NANOS_PER_MILLI;
@@ -66,12 +66,15 @@ record Measurements(
         return isUndone() ? longest(counts.grants(), undoneNanos, endNanos).millis() : 0;
     }
 
-    /** As {@link #longest}, where the first began with the last grant before the fault. */
+    /** Returns the longest gap, starting the search at the last grant before the fault. */
     private Gap sinceFault(GrantInstants grants, long untilNanos) {
         return longest(grants, grants.lastUpTo(injection.atNanos(), counts.startNanos()), untilNanos);
     }
 
-    /** The longest time in which nothing came, of those that began between these instants. The last one lasts to the end. */
+    /**
+     * Returns the longest gap that began between these instants. The gap after the last grant lasts until the end of
+     * the drill.
+     */
     private Gap longest(GrantInstants grants, long fromNanos, long untilNanos) {
         Gap longest = new Gap(fromNanos, fromNanos);
         long lastNanos = fromNanos;
@@ -96,8 +99,9 @@ record Measurements(
     }
 
     /**
-     * A lost grant keeps its key for a whole lease. Other keys are idle for almost as long, because all workers end up in the queue
-     * of the locked one, so a key counts only if somebody waited long for it. A long outage leaves too little of the lease to tell.
+     * Counts the keys that a lost grant kept locked for a whole lease. Other keys are idle for almost as long, because
+     * all workers end up queueing for the locked key, so a key counts only if a worker waited at least half a lease for
+     * it. After an outage of half a lease or more, the two cases cannot be distinguished and the result is empty.
      */
     private OptionalInt lockedKeys(Map<String, Double> keyOutages, double outageMillis) {
         double leaseMillis = counts.leaseNanos() / NANOS_PER_MILLI;

@@ -3,9 +3,9 @@ package io.ticketing.app.drill;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** What several runs came to in one figure each. Pure. */
+/** The minimum, median and maximum of one measurement over several runs. */
 record Median(double lowest, double middle, double highest) {
-    /** Of at least one; "never" is longer than any time. */
+    /** Summarizes at least one value. Infinity means "never" and sorts last. */
     static Median of(List<Double> values) {
         double[] sorted = values.stream().mapToDouble(each -> each).sorted().toArray();
         int half = sorted.length / 2;
@@ -13,7 +13,7 @@ record Median(double lowest, double middle, double highest) {
         return new Median(sorted[0], middle, sorted[sorted.length - 1]);
     }
 
-    /** As a number to sort; never comes last. */
+    /** Returns the value, or positive infinity for "never". */
     static double orNever(OptionalLong value) {
         return value.isPresent() ? value.getAsLong() : Double.POSITIVE_INFINITY;
     }

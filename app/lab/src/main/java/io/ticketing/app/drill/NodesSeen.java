@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Which nodes led while a drill went on, and what they ran. Thread-safe. */
+/** Records which nodes were the leader during a drill, and which versions the nodes ran. This class is thread-safe. */
 final class NodesSeen implements LeaderWatch.Listener {
     private static final long LEADER_PATIENCE_SECONDS = 90;
 
@@ -23,7 +23,7 @@ final class NodesSeen implements LeaderWatch.Listener {
         releases.put(slot, release);
     }
 
-    /** More than one in the middle of an upgrade. */
+    /** Returns the nodes' versions, separated by commas. There is more than one during a rolling upgrade. */
     synchronized String release() {
         return releases.values().stream().distinct().sorted().collect(Collectors.joining(", "));
     }
@@ -35,9 +35,9 @@ final class NodesSeen implements LeaderWatch.Listener {
     }
 
     /**
-     * Returns when a node leads.
+     * Waits until a node reports that it leads.
      *
-     * @throws IOException with a sentence for people, if none says so for long
+     * @throws IOException with a message for the user, if no node does so in time
      */
     synchronized void awaitLeader() throws IOException, InterruptedException {
         long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(LEADER_PATIENCE_SECONDS);
@@ -50,7 +50,7 @@ final class NodesSeen implements LeaderWatch.Listener {
         }
     }
 
-    /** The slot of the newest leader; there must be one. */
+    /** Returns the slot of the most recent leader. Call {@link #awaitLeader} first. */
     synchronized int leader() {
         return leaders.getLast().slot();
     }

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * What the figures of a drill need of each operation, also of those that are too many to be kept for the check. Takes one
- * operation at a time; to be read when the last has been taken.
+ * Collects a drill's statistics from every operation, including those beyond the limit of the stored client history.
+ * Pass operations one at a time, and read the statistics after the last one.
  */
 final class OperationCounts implements Consumer<Operation> {
     private static final int KEPT_TIMES = 1_000_000;
@@ -31,13 +31,17 @@ final class OperationCounts implements Consumer<Operation> {
     private final Map<String, Long> releases = new TreeMap<>();
     private long leaseNanos;
 
-    /** @param keys that are contended for, above 0 */
+    /**
+     * Creates empty statistics.
+     *
+     * @param keys the number of contended keys, at least 1
+     */
     OperationCounts(long startNanos, int keys) {
         this.startNanos = startNanos;
         this.timesOfAKey = Math.max(FEWEST_TIMES_OF_A_KEY, KEPT_TIMES / keys);
     }
 
-    /** Counts it once it has returned. */
+    /** Counts the operation if it has returned. */
     @Override
     public void accept(Operation operation) {
         if (operation.returnNanos() != Operation.OPEN) {
@@ -81,44 +85,44 @@ final class OperationCounts implements Consumer<Operation> {
         return startNanos;
     }
 
-    /** The tenth of a second since the start that this instant lies in. */
+    /** Returns the index of the tenth of a second, counted from the start, that contains this instant. */
     int tenthOf(long atNanos) {
         return (int) ((atNanos - startNanos) / NANOS_PER_TENTH);
     }
 
-    /** Of all keys. */
+    /** Returns the grant times of all keys together. */
     GrantInstants grants() {
         return grants;
     }
 
-    /** Of each key that is contended for. */
+    /** Returns the grant times of each contended key. */
     Map<String, GrantInstants> grantsOfKeys() {
         return Collections.unmodifiableMap(grantsOfKeys);
     }
 
-    /** The longest time that an acquire of this contended key waited until it was granted or timed out. */
+    /** Returns the longest time that an acquire of this contended key waited until it was granted or timed out. */
     long longestWaitNanos(String key) {
         return longestWaitNanosOfKeys.getOrDefault(key, 0L);
     }
 
-    /** The lease that the workers ask for; 0 before the first acquire has returned. */
+    /** Returns the lease that the workers request, or 0 before the first acquire has returned. */
     long leaseNanos() {
         return leaseNanos;
     }
 
-    /** Grants in each tenth of a second from the start to this instant. */
+    /** Returns the number of grants in each tenth of a second from the start to this instant. */
     List<Integer> grantsPerTenth(long endNanos) {
         return IntStream.rangeClosed(0, tenthOf(endNanos))
                 .mapToObj(tenth -> tenth < grantsPerTenth.size() ? grantsPerTenth.get(tenth) : 0)
                 .toList();
     }
 
-    /** How many ended how. */
+    /** Returns the number of acquires for each outcome. */
     Map<String, Long> acquires() {
         return Collections.unmodifiableMap(acquires);
     }
 
-    /** How many ended how. */
+    /** Returns the number of releases for each outcome. */
     Map<String, Long> releases() {
         return Collections.unmodifiableMap(releases);
     }

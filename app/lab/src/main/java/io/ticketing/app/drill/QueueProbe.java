@@ -16,15 +16,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
- * A few waiters in a known order on a key of their own, to see in which order the next leader serves them. A queue belongs to
- * the leader; clients queue again at the next one, so their order may change, and a drill says how.
+ * Queues a few waiters in a known order on a separate key, to measure in which order the next leader serves them.
+ * Queues exist only on the leader and clients queue again at the next leader, so the order can change.
  */
 final class QueueProbe {
-    /** Far longer than a request is under way on one machine, so that the order of asking is the order of arrival. */
+    /**
+     * The pause between waiters. It is far longer than a request takes on one machine, so the requests arrive in the
+     * order in which they were sent.
+     */
     static final Duration BETWEEN = Duration.ofMillis(20);
 
     private static final int WAITERS = 5;
-    /** The longest that both wires know, since somebody may take a while to do something by hand. */
+    /** The longest lease that both wires support, because a manual fault can take a while. */
     private static final int LEASE_SECONDS = WireLimits.MAX_LEASE_SECONDS;
 
     private static final int PATIENCE_SECONDS = 60;
@@ -37,15 +40,18 @@ final class QueueProbe {
     private final List<CompletableFuture<Void>> waiting = new ArrayList<>();
     private long heldToken;
 
-    /** Owners in the order of asking, and of being granted; the latter is empty where the queue did not last. */
+    /**
+     * The owners in the order of their requests and in the order of their grants. {@code granted} is empty if the queue
+     * did not last until the end.
+     */
     record Order(List<String> asked, List<String> granted) {}
 
     /**
-     * Before anybody waits.
+     * Creates the probe without sending anything.
      *
-     * @param client that keeps asking while nobody leads
-     * @param between one waiter and the next
-     * @param random for a key that no drill before has left locked
+     * @param client a client that keeps retrying while there is no leader
+     * @param between the pause between two waiters
+     * @param random chooses the key, so that an earlier drill cannot have left it locked
      */
     QueueProbe(TicketingClient client, Duration between, RandomGenerator random) {
         this.client = client;
@@ -81,7 +87,10 @@ final class QueueProbe {
         granted.add(owner);
     }
 
-    /** Lets the first one in, and waits until all were. An order from before, when the lease ended, tells nothing of the fault. */
+    /**
+     * Releases the key and waits until all waiters have had it. If the lease has already expired, the order is reported
+     * as unknown, because it may date from before the fault.
+     */
     Order serve() {
         if (waiting.isEmpty() || !isLetIn()) {
             return new Order(List.copyOf(asked), List.of());

@@ -4,7 +4,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Does something again and again, on a thread of its own, until it is closed. */
+/** Runs a task at a fixed rate on its own thread until it is closed. */
 final class RepeatingTask implements AutoCloseable {
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("drill-progress").factory());
@@ -13,7 +13,7 @@ final class RepeatingTask implements AutoCloseable {
         var _ = thread.scheduleAtFixedRate(task, everyMillis, everyMillis, TimeUnit.MILLISECONDS);
     }
 
-    /** Afterwards it is not done any more. */
+    /** Stops the task, and waits up to a second for a run that is in progress. */
     @Override
     public void close() {
         thread.shutdownNow();

@@ -10,13 +10,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Results for programs. */
+/** Writes the results of drills as JSON. */
 public final class ReportJson {
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private ReportJson() {}
 
-    /** Of all runs, in order, as one document. */
+    /** Returns one JSON document with all runs in the given order. */
     public static String of(List<DrillResult> results) {
         Map<String, Object> document = new LinkedHashMap<>();
         document.put("method", ReportText.ENGLISH.method());
@@ -39,7 +39,7 @@ public final class ReportJson {
         return medians;
     }
 
-    /** Null is never. */
+    /** Returns the fields of a median, with null for "never". */
     private static Map<String, @Nullable Object> times(Median median) {
         Map<String, @Nullable Object> times = new LinkedHashMap<>();
         times.put("lowest", orNull(median.lowest()));

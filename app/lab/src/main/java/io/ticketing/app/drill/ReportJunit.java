@@ -9,15 +9,16 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 
 /**
- * Results for a pipeline, as JUnit XML: a test case for each run, whose time is the outage, so that the pipeline's trend of durations
- * is that of the failover. A violation is a failure, and a run that could not be checked wholly is an error.
+ * Writes the results of drills as JUnit XML for a CI pipeline. Each run is a test case whose duration is the outage, so
+ * the pipeline's chart of durations shows the trend of failover times. A violation is a failure, and an incomplete
+ * check is an error.
  */
 public final class ReportJunit {
     private static final String SUITE = "ticketing.drill";
 
     private ReportJunit() {}
 
-    /** Of all runs, in order; to be written as UTF-8. */
+    /** Returns the XML for all runs in the given order. Write it as UTF-8. */
     public static String of(List<DrillResult> results) {
         StringWriter text = new StringWriter();
         try {

@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
-/** A result in words: figures with their names, in the order in which somebody asks for them. */
+/** Formats a drill's result as named lines, with the most important measurements first. */
 public final class ReportText {
-    /** For the command line and for files that programs read. */
+    /** Formats in English, for the command line and for files that programs read. */
     public static final ReportText ENGLISH =
             new ReportText(Texts.beside(ReportText.class).inEnglish());
 
-    /** In the language of the moment. */
+    /** Formats in the current language of the console. */
     public static final ReportText SPOKEN = new ReportText(Texts.beside(ReportText.class));
 
     private final Texts texts;
@@ -27,16 +27,16 @@ public final class ReportText {
         this.texts = texts;
     }
 
-    /** How the figures come about. */
+    /** Returns a paragraph that explains how the measurements are taken. */
     public String method() {
         return texts.text("method");
     }
 
     /**
-     * One figure.
+     * One formatted measurement.
      *
-     * @param id for those who have names of their own for it
-     * @param isBad whether it is something that no lock service may do
+     * @param id a key that does not depend on the language, for callers that use their own labels
+     * @param isBad whether the line reports a violation
      */
     public record Line(String id, String name, String value, boolean isBad) {
         Line(String id, String name, String value) {
@@ -44,7 +44,7 @@ public final class ReportText {
         }
     }
 
-    /** All of them. */
+    /** Returns the lines for one run. */
     public List<Line> lines(DrillResult result) {
         List<Line> lines = new ArrayList<>();
         lines.add(line("fault", fault(result.injection())));
@@ -64,7 +64,7 @@ public final class ReportText {
         lines.add(wrongs("releaseslost", result, Rule.HELD_BY_NOBODY));
         lines.add(wrongs("others", result, Rule.RELEASED_UNGRANTED, Rule.RELEASED_TWICE, Rule.NO_ORDER));
         lines.add(line("checked", checked(result)));
-        // A fault by a click comes without warning, so that no queue was set up for it.
+        // A fault injected with a click in the console is not announced, so it has no test queue.
         if (!result.queueBefore().isEmpty()) {
             lines.add(line("before", owners(result.queueBefore())));
             lines.add(line("after", order(result)));
@@ -76,7 +76,10 @@ public final class ReportText {
         return result.isOrderKnown() ? owners(result.queueAfter()) : texts.text("order.unknown");
     }
 
-    /** Several runs in one: the middle of each time, between the shortest and the longest. Empty for a single run. */
+    /**
+     * Returns the lines that summarize several runs, with the median and range of each time. The list is empty for a
+     * single run.
+     */
     public List<Line> summary(List<DrillResult> results) {
         if (results.size() < 2) {
             return List.of();
@@ -102,7 +105,7 @@ public final class ReportText {
         return new Line(id, texts.text("figure." + id), value);
     }
 
-    /** What was done to which node. */
+    /** Describes the fault and the node that it affected. */
     public String fault(Injection injection) {
         if (!injection.onLeader()) {
             return texts.text("at.follower", action(injection.fault()), injection.slot());
@@ -111,12 +114,12 @@ public final class ReportText {
         return injection.slot() < 0 ? what : texts.text("at.node", what, injection.slot());
     }
 
-    /** In a word or three, as on a button. */
+    /** Returns a short label for the fault, suitable for a button. */
     public String action(Fault fault) {
         return texts.text("action." + fault.label());
     }
 
-    /** Whether something was wrong, in a sentence. */
+    /** Returns the verdict as a sentence. */
     public String verdict(Soundness soundness) {
         return texts.text("verdict." + soundness);
     }
@@ -133,7 +136,7 @@ public final class ReportText {
         return texts.text("problem", problem);
     }
 
-    /** The operations that show a violation, a line for each. */
+    /** Formats the operations that prove a violation, one on each line. */
     public String evidence(Violation violation) {
         long origin = violation.evidence().getFirst().callNanos();
         return violation.evidence().stream()
@@ -141,19 +144,19 @@ public final class ReportText {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** Results have them as "owner 1", which JSON promises. */
+    /** Translates the word "owner". Results store entries such as "owner 1", which are part of the JSON format. */
     private String owners(List<String> queue) {
         return queue.stream()
                 .map(owner -> owner.replace("owner", texts.text("owner")))
                 .collect(Collectors.joining(", "));
     }
 
-    /** Whole milliseconds with their unit. */
+    /** Formats whole milliseconds with their unit, or "never" for infinity. */
     public String millis(double millis) {
         return Double.isInfinite(millis) ? texts.text("never") : texts.text("millis", Math.round(millis));
     }
 
-    /** The same, or "never". */
+    /** Formats milliseconds with their unit, or "never" for an empty value. */
     public String millis(OptionalLong millis) {
         return millis(Median.orNever(millis));
     }

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 /**
- * What several runs of one drill came to, in milliseconds. Pure.
+ * Summarizes several runs of one drill. Times are in milliseconds.
  *
- * @param runsWithLockedKeys in how many runs a key stayed locked for a whole lease
- * @param runsJudgedForLockedKeys in how many runs that could be told
+ * @param runsWithLockedKeys the number of runs in which a key stayed locked for a whole lease
+ * @param runsJudgedForLockedKeys the number of runs in which that could be determined
  */
 record RunsSummary(
         int runs,
@@ -18,7 +18,7 @@ record RunsSummary(
         Median worstKeyOutage,
         Median newLeader,
         Median firstGrant) {
-    /** Of at least one run. */
+    /** Summarizes at least one run. */
     static RunsSummary of(List<DrillResult> results) {
         return new RunsSummary(
                 results.size(),

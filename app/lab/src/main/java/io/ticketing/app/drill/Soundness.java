@@ -3,16 +3,16 @@ package io.ticketing.app.drill;
 import java.util.Collection;
 import java.util.Comparator;
 
-/** What the check of all calls and returns came to; the worst stands last. */
+/** The verdict of checking a drill's client history, ordered from best to worst. */
 public enum Soundness {
-    /** Everything was looked at, and nothing was wrong. */
+    /** Everything was checked, and no violation was found. */
     SOUND,
-    /** Nothing wrong was found, but not everything was looked at. */
+    /** No violation was found, but not everything was checked. */
     UNCHECKED,
-    /** A lock service may not do what this one did. */
+    /** At least one violation was found. */
     WRONG;
 
-    /** Of several drills, which is that of the worst. */
+    /** Returns the worst verdict of these drills. */
     public static Soundness of(Collection<DrillResult> results) {
         return results.stream()
                 .map(DrillResult::soundness)

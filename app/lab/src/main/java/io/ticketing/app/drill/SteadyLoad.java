@@ -8,14 +8,17 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A light load without end, which measures each fault as a drill does. It runs in rounds with keys of their own, so that each has a
- * whole history that is short enough to check. Used by one thread at a time.
+ * A light, endless load that measures each fault as a drill does. It runs in rounds that use separate keys, so that
+ * each round has a complete client history that is short enough to check. Use it from one thread at a time.
  */
 final class SteadyLoad implements AutoCloseable {
     static final DrillPlan PLAN =
             DrillPlan.of(Fault.BY_HAND, 2, 1, DrillPlan.AFTER_SECONDS).light();
 
-    /** Longer than an election, a lease, and a leader's patience with its slow disk. */
+    /**
+     * The minimum length of a measurement. It is longer than an election, a lease, and the time for which a leader
+     * tolerates a slow disk.
+     */
     private static final long LEAST_NANOS = TimeUnit.SECONDS.toNanos(6);
 
     private static final long RECOVERED_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -30,7 +33,11 @@ final class SteadyLoad implements AutoCloseable {
     private @Nullable Injection measuring;
     private boolean isCombined;
 
-    /** @param measured told each result, and whether other faults had a part in it; on another thread */
+    /**
+     * Starts the load.
+     *
+     * @param measured called on another thread with each result and with whether other faults were active too
+     */
     SteadyLoad(TicketingClient client, NodesSeen nodes, BiConsumer<DrillResult, Boolean> measured) {
         this.client = client;
         this.nodes = nodes;
@@ -44,7 +51,7 @@ final class SteadyLoad implements AutoCloseable {
         return next;
     }
 
-    /** A fault that comes during a measurement becomes a part of that one. */
+    /** Starts to measure a fault. A fault that is injected during a measurement becomes part of that measurement. */
     void measure(Injection injection, boolean besideOthers) {
         isCombined = besideOthers || measuring != null;
         if (measuring == null) {
@@ -60,7 +67,7 @@ final class SteadyLoad implements AutoCloseable {
         return spans;
     }
 
-    /** Ends the round when clients are served again after a fault, or when it has grown long. */
+    /** Ends the round once clients are served again after a fault, or after two minutes. */
     void tick(long nowNanos) {
         Injection fault = measuring;
         long ageNanos = nowNanos - (fault == null ? load.counts().startNanos() : fault.atNanos());
@@ -84,7 +91,7 @@ final class SteadyLoad implements AutoCloseable {
         }
     }
 
-    /** The client first, which answers the workers that wait. */
+    /** Closes the client first, because that completes the requests that workers are waiting for. */
     @Override
     public void close() {
         client.close();

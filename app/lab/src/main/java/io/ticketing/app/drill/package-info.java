@@ -1,4 +1,4 @@
-/** Failover drills: load, a fault, and what clients saw of it. */
+/** Failover drills, which inject a fault under load and measure what clients see. */
 @NullMarked
 package io.ticketing.app.drill;
 

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * Whether all nodes follow one leader and have what it had committed when it was first heard of. Only then does a cluster bear
- * the loss of a node as it is meant to: while a node that was lost before is not back, one more is one too many. Thread-safe.
+ * Checks whether all nodes follow one leader and have applied what that leader had committed at its first report. Only
+ * then can the cluster tolerate the planned loss of a node. This class is thread-safe.
  */
 final class CaughtUpCheck implements LeaderWatch.Listener {
     private final CountDownLatch caughtUp = new CountDownLatch(1);
@@ -24,7 +24,7 @@ final class CaughtUpCheck implements LeaderWatch.Listener {
     private long term;
     private long committed;
 
-    /** @param size how many nodes there are */
+    /** Creates a check for a cluster with this number of nodes. */
     CaughtUpCheck(int size) {
         this.size = size;
     }
@@ -45,7 +45,7 @@ final class CaughtUpCheck implements LeaderWatch.Listener {
         }
     }
 
-    /** Whether all have caught up within the time. */
+    /** Waits until all nodes have caught up, and returns false on timeout. */
     boolean await(Duration timeout) throws InterruptedException {
         return caughtUp.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
@@ -68,7 +68,7 @@ final class CaughtUpCheck implements LeaderWatch.Listener {
                 : node.getRole() == Role.ROLE_FOLLOWER && node.getLeaderSlot() == leader.orElse(-1);
     }
 
-    /** What is missing, for people. */
+    /** Describes what the check is still waiting for. */
     synchronized Problem missing() {
         if (leader.isEmpty()) {
             return AppProblem.of("cluster.leaderless");

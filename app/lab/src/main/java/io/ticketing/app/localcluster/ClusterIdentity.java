@@ -15,14 +15,13 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/** The identity fingerprint of a cluster on this machine, where nobody gave one. */
+/** Generates and stores the identity fingerprint of a local cluster for which the user gave none. */
 public final class ClusterIdentity {
     private static final String FILE = "identity-fingerprint.txt";
     private static final int MAX_BYTES = 1_024;
 
     private ClusterIdentity() {}
 
-    /** One that no other cluster has. */
     static IdentityFingerprint random() {
         byte[] bytes = new byte[32];
         new SecureRandom().nextBytes(bytes);
@@ -30,9 +29,10 @@ public final class ClusterIdentity {
     }
 
     /**
-     * That of the cluster whose data is in a directory, so that it can be started again. Without any, one is made and kept there.
+     * Returns the fingerprint stored in this data directory, so that the cluster can be restarted. If there is none, it
+     * generates and stores one.
      *
-     * @throws IOException with a sentence for people, if it cannot be read or kept
+     * @throws IOException with a message for the user, if the fingerprint cannot be read or written
      */
     public static IdentityFingerprint keptIn(Path directory) throws IOException {
         Path file = directory.resolve(FILE);

@@ -16,18 +16,18 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What a local cluster is to be. Its ports lie where convention puts them: clients from the first port on, those of a second
- * wire 10 above, observers 100 and logs 200 above. Where the network can be cut, something else takes the clients' ports, and the
- * nodes listen 300 above.
+ * The configuration of a local cluster. Client ports start at the first port. The ports of a second wire are 10 higher,
+ * observer ports 100 higher and Raft ports 200 higher. If the network can be cut, proxies take the client ports and the
+ * nodes listen 300 higher.
  *
- * @param size 3 or 5
- * @param wires that clients may speak, one or both, each on ports of its own; the first is the one on the first ports
+ * @param size the number of nodes, 3 or 5
+ * @param wires one or both wires, each with its own ports; the first wire starts at {@code firstPort}
  * @param firstPort the client port of slot 0
- * @param directory each node's data and log lie under it
- * @param tls how this process speaks to the nodes' ports
- * @param nodeFlags what every node is told besides
- * @param cuttable whether its network is one that can be cut
- * @param options of the nodes' listeners for wire 0.3
+ * @param directory the directory that contains each node's data and log file
+ * @param tls the TLS settings with which this process connects to the nodes
+ * @param nodeFlags additional arguments for every node
+ * @param cuttable whether traffic goes through proxies that can cut it
+ * @param options the options of the nodes' listeners for wire 0.3
  */
 public record ClusterPlan(
         int size,
@@ -39,7 +39,7 @@ public record ClusterPlan(
         List<String> nodeFlags,
         boolean cuttable,
         Listener.Options options) {
-    /** How far the highest port of the longest plan lies above the first one. */
+    /** The largest distance between the first port and any other port of a plan. */
     public static final int HIGHEST_OFFSET = 314;
 
     private static final String HOST = "127.0.0.1";
@@ -59,7 +59,7 @@ public record ClusterPlan(
         }
     }
 
-    /** In plain text. */
+    /** Creates a plan without TLS, proxies or extra flags. */
     public ClusterPlan(
             int size, List<WireVersion> wires, int firstPort, Path directory, IdentityFingerprint fingerprint) {
         this(
@@ -74,33 +74,32 @@ public record ClusterPlan(
                 Listener.Options.SPECIFICATION);
     }
 
-    /** The same, with these flags for every node, which make it speak TLS to this process in this way. */
+    /** Returns a copy in which the nodes get these TLS flags and this process connects with {@code choice}. */
     public ClusterPlan withTls(ClientTls choice, List<String> flags) {
         return new ClusterPlan(size, wires, firstPort, directory, fingerprint, choice, flags, cuttable, options);
     }
 
-    /** The same with a network that can be cut. */
+    /** Returns a copy whose network can be cut. */
     public ClusterPlan withCuts() {
         return new ClusterPlan(size, wires, firstPort, directory, fingerprint, tls, nodeFlags, true, options);
     }
 
-    /** The same with these options on every listener for wire 0.3. */
+    /** Returns a copy with these options on every listener for wire 0.3. */
     public ClusterPlan withOptions(Listener.Options listenerOptions) {
         return new ClusterPlan(
                 size, wires, firstPort, directory, fingerprint, tls, nodeFlags, cuttable, listenerOptions);
     }
 
-    /** The first wire. */
+    /** Returns the first wire. */
     public WireVersion wire() {
         return wires.getFirst();
     }
 
-    /** The slots, from 0. */
     public IntStream slots() {
         return IntStream.range(0, size);
     }
 
-    /** Where clients of the first wire reach the node. */
+    /** Returns the node's client address for the first wire. */
     public HostPort client(int slot) {
         return client(wire(), slot);
     }
@@ -109,17 +108,17 @@ public record ClusterPlan(
         return new HostPort(HOST, firstPort + NEXT_WIRE_OFFSET * wires.indexOf(spoken) + slot);
     }
 
-    /** Where clients of the first wire reach the nodes, in slot order. */
+    /** Returns the client addresses for the first wire, in slot order. */
     public List<HostPort> clients() {
         return clients(wire());
     }
 
-    /** The same for clients of this wire. */
+    /** Returns the client addresses for this wire, in slot order. */
     public List<HostPort> clients(WireVersion spoken) {
         return slots().mapToObj(slot -> client(spoken, slot)).toList();
     }
 
-    /** How a client of the first wire reaches all nodes; without a token. */
+    /** Returns the options with which a client of the first wire reaches all nodes. They contain no token. */
     public ClientOptions clientOptions() {
         return ClientOptions.to(client(0))
                 .withAddresses(clients())
@@ -127,28 +126,29 @@ public record ClusterPlan(
                 .withIdentity(wire() == WireVersion.V0_4 ? Optional.of(fingerprint) : Optional.empty());
     }
 
-    /** Where the node itself listens for clients of this wire. */
+    /**
+     * Returns the address at which the node itself listens for this wire, which is behind the proxy if there is one.
+     */
     HostPort listener(WireVersion spoken, int slot) {
         HostPort client = client(spoken, slot);
         return cuttable ? client.withPort(client.port() + BEHIND_OFFSET) : client;
     }
 
-    /** Where observers reach the node. */
     public HostPort observer(int slot) {
         return client(slot).observerByConvention();
     }
 
-    /** Where observers reach the nodes, in slot order. */
+    /** Returns the observer addresses in slot order. */
     public List<HostPort> observers() {
         return slots().mapToObj(this::observer).toList();
     }
 
-    /** Where the other nodes reach the node. */
+    /** Returns the Raft address, at which the other nodes reach this node. */
     public HostPort raft(int slot) {
         return client(slot).withPort(firstPort + slot + ClusterNode.RAFT_PORT_OFFSET);
     }
 
-    /** Every port that a cluster like this needs. */
+    /** Returns every address that the cluster needs to bind. */
     public Stream<HostPort> addresses() {
         return Stream.concat(
                 wires.stream().flatMap(this::clientPorts).distinct(),
@@ -159,35 +159,35 @@ public record ClusterPlan(
         return slots().boxed().flatMap(slot -> Stream.of(client(spoken, slot), listener(spoken, slot)));
     }
 
-    /** The file that the node's words go to. */
+    /** Returns the file that receives the node's standard output and error. */
     public Path logFile(int slot) {
         return directory.resolve("node-" + slot + ".log");
     }
 
-    /** As {@code --peers} has it, for each wire. */
+    /** Returns a value of {@code --peers} for each wire. */
     public List<String> peers() {
         return wires.stream()
                 .map(spoken -> spoken.label() + "=" + addressList(spoken))
                 .toList();
     }
 
-    /** The client addresses of the first wire with commas between, as clients are told them. */
+    /** Returns the client addresses for the first wire, separated by commas. */
     public String addressList() {
         return addressList(wire());
     }
 
-    /** The same of this wire. */
+    /** Returns the client addresses for this wire, separated by commas. */
     public String addressList(WireVersion spoken) {
         return clients(spoken).stream().map(HostPort::toString).collect(Collectors.joining(","));
     }
 
-    /** The command line of a node, after the program's name. */
+    /** Returns the program arguments that start the node at this slot. */
     List<String> arguments(int slot) {
         List<String> arguments =
                 new ArrayList<>(List.of("serve", "--self", client(slot).toString()));
         peers().forEach(list -> arguments.addAll(List.of("--peers", list)));
         arguments.addAll(List.of("--data-dir", directory.resolve("node-" + slot).toString(), "--stop-with-stdin"));
-        // People read these tokens aloud, and nobody restores such a cluster from a backup.
+        // Small tokens are easier to read aloud, and such a cluster is never restored from a backup.
         arguments.add("--consecutive-tokens");
         if (cuttable || !options.equals(Listener.Options.SPECIFICATION)) {
             for (WireVersion spoken : wires) {

@@ -8,14 +8,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Removes what was made only for a cluster that has ended. */
+/** Deletes the temporary data of a cluster that has stopped. */
 public final class DataRemoval {
     private DataRemoval() {}
 
     /**
-     * Removes this directory with all that is in it, if it is there.
+     * Deletes this directory recursively, if it exists.
      *
-     * @throws IOException if something stays
+     * @throws IOException if a file cannot be deleted
      */
     public static void of(Path directory) throws IOException {
         if (!Files.exists(directory)) {

@@ -12,11 +12,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A disk that can be made slow or full. The server has no code for this: it is a Java agent, which {@link LocalNode} puts on the
- * command line of a process that it starts itself, and which looks for two marker files before each write and flush. Thread-safe.
+ * Simulates a slow or full disk for a node. The server contains no code for this. Instead, {@link LocalNode} starts the
+ * node's process with this class as a Java agent, which checks for marker files before each write and flush. This class
+ * is thread-safe.
  */
 public final class FaultyDisk {
-    /** Well above what a node takes for a slow flush. */
+    /** The added delay, which is well above a node's threshold for a slow flush. */
     private static final long FLUSH_MILLIS = 300;
 
     private static final List<String> WRITES = List.of(
@@ -27,14 +28,14 @@ public final class FaultyDisk {
     private final Path slow;
     private final Path full;
 
-    /** @param folder for the agent's jar and the markers */
+    /** Creates a disk whose agent jar and marker files are in this directory. */
     FaultyDisk(Path folder) {
         this.folder = folder;
         this.slow = folder.resolve("slow");
         this.full = folder.resolve("full");
     }
 
-    /** Makes it a sound disk, and returns the flag of Java that gives it to a process. */
+    /** Writes the agent jar, clears both faults, and returns the JVM flag that loads the agent. */
     String prepare() throws IOException {
         Path jar = Files.createDirectories(folder).resolve("agent.jar");
         FileChannelHook.writeAgentJar(jar, FaultyDisk.class);
@@ -43,12 +44,12 @@ public final class FaultyDisk {
         return "-javaagent:" + jar + "=" + folder;
     }
 
-    /** Whether each flush takes 300 ms longer. */
+    /** Sets whether each flush takes 300 ms longer. */
     public void setSlow(boolean isSlow) throws IOException {
         mark(slow, isSlow);
     }
 
-    /** Whether each write fails. No room is really taken. */
+    /** Sets whether each write fails. No disk space is really used up. */
     public void setFull(boolean isFull) throws IOException {
         mark(full, isFull);
     }
@@ -61,7 +62,7 @@ public final class FaultyDisk {
         }
     }
 
-    /** Called by Java in the node's process. */
+    /** Installs the hooks. The JVM calls it in the node's process. */
     public static void premain(String folder, Instrumentation process)
             throws ClassNotFoundException, UnmodifiableClassException {
         FaultyDisk disk = new FaultyDisk(Path.of(folder));
@@ -73,7 +74,10 @@ public final class FaultyDisk {
         }
     }
 
-    /** With classes of the JDK alone, since its file channel sees none of ours. */
+    /**
+     * Emits code that tests whether the marker exists. The code uses only JDK classes, because the JDK's file channel
+     * cannot load application classes.
+     */
     private static CodeBuilder exists(Path marker, CodeBuilder code) {
         ClassDesc file = ClassDesc.of("java.io.File");
         return create(file, marker.toString(), code)

@@ -19,11 +19,11 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import org.jspecify.annotations.Nullable;
 
-/** Puts code at the start of a method of every {@link FileChannel}, in a process that runs. See {@link java.lang.instrument}. */
+/** Inserts bytecode at the start of a {@link FileChannel} method in a running JVM. See {@link java.lang.instrument}. */
 public final class FileChannelHook implements ClassFileTransformer {
     public static final String IMPLEMENTATION = "sun.nio.ch.FileChannelImpl";
 
-    /** Name and descriptor of the method that flushes. */
+    /** The name and descriptor of the method that flushes. */
     public static final String FORCE = "force(Z)V";
 
     private final String method;
@@ -34,7 +34,10 @@ public final class FileChannelHook implements ClassFileTransformer {
         this.first = first;
     }
 
-    /** Writes a jar that only names this agent: the process that loads it has the class on its own class path. */
+    /**
+     * Writes an agent jar that contains only a manifest. The process that loads it must have the agent class on its
+     * class path.
+     */
     public static void writeAgentJar(Path jar, Class<?> agent) throws IOException {
         Manifest manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
@@ -44,7 +47,7 @@ public final class FileChannelHook implements ClassFileTransformer {
         new JarOutputStream(Files.newOutputStream(jar), manifest).close();
     }
 
-    /** For an agent: from now on the method of this name and descriptor begins with that code. */
+    /** Makes the method with this name and descriptor start with the given code. Call it from an agent. */
     public static FileChannelHook install(Instrumentation process, String method, Consumer<CodeBuilder> first)
             throws ClassNotFoundException, UnmodifiableClassException {
         FileChannelHook hook = new FileChannelHook(method, first);

@@ -12,7 +12,7 @@ import io.ticketing.tls.ClientTls;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Watches, through the observer port of every node, which of them leads. */
+/** Watches the observer port of every node to find out which node leads. */
 public final class LeaderWatch implements AutoCloseable {
     private static final ObserverSubscription FIGURES = ObserverSubscription.figuresOnly(50);
 
@@ -20,20 +20,21 @@ public final class LeaderWatch implements AutoCloseable {
     private final Listener listener;
     private long newestTerm;
 
-    /** Hears of new leaders. */
+    /** Receives the reports of the nodes. */
     @FunctionalInterface
     public interface Listener {
         /**
-         * The node at this slot says that it leads, in a term higher than any before. Called by one thread at a time.
+         * Called when a node reports that it leads in a higher term than any before. It is called by one thread at a
+         * time.
          *
-         * @param atNanos when the node's word came, {@link System#nanoTime()}
+         * @param atNanos when the report arrived, by {@link System#nanoTime()}
          */
         void leads(int slot, long term, long atNanos);
 
-        /** The node at this slot said how it stands. Called by one thread at a time. */
+        /** Called with each status report of a node, by one thread at a time. */
         default void stands(int slot, NodeFigures node, long atNanos) {}
 
-        /** A node said which release it runs. Called on any thread. */
+        /** Called with a node's version when it is connected. It may be called on any thread. */
         default void runs(int slot, String release) {}
     }
 
@@ -41,7 +42,7 @@ public final class LeaderWatch implements AutoCloseable {
         this.listener = listener;
     }
 
-    /** Begins to watch these observer ports, which are in slot order. */
+    /** Starts to watch these observer addresses, which must be in slot order. */
     public static LeaderWatch open(List<HostPort> observers, ObserverToken token, ClientTls tls, Listener listener) {
         LeaderWatch watch = new LeaderWatch(listener);
         for (HostPort observer : observers) {

@@ -21,7 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Hands leadership over in a cluster, as an operator does: through its nodes' logs. Used by one thread. */
+/**
+ * Transfers a cluster's leadership through the nodes' Raft ports, as {@code ticketing members transfer} does. This
+ * class is not thread-safe.
+ */
 public final class LeadershipTransfers {
     private final ServerFlags flags;
     private final Map<String, String> environment;
@@ -32,9 +35,9 @@ public final class LeadershipTransfers {
     }
 
     /**
-     * In a cluster of this machine.
+     * Returns an instance for a local cluster.
      *
-     * @param tls the certificates that its nodes were given, if they were
+     * @param tls the certificate flags that the nodes were given, if any
      */
     public static LeadershipTransfers in(ClusterPlan plan, ServerFlags tls) {
         Map<String, String> environment = new HashMap<>(System.getenv());
@@ -43,27 +46,30 @@ public final class LeadershipTransfers {
         return new LeadershipTransfers(tls.with(ServerSettings.PEERS, plan.peers()), environment);
     }
 
-    /** In a cluster of this machine whose nodes were given no certificate of their own. */
+    /** Returns an instance for a local cluster whose nodes were given no certificate flags. */
     public static LeadershipTransfers in(ClusterPlan plan) {
         return in(plan, ServerFlags.NONE);
     }
 
-    /** In the cluster with these client addresses; the rest as the environment says. */
+    /** Returns an instance for the cluster with these client addresses. Other settings come from the environment. */
     public static LeadershipTransfers among(List<HostPort> clients) {
         return among(clients, ServerFlags.NONE);
     }
 
-    /** In the cluster with these client addresses; the rest as the flags and the environment say. */
+    /**
+     * Returns an instance for the cluster with these client addresses. Other settings come from the flags and the
+     * environment.
+     */
     public static LeadershipTransfers among(List<HostPort> clients, ServerFlags flags) {
         String peers = clients.stream().map(HostPort::toString).collect(Collectors.joining(","));
         return new LeadershipTransfers(flags.with(ServerSettings.PEERS, peers), System.getenv());
     }
 
     /**
-     * Away from the node at this slot, to the next one that answers. Asks only once it has found the leader, and returns the instant of
-     * the question, {@link System#nanoTime()}.
+     * Moves leadership from the node at this slot to the next follower that responds. It first locates the leader, and
+     * returns the {@link System#nanoTime()} at which it then sent the request.
      *
-     * @throws IOException with a sentence for people, if it was not done
+     * @throws IOException with a message for the user, if the transfer failed
      */
     public long awayFrom(int leaderSlot) throws IOException {
         try (ClusterAdmin admin = ClusterAdmin.of(ClusterConfigReader.read(environment, flags))) {

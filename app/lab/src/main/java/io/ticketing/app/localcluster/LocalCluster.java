@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** All nodes of a cluster as processes of this machine. Thread-safe. */
+/** Runs all nodes of a cluster as processes on this machine. This class is thread-safe. */
 public final class LocalCluster implements AutoCloseable {
     private static final long STOP_SECONDS = 10;
 
@@ -21,7 +21,7 @@ public final class LocalCluster implements AutoCloseable {
     private final List<LocalNode> nodes;
     private volatile Optional<LocalNetwork> network = Optional.empty();
 
-    /** Nothing runs yet. */
+    /** Creates the cluster without starting it. */
     public LocalCluster(ClusterPlan plan, NodeEvents events) {
         this(plan, events, Signals::byProgram);
     }
@@ -33,12 +33,10 @@ public final class LocalCluster implements AutoCloseable {
                 .toList();
     }
 
-    /** What it is. */
     public ClusterPlan plan() {
         return plan;
     }
 
-    /** The node at this slot. */
     public LocalNode node(int slot) {
         return nodes.get(slot);
     }
@@ -46,7 +44,7 @@ public final class LocalCluster implements AutoCloseable {
     /**
      * Starts every node, if all ports are free.
      *
-     * @throws IOException with a sentence for people; nothing runs then
+     * @throws IOException with a message for the user, for example if a port is in use; in that case no node is started
      */
     public void start() throws IOException {
         List<HostPort> taken = taken(plan);
@@ -63,7 +61,7 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** Gives each node a disk that can be made slow or full; before the start. */
+    /** Gives each node a disk that can be made slow or full. Call it before {@link #start}. */
     public void useFaultyDisks() throws IOException {
         for (LocalNode node : nodes) {
             node.useFaultyDisk();
@@ -76,12 +74,12 @@ public final class LocalCluster implements AutoCloseable {
         nodes.forEach(node -> node.reachOthersVia(laid.detours(node.slot())));
     }
 
-    /** What can be cut, once it is started as a plan that says so. */
+    /** Returns the network that can be cut. It is empty before the start, and if the plan is not cuttable. */
     public Optional<LocalNetwork> network() {
         return network;
     }
 
-    /** What a plan needs and something else has. */
+    /** Returns the addresses of the plan that are already in use. */
     static List<HostPort> taken(ClusterPlan plan) {
         return plan.addresses().filter(LocalCluster::isTaken).toList();
     }
@@ -98,7 +96,7 @@ public final class LocalCluster implements AutoCloseable {
     /**
      * Waits until all nodes follow one leader and have caught up with it.
      *
-     * @throws IOException with a sentence for people, if they do not within the time
+     * @throws IOException with a message for the user, on timeout
      */
     public void awaitWhole(ObserverToken token, Duration patience) throws IOException, InterruptedException {
         CaughtUpCheck check = new CaughtUpCheck(plan.size());
@@ -110,7 +108,7 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** Stops every node, and kills those that do not stop within some seconds. Waits for that. */
+    /** Stops every node and waits for it to exit. A node that does not exit within 10 seconds is killed. */
     @Override
     public void close() {
         nodes.forEach(LocalCluster::stop);
@@ -129,12 +127,13 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** A paused node, whoever paused it, hears of nothing until it goes on. */
+    /** Resumes the node before stopping it, because a paused process does not handle SIGTERM. */
     private static void stop(LocalNode node) {
         try {
             node.resume();
         } catch (IOException cannot) {
-            // Then it was not paused from here either; one that stays still is killed in the end.
+            // Without a way to send signals, this process cannot have paused the node. A node that stays paused is
+            // killed later.
         }
         node.stop();
     }

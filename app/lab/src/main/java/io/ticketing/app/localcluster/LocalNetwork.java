@@ -13,15 +13,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What lies between the nodes of a local cluster, and between them and their clients, where it can be cut. Each node reaches
- * each other one's log by a detour of its own, so that a link knows both its ends; clients find a stand-in where the plan has the node.
- * Observer ports are never cut: that is how one sees what a cut does. Thread-safe.
+ * The proxies between the nodes of a local cluster, and between the nodes and their clients, at which traffic can be
+ * cut. Each ordered pair of nodes has its own proxy for Raft, so that both ends of a link are known. Clients connect to
+ * a proxy at the node's planned client address. Observer ports are never cut, so that the effect of a cut can be
+ * watched. This class is thread-safe.
  */
 public final class LocalNetwork implements AutoCloseable {
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
 
     private final ProxyNetwork network = new ProxyNetwork();
-    /** By the slot that connects and the one that it connects to. */
+    /** The Raft links, by the slots of the connecting and the accepting node. */
     private final Map<Pair, ProxiedLink> peers = new HashMap<>();
 
     private final Map<Integer, List<HostPort>> detoursOf = new HashMap<>();
@@ -35,9 +36,9 @@ public final class LocalNetwork implements AutoCloseable {
     private LocalNetwork() {}
 
     /**
-     * Between these nodes; nothing is cut.
+     * Opens all proxies for the plan, with nothing cut.
      *
-     * @throws IOException with a sentence for people, if a port cannot be had
+     * @throws IOException with a message for the user, if a port cannot be bound
      */
     static LocalNetwork of(ClusterPlan plan) throws IOException {
         LocalNetwork opened = new LocalNetwork();
@@ -73,30 +74,30 @@ public final class LocalNetwork implements AutoCloseable {
         clients.put(slot, links);
     }
 
-    /** Where the node reaches the others' logs, in slot order. */
+    /** Returns the addresses through which this node reaches the Raft ports of all nodes, in slot order. */
     List<HostPort> detours(int slot) {
         return detoursOf.getOrDefault(slot, List.of());
     }
 
-    /** The node and the other nodes hear nothing of each other any more. */
+    /** Cuts the traffic between this node and the other nodes in both directions. */
     public void cutFromPeers(int slot) {
         cutSending(slot);
         cutHearing(slot);
     }
 
-    /** What the node sends to the other nodes does not arrive; what they send does. */
+    /** Cuts the traffic from this node to the other nodes, but not the reverse direction. */
     public synchronized void cutSending(int slot) {
         unheard.set(slot);
         applyCuts();
     }
 
-    /** What the other nodes send to the node does not arrive; what it sends does. */
+    /** Cuts the traffic from the other nodes to this node, but not the reverse direction. */
     public synchronized void cutHearing(int slot) {
         deaf.set(slot);
         applyCuts();
     }
 
-    /** The node reaches the other nodes again, except those that are cut off themselves. */
+    /** Restores the traffic between this node and all nodes that are not cut off themselves. */
     public synchronized void healPeers(int slot) {
         unheard.clear(slot);
         deaf.clear(slot);
@@ -118,17 +119,17 @@ public final class LocalNetwork implements AutoCloseable {
         }
     }
 
-    /** The node and its clients hear nothing of each other any more. */
+    /** Cuts the traffic between this node and its clients in both directions. */
     public void cutFromClients(int slot) {
         clients.getOrDefault(slot, List.of()).forEach(ProxiedLink::cut);
     }
 
-    /** Its clients reach the node again. */
+    /** Restores the traffic between this node and its clients. */
     public void healClients(int slot) {
         clients.getOrDefault(slot, List.of()).forEach(ProxiedLink::heal);
     }
 
-    /** Everything passes again. */
+    /** Restores all traffic. */
     public void heal() {
         for (int slot : clients.keySet()) {
             healPeers(slot);

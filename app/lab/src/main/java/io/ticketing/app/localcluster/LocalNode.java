@@ -17,8 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One node as a process, which can be started again when it has ended. It ends with this process too, whatever ends that: its
- * standard input is a pipe from here, and it stops when that closes. Thread-safe.
+ * The process of one node, which can be restarted after it exits. The node also stops when this process dies for any
+ * reason, because its standard input is a pipe from this process and it stops when that pipe closes. This class is
+ * thread-safe.
  */
 public final class LocalNode {
     private static final Logger LOG = LoggerFactory.getLogger(LocalNode.class);
@@ -41,12 +42,14 @@ public final class LocalNode {
         this.signals = signals;
     }
 
-    /** Its place in the cluster. */
     public int slot() {
         return slot;
     }
 
-    /** From the next start on it reaches the others' logs here, in slot order. */
+    /**
+     * Sets the addresses through which the node reaches the Raft ports of all nodes, in slot order. They apply from the
+     * next start.
+     */
     synchronized void reachOthersVia(List<HostPort> addresses) {
         detours = addresses;
     }
@@ -57,12 +60,12 @@ public final class LocalNode {
         disk = Optional.of(faulty);
     }
 
-    /** Empty unless its cluster was told {@link LocalCluster#useFaultyDisks}. */
+    /** Returns the node's faulty disk. It is empty unless {@link LocalCluster#useFaultyDisks} was called. */
     public synchronized Optional<FaultyDisk> disk() {
         return disk;
     }
 
-    /** Starts it; does nothing while it runs. */
+    /** Starts the process, unless it is already running. */
     public synchronized void start() throws IOException {
         if (isRunning()) {
             return;
@@ -79,7 +82,8 @@ public final class LocalNode {
         }
         Process started = builder.start();
         process = started;
-        // Reading a pipe blocks the carrier of a virtual thread, and a machine may have fewer of those than nodes.
+        // Use a platform thread: reading a pipe blocks the carrier of a virtual thread, and a machine may have fewer
+        // carriers than nodes.
         Thread.ofPlatform().daemon().name("node-" + slot + "-words").start(() -> listen(started));
     }
 
@@ -110,7 +114,7 @@ public final class LocalNode {
                     StandardOpenOption.CREATE,
                     StandardOpenOption.APPEND);
         } catch (IOException unwritable) {
-            // The node must still be heard: its last words say why it ends on a full disk.
+            // Keep reading, because on a full disk the node's last lines explain why it exits.
             LOG.debug("Cannot write {}: {}", plan.logFile(slot), unwritable.toString());
         }
     }
@@ -124,19 +128,19 @@ public final class LocalNode {
         }
     }
 
-    /** Whether its process lives; a paused one does. */
+    /** Returns whether the process is alive. A paused process counts as alive. */
     public synchronized boolean isRunning() {
         return process != null && process.isAlive();
     }
 
-    /** Asks it to stop, as SIGTERM does. */
+    /** Asks the process to stop, as SIGTERM does. */
     public synchronized void stop() {
         if (process != null) {
             process.toHandle().destroy();
         }
     }
 
-    /** Ends it at once, as SIGKILL does. */
+    /** Kills the process, as SIGKILL does. */
     public synchronized void kill() {
         if (process != null) {
             process.toHandle().destroyForcibly();
@@ -144,24 +148,24 @@ public final class LocalNode {
     }
 
     /**
-     * Holds it still, as SIGSTOP does.
+     * Pauses the process with SIGSTOP.
      *
-     * @throws IOException with a sentence for people, where that cannot be done
+     * @throws IOException with a message for the user, if this system cannot send signals
      */
     public void pause() throws IOException {
         signal("STOP");
     }
 
     /**
-     * Lets it go on after a pause.
+     * Resumes the process with SIGCONT.
      *
-     * @throws IOException with a sentence for people, where that cannot be done
+     * @throws IOException with a message for the user, if this system cannot send signals
      */
     public void resume() throws IOException {
         signal("CONT");
     }
 
-    /** To no process that has ended: its number may be another's by now. */
+    /** Sends the signal only while the process is alive, because its process id may have been reused afterwards. */
     private synchronized void signal(String name) throws IOException {
         if (process != null && process.isAlive()) {
             try {
@@ -172,7 +176,7 @@ public final class LocalNode {
         }
     }
 
-    /** Whether it ended within the time. */
+    /** Waits for the process to exit, and returns false on timeout. */
     public boolean awaitEnd(long seconds) throws InterruptedException {
         Process waitedFor;
         synchronized (this) {

@@ -2,15 +2,18 @@ package io.ticketing.app.localcluster;
 
 import java.util.List;
 
-/** What happens to the processes of a local cluster. Called on a thread of the node's own, in the node's order. */
+/**
+ * Receives the events of a local cluster's processes. Each node's events arrive in order, on a separate thread for that
+ * node.
+ */
 public interface NodeEvents {
-    /** The node's ports are open. */
+    /** Called when the node's ports are open. */
     default void serves(int slot, long pid) {}
 
     /**
-     * The node's process has ended.
+     * Called when the node's process has exited.
      *
-     * @param lastLines what it said last
+     * @param lastLines the last lines of its output
      */
     default void ended(int slot, int exitCode, List<String> lastLines) {}
 }

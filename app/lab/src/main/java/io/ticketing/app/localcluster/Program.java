@@ -10,15 +10,18 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** This program, to be run once more as another process: the same Java with the same flags, and the same classes. */
+/** Builds the command that runs this program in a child process, with the same JVM, JVM flags and class path. */
 final class Program {
-    /** By its name, since the command line is built on this module. */
+    /** The main class is given by name, because its module depends on this one. */
     private static final String MAIN_CLASS = "io.ticketing.app.boot.Main";
 
     private static final List<String> NEEDED_FLAGS =
             List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
 
-    /** What is for one process only: a debugger's or an agent's port, the writing of an archive, and a console's late compiling. */
+    /**
+     * The JVM flags that a child must not inherit: debugger and agent ports, the writing of a cache, and the console's
+     * delayed JIT compilation.
+     */
     private static final List<String> FLAGS_OF_ONE = List.of(
             "-agentlib:",
             "-agentpath:",
@@ -31,7 +34,7 @@ final class Program {
             "-XX:AOTCacheOutput=",
             "-XX:+AutoCreateSharedArchive");
 
-    /** What would make the child another server than the one that is meant. */
+    /** The environment variables that would give the child a different server configuration than intended. */
     static final Set<String> NOT_INHERITED = Stream.of(
                     ServerSettings.SELF,
                     ServerSettings.PEERS,
@@ -60,12 +63,15 @@ final class Program {
         return builder;
     }
 
-    /** By its home: the running process may be a packaged launcher, which takes no flags of Java. */
+    /**
+     * Locates the JVM through {@code java.home}, because the running executable may be a packaged launcher that accepts
+     * no JVM flags.
+     */
     private static String java() {
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
-    /** What a child gets of its parent's flags. */
+    /** Returns the JVM flags for a child, given those of its parent. */
     static List<String> flags(List<String> ofParent) {
         return Stream.concat(NEEDED_FLAGS.stream(), ofParent.stream().filter(Program::isForMany))
                 .distinct()

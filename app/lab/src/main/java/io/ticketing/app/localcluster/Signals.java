@@ -4,17 +4,17 @@ import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.ProblemException;
 import java.io.IOException;
 
-/** How a process is paused, which Java by itself cannot do. */
+/** Sends signals to pause and resume a process, for which Java has no API. */
 @FunctionalInterface
 interface Signals {
     /**
-     * Sends the signal of this name, such as STOP, and waits until it is sent.
+     * Sends the signal with this name, such as STOP, and waits until it has been sent.
      *
-     * @throws IOException with a sentence for people, if this machine has no way to
+     * @throws IOException with a message for the user, if this system cannot send signals
      */
     void send(String name, long pid) throws IOException, InterruptedException;
 
-    /** By the program that Unix systems have for it. */
+    /** Sends the signal with the Unix program {@code kill}. */
     static void byProgram(String name, long pid) throws IOException, InterruptedException {
         Process kill;
         try {

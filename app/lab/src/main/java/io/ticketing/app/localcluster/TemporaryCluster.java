@@ -11,7 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** A local cluster on ports that are free, whose data goes with it. */
+/** A local cluster on free ports, whose data is deleted when it is closed. */
 public final class TemporaryCluster implements AutoCloseable {
     private static final Duration ROUND = Duration.ofSeconds(10);
     private static final int ROUNDS = 9;
@@ -27,9 +27,10 @@ public final class TemporaryCluster implements AutoCloseable {
     }
 
     /**
-     * Starts one of this wire, whose network and disks can fail; clients of wire 0.3 need not know its identity.
+     * Starts a cluster for this wire, with a network and disks that can be made to fail. Clients of wire 0.3 do not
+     * need its identity fingerprint.
      *
-     * @throws IOException with a sentence for people; nothing runs then
+     * @throws IOException with a message for the user; no node is left running
      */
     public static TemporaryCluster start(int size, WireVersion wire) throws IOException {
         ClusterPlan plan = freePlan(size, wire, true, Files.createTempDirectory("ticketing-cluster-"));
@@ -46,10 +47,10 @@ public final class TemporaryCluster implements AutoCloseable {
     }
 
     /**
-     * A cluster that could be started now, with a fingerprint of its own.
+     * Returns a plan whose ports are currently free, with a new fingerprint.
      *
-     * @param directory for the nodes' data
-     * @throws IOException with a sentence for people, if there are no free ports
+     * @param directory the directory for the nodes' data
+     * @throws IOException with a message for the user, if there are no free ports
      */
     public static ClusterPlan freePlan(int size, WireVersion wire, boolean cuttable, Path directory)
             throws IOException {
@@ -64,7 +65,6 @@ public final class TemporaryCluster implements AutoCloseable {
         throw new ProblemException(AppProblem.of("cluster.noports", FIRST_PORT, LAST_PORT));
     }
 
-    /** Its nodes. */
     public LocalCluster cluster() {
         return cluster;
     }
@@ -72,7 +72,7 @@ public final class TemporaryCluster implements AutoCloseable {
     /**
      * Waits until all nodes follow one leader.
      *
-     * @throws IOException with a sentence for people, if they do not within a minute and a half, or one of them has ended
+     * @throws IOException with a message for the user, if that takes more than 90 seconds or a node has exited
      */
     public void awaitWhole() throws IOException, InterruptedException {
         for (int round = 1; ; round++) {
@@ -89,7 +89,7 @@ public final class TemporaryCluster implements AutoCloseable {
         }
     }
 
-    /** Stops its nodes and removes its data; waits for that. */
+    /** Stops the nodes, waits for them to exit, and deletes their data. */
     @Override
     public void close() {
         boolean interrupted = Thread.interrupted();
@@ -97,7 +97,7 @@ public final class TemporaryCluster implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);
         } catch (IllegalStateException exiting) {
-            // The hook does the same once more, which finds nothing left to do.
+            // Shutdown has begun. The hook repeats the cleanup, which is harmless.
         }
         if (interrupted) {
             Thread.currentThread().interrupt();
@@ -109,7 +109,7 @@ public final class TemporaryCluster implements AutoCloseable {
         try {
             DataRemoval.of(cluster.plan().directory());
         } catch (IOException left) {
-            // The system clears its directory for temporary files itself.
+            // The operating system cleans up its temporary directory.
         }
     }
 }

@@ -1,4 +1,4 @@
-/** A cluster of processes on this machine: for trying things out, for drills, for tests. */
+/** Runs a cluster as processes on this machine, for experiments, drills and tests. */
 @NullMarked
 package io.ticketing.app.localcluster;
 

@@ -4,8 +4,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * One direction of a link. While it is cut, nothing is read from the sending end: what it sends stays in its own buffers, and
- * arrives after healing, as it does on a network that loses packets for a while. Thread-safe.
+ * One direction of a link. While it is cut, nothing is read from the sender. The data stays in the sender's buffers and
+ * arrives after healing, as on a network that drops packets for a while. This class is thread-safe.
  */
 public final class LinkDirection {
     private final Set<Runnable> waiting = ConcurrentHashMap.newKeySet();
@@ -13,23 +13,22 @@ public final class LinkDirection {
 
     LinkDirection() {}
 
-    /** From now on nothing passes; both ends keep their connections. */
+    /** Stops all traffic in this direction. The connections stay open. */
     public void cut() {
         open = false;
     }
 
-    /** Everything passes again, that which was held back first. */
+    /** Lets traffic pass again, starting with the data that was held back. */
     public void heal() {
         open = true;
         waiting.forEach(Runnable::run);
     }
 
-    /** Whether bytes pass. */
     public boolean isOpen() {
         return open;
     }
 
-    /** To be run at each healing, on the thread that heals; must return at once. */
+    /** Registers a callback that {@link #heal} runs on its caller's thread. The callback must not block. */
     void onHeal(Runnable wake) {
         waiting.add(wake);
     }

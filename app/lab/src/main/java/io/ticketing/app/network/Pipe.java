@@ -11,8 +11,9 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes on what one channel sends to another of the same event loop, while their way is open. More is read only when what was
- * read is written, so that a slow receiver slows the sender down, and a cut holds back no more than was read at that moment.
+ * Forwards data from one channel to another on the same event loop while the link direction is open. It reads more only
+ * after the previous data was written, so a slow receiver slows down the sender, and a cut buffers only the data that
+ * was already read.
  */
 final class Pipe extends ChannelInboundHandlerAdapter {
     private final LinkDirection way;
@@ -78,7 +79,7 @@ final class Pipe extends ChannelInboundHandlerAdapter {
         to.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
     }
 
-    /** Nobody is left to pass it on to. */
+    /** Releases the buffered data after the receiving channel has closed. */
     private void drop() {
         way.forget(wake);
         held.forEach(ReferenceCountUtil::release);

@@ -3,32 +3,32 @@ package io.ticketing.app.network;
 import io.ticketing.protocol.HostPort;
 
 /**
- * What lies between those who connect to an address and who listens there. Each way can be cut by itself; while any is, a new
- * connection is taken and hears nothing, as where packets get lost. Thread-safe.
+ * A proxied link to a target, whose two directions can be cut separately. While either is cut, new connections are
+ * accepted but get no data, as on a network that drops packets. This class is thread-safe.
  *
- * @param target who listens at the end
- * @param there from those who connect to the target
+ * @param target the address that connections are forwarded to
+ * @param there the direction from the connecting side to the target
  */
 public record ProxiedLink(HostPort target, LinkDirection there, LinkDirection back) {
 
-    /** Open both ways, to who listens here. */
+    /** Creates a link that is open in both directions. */
     public ProxiedLink(HostPort target) {
         this(target, new LinkDirection(), new LinkDirection());
     }
 
-    /** Nothing passes, either way. */
+    /** Cuts both directions. */
     public void cut() {
         there.cut();
         back.cut();
     }
 
-    /** Everything passes again, both ways. */
+    /** Restores both directions. */
     public void heal() {
         there.heal();
         back.heal();
     }
 
-    /** Whether bytes pass both ways, and new connections are made. */
+    /** Returns whether both directions are open. Only then are new connections forwarded. */
     public boolean isOpen() {
         return there.isOpen() && back.isOpen();
     }

@@ -21,23 +21,23 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ports that pass everything on over links that can be cut. Connections are TCP of this machine, which knows nothing of a cut: both
- * ends believe that the other is slow. Thread-safe.
+ * A set of TCP proxies whose links can be cut. The connections stay open during a cut, so each end only sees a slow
+ * peer. This class is thread-safe.
  */
 public final class ProxyNetwork implements AutoCloseable {
     private final EventLoopGroup threads =
             new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("network", true), NioIoHandler.newFactory());
     private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
-    /** Without a port yet. */
+    /** Creates a network that has no proxies yet. */
     public ProxyNetwork() {}
 
     /**
-     * Opens a port that stands for a link's target.
+     * Opens a proxy that forwards to the link's target.
      *
-     * @param listen port 0 for any that is free
-     * @return where it is
-     * @throws IOException with a sentence for people, if the address is taken
+     * @param listen the address to bind; port 0 picks a free port
+     * @return the bound address
+     * @throws IOException with a message for the user, if the address is in use
      */
     public HostPort forward(HostPort listen, ProxiedLink link) throws IOException {
         ChannelFuture bound = new ServerBootstrap()
@@ -61,7 +61,7 @@ public final class ProxyNetwork implements AutoCloseable {
         return listen.withPort(((InetSocketAddress) bound.channel().localAddress()).getPort());
     }
 
-    /** Ends all connections, and waits for that. */
+    /** Closes all connections and waits until they are closed. */
     @Override
     public void close() {
         channels.close().awaitUninterruptibly();

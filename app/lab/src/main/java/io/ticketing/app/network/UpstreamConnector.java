@@ -8,7 +8,10 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.util.function.Consumer;
 
-/** Makes the second half of a connection once its link is open both ways. Used on the event loop of its first half. */
+/**
+ * Connects an accepted connection to its target as soon as the link is open in both directions. Use it only on the
+ * event loop of the accepted channel.
+ */
 final class UpstreamConnector {
     private final Channel accepted;
     private final ProxiedLink link;
@@ -16,7 +19,11 @@ final class UpstreamConnector {
     private final Runnable wake = this::wake;
     private boolean hasBegun;
 
-    /** @param made told the second half when bytes are about to pass */
+    /**
+     * Creates a connector.
+     *
+     * @param made receives the channel to the target just before forwarding starts
+     */
     UpstreamConnector(Channel accepted, ProxiedLink link, Consumer<Channel> made) {
         this.accepted = accepted;
         this.link = link;

@@ -1,4 +1,4 @@
-/** Links between programs of this machine that can be cut and healed: a network to break, without a right to break the real one. */
+/** TCP proxies that can be cut and healed. They simulate network faults on one machine without administrator rights. */
 @NullMarked
 package io.ticketing.app.network;
 

@@ -24,11 +24,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A demo server in this process for a class: wire 0.3, no client token, no TLS. It shares no lock with the sandbox, and its observer
- * port is always on loopback. Thread-safe; starting and closing block.
+ * An embedded server for a classroom, with wire 0.3 and without a client token or TLS. It shares no locks with the
+ * sandbox, and its observer port is always on loopback. This class is thread-safe; starting and closing block.
  */
 public final class ClassServer implements AutoCloseable {
-    /** Small, since strangers may reach it; a queue is no longer than an observer is sent. */
+    /**
+     * The limits are small because strangers may reach the server. A queue is never longer than the part of it that
+     * observers receive.
+     */
     private static final LockLimits LIMITS = new LockLimits(200, 1_000, 1_000, 1_000, 16);
 
     private final TicketingServer server;
@@ -45,9 +48,9 @@ public final class ClassServer implements AutoCloseable {
     }
 
     /**
-     * Listens on a free port of this one address of the machine.
+     * Starts the server on a free port of this local address.
      *
-     * @throws IOException if it cannot
+     * @throws IOException if the server cannot start
      */
     public static ClassServer start(String host, long nowNanos) throws IOException {
         List<Listener> listeners = List.of(new Listener(WireVersion.V0_3, new HostPort(host, 0)));
@@ -60,7 +63,7 @@ public final class ClassServer implements AutoCloseable {
         };
     }
 
-    /** The IPv4 addresses of this machine other than loopback, private ones first. Sends nothing. */
+    /** Returns this machine's IPv4 addresses other than loopback, private ones first. It sends no network traffic. */
     public static List<String> networkHosts() {
         try {
             return NetworkInterface.networkInterfaces()
@@ -74,12 +77,12 @@ public final class ClassServer implements AutoCloseable {
         }
     }
 
-    /** Where learners connect. */
+    /** Returns the address that learners connect to. */
     public HostPort address() {
         return server.addresses().getFirst().address();
     }
 
-    /** Who has joined. */
+    /** Returns the learners who have joined. */
     public ClassRoster roster() {
         return roster;
     }

@@ -23,12 +23,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The sandbox in this process, on loopback. Thread-safe. */
+/** Implements the sandbox with a server in this process that listens on loopback. This class is thread-safe. */
 public final class EmbeddedSandbox implements Sandbox {
 
     private static final int PROBE_MILLIS = 200;
     private static final HostPort FREE = HostPort.DEFAULT.withPort(0);
-    /** Small queues, so that a full one can be seen. */
+    /** The queues are short, so that users can see one fill up. */
     private static final LockLimits LIMITS = new LockLimits(64, 4_096, 1_000_000, 1_000, 1_024);
 
     private final Function<HostPort, AutoCloseable> load;
@@ -39,19 +39,20 @@ public final class EmbeddedSandbox implements Sandbox {
     private @Nullable AutoCloseable running;
 
     /**
-     * A sandbox for free ports that does not run yet.
+     * Creates a sandbox that will listen on free ports.
      *
-     * @param load starts a demo load on the server at this address; closing it ends the load
+     * @param load starts a demo load against the server at the given address; closing its result stops the load
      */
     public EmbeddedSandbox(Function<HostPort, AutoCloseable> load) {
         this(load, 0, _ -> {});
     }
 
     /**
-     * One that other programs are to find.
+     * Creates a sandbox on a fixed port, so that other programs can find it.
      *
-     * @param port for clients, 0..65435, with wire 0.4 next to it and observers 100 above; free ones for 0, or where they are taken
-     * @param announce told where it listens once it does, as a line for the terminal
+     * @param port the client port, 0..65435; wire 0.4 uses the next port and observers the port 100 higher. Free ports
+     *     are used for 0, or if these are in use.
+     * @param announce receives a line for the terminal with the addresses, once the server listens
      */
     public EmbeddedSandbox(Function<HostPort, AutoCloseable> load, int port, Consumer<String> announce) {
         this.load = load;
@@ -112,7 +113,10 @@ public final class EmbeddedSandbox implements Sandbox {
         return TicketingServer.start(new ServerConfig(listeners, Optional.of(observer), LIMITS, ClientToken.NONE));
     }
 
-    /** Some systems let loopback be bound beside a server on all addresses, whose clients would then get the demo's locks. */
+    /**
+     * Returns whether something already accepts connections at this address. Some systems allow binding loopback while
+     * another server listens on all addresses, and that server's clients would then get the demo's locks.
+     */
     private static boolean answers(HostPort address) {
         try (Socket probe = new Socket()) {
             probe.connect(new InetSocketAddress(address.host(), address.port()), PROBE_MILLIS);
@@ -157,7 +161,7 @@ public final class EmbeddedSandbox implements Sandbox {
         }
     }
 
-    /** What runs its cluster. */
+    /** Returns the lab that runs the local cluster. */
     public LocalLab lab() {
         return lab;
     }

@@ -5,13 +5,16 @@ import io.ticketing.problem.Problem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Why a server in this process did not start. The server's own sentence is English, and names flags that nobody can give here. */
+/**
+ * Reports that an embedded server failed to start. The server's own message is not shown, because it is in English and
+ * names flags that the user cannot set here.
+ */
 final class StartFailure {
     private static final Logger LOG = LoggerFactory.getLogger(StartFailure.class);
 
     private StartFailure() {}
 
-    /** Logs the server's sentence. */
+    /** Logs the server's message and returns a problem for the user. */
     static Problem on(String host, String sentence) {
         LOG.warn("{}", sentence);
         return AppProblem.of("server.unstarted", host);

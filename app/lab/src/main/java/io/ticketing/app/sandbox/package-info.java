@@ -1,4 +1,4 @@
-/** The embedded server, behind one port. */
+/** Servers that run inside this process: the sandbox and the classroom server. */
 @NullMarked
 package io.ticketing.app.sandbox;
 

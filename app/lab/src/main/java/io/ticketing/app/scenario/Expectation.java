@@ -5,25 +5,28 @@ import io.ticketing.protocol.MatrixRow;
 import java.util.Optional;
 
 /**
- * What a step must bring about.
+ * An effect that a step is expected to have.
  *
- * @param actor whose request or grant
- * @param key where one was named
+ * @param actor the actor whose request or grant is affected
+ * @param key the affected key, if the scenario names one
  */
 public record Expectation(MatrixRow row, StepOutcome outcome, String actor, Optional<Key> key) {
-    /** Whether this is what was expected. */
+    /** Returns whether the effect meets this expectation. */
     boolean fits(StepEffect effect) {
         return row == effect.row() && fitsWithoutRow(effect);
     }
 
-    /** The same where nobody tells the row: at a server that is asked as clients ask it. */
+    /**
+     * Returns whether the effect meets this expectation, ignoring the row. A real server does not report rows to its
+     * clients.
+     */
     boolean fitsWithoutRow(StepEffect effect) {
         return outcome == effect.outcome()
                 && actor.equals(effect.actor())
                 && key.map(effect.keys().keys()::contains).orElse(true);
     }
 
-    /** As the file writes it. */
+    /** Formats the expectation as it is written in a scenario file. */
     @Override
     public String toString() {
         return row + " " + outcome.word() + " " + actor

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Compares what a step brought about with what was written. */
+/** Compares the actual effects of a step with the expected ones. */
 final class ExpectationCheck {
     private ExpectationCheck() {}
 
-    /** A sentence when these are not exactly the expected ones, in order. */
+    /** Returns a problem unless the effects are exactly the expected ones, in order. */
     static Optional<Problem> ordered(List<Expectation> expected, List<StepEffect> got) {
         boolean same = expected.size() == got.size();
         for (int i = 0; same && i < got.size(); i++) {
@@ -20,7 +20,7 @@ final class ExpectationCheck {
         return same ? Optional.empty() : Optional.of(problem(list(expected), list(got)));
     }
 
-    /** A sentence when the replies are not the expected ones, in any order and whatever their rows. */
+    /** Returns a problem unless the replies are the expected ones, ignoring their order and rows. */
     static Optional<Problem> replies(List<Expectation> expected, List<StepEffect> got) {
         List<Expectation> open = new ArrayList<>(repliesOf(expected));
         List<StepEffect> replies =
@@ -36,12 +36,12 @@ final class ExpectationCheck {
         return fitting.isPresent();
     }
 
-    /** Those that a client is sent. */
+    /** Returns the expectations that are replies to a client. */
     static List<Expectation> repliesOf(List<Expectation> expected) {
         return expected.stream().filter(one -> one.outcome().isReply()).toList();
     }
 
-    /** A sentence when what a key looks like is not what was written. */
+    /** Returns a problem unless the key's state is the one that the step expects. */
     static Optional<Problem> check(Step.Check step, Optional<ScenarioKey> picture) {
         String holder = picture.map(ScenarioKey::holder).orElse(Step.Check.NOBODY);
         List<String> waiters = picture.map(ScenarioKey::waiters).orElse(List.of());

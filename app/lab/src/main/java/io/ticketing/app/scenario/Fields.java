@@ -20,7 +20,7 @@ import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
-/** The names and values of one mapping of a file, read strictly: what is wrong becomes a problem with its line. */
+/** Reads the fields of one YAML mapping strictly. Each error is recorded as a problem with its line number. */
 final class Fields {
     private final Node node;
     private final ScenarioProblems problems;
@@ -31,7 +31,7 @@ final class Fields {
         this.problems = problems;
     }
 
-    /** The mapping's fields; none, and a problem, when the node is something else. */
+    /** Returns the fields of a mapping. For any other node it records a problem and returns no fields. */
     static Fields of(Node node, ScenarioProblems problems) {
         Fields fields = new Fields(node, problems);
         if (node instanceof MappingNode mapping) {
@@ -61,13 +61,13 @@ final class Fields {
         return Optional.ofNullable(values.get(name));
     }
 
-    /** Which of these names stands here, if exactly one does. */
+    /** Returns the one name from {@code names} that the mapping contains, or empty if it contains none or several. */
     Optional<String> oneOf(Collection<String> names) {
         List<String> there = names.stream().filter(values::containsKey).toList();
         return there.size() == 1 ? Optional.of(there.getFirst()) : Optional.empty();
     }
 
-    /** Makes a problem of every name but these. */
+    /** Records a problem for every field that is not in {@code names}. */
     void allowOnly(Collection<String> names) {
         values.forEach((name, value) -> {
             if (!names.contains(name)) {
@@ -87,7 +87,7 @@ final class Fields {
         return find(name).flatMap(value -> scalar(value, AppProblem.of("scenario.is", name, what)));
     }
 
-    /** The strings of a list, or of one value alone. */
+    /** Returns the strings of a list. A single value counts as a list of one. */
     List<String> texts(String name, Problem what) {
         return find(name)
                 .map(value -> textsOf(value, AppProblem.of("scenario.is", name, what)))
@@ -109,7 +109,7 @@ final class Fields {
         return Optional.empty();
     }
 
-    /** A whole number in a range; {@code otherwise} when it is absent or wrong. */
+    /** Returns an integer within the range, or {@code otherwise} if the field is absent or invalid. */
     long number(String name, long least, long most, long otherwise) {
         return number(name, least, most).orElse(otherwise);
     }
@@ -118,7 +118,7 @@ final class Fields {
         return number(name, least, most, Long::parseLong);
     }
 
-    /** A duration in whole seconds; {@code otherwise} when it is absent or wrong. */
+    /** Returns a duration in whole seconds, or {@code otherwise} if the field is absent or invalid. */
     long seconds(String name, long least, long most, long otherwise) {
         return number(name, least, most, text -> DurationText.whole(text, ChronoUnit.SECONDS))
                 .orElse(otherwise);
@@ -143,7 +143,7 @@ final class Fields {
         }
     }
 
-    /** One of these words; the first when it is absent or wrong. */
+    /** Returns one of the allowed words, or the first of them if the field is absent or invalid. */
     String word(String name, List<String> words) {
         Problem what = AppProblem.of("scenario.is.word", words.stream().collect(Collectors.joining(", ")));
         String word = text(name, what).orElse(words.getFirst());
@@ -155,7 +155,7 @@ final class Fields {
         return known.get();
     }
 
-    /** A problem at the line of this name's value. */
+    /** Records a problem at the line of this field's value. */
     void problem(String name, Problem problem) {
         problems.add(values.getOrDefault(name, node), problem);
     }

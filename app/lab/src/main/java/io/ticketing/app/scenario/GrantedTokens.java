@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Which tokens were granted to whom in a run, and what their requests called them. */
+/** Tracks the fencing tokens granted to each actor in a run, and the names that steps gave to them. */
 final class GrantedTokens {
-    /** Why a step cannot show a token. */
+    /** The problem for a step that needs a token before one has been granted. */
     static final Problem NONE_YET = AppProblem.of("scenario.notyet");
 
     private record Entry(String actor, KeySet keys, long token) {}
@@ -22,13 +22,16 @@ final class GrantedTokens {
     private final List<Entry> granted = new ArrayList<>();
     private long highest;
 
-    /** The name of the token that this request gets, if any. It may equal a request of the actor's earlier connection. */
+    /**
+     * Sets or clears the name for the token that this request will get. Clearing matters because the request may equal
+     * one from the actor's earlier connection.
+     */
     void expect(SentRequest request, Optional<String> name) {
         names.remove(request);
         name.ifPresent(given -> names.put(request, given));
     }
 
-    /** Takes a grant in; a sentence when its token is not higher than every one before it. */
+    /** Records a grant. Returns a problem if its token is not higher than the previous one. */
     Optional<Problem> grant(StepEffect grant) {
         granted.add(new Entry(grant.actor(), grant.keys(), grant.fencingToken()));
         String name = grant.asked() == null ? null : names.get(grant.asked());
@@ -43,12 +46,12 @@ final class GrantedTokens {
                         "scenario.token.fell", Long.toUnsignedString(highest), Long.toUnsignedString(before)));
     }
 
-    /** The token that a step shows for these keys, or empty when there is none yet. */
+    /** Returns the token that a release should send, or empty if it has not been granted yet. */
     OptionalLong tokenFor(Step.Release step) {
         return find(step.token(), step.actor(), Optional.of(step.keys()));
     }
 
-    /** The token that a write shows, or empty when there is none yet. */
+    /** Returns the token that a write should carry, or empty if it has not been granted yet. */
     OptionalLong tokenFor(Step.Write step) {
         return find(step.token(), step.actor(), Optional.empty());
     }

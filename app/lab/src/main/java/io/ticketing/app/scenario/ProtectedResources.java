@@ -6,11 +6,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BinaryOperator;
 
-/** Resources that refuse a write with a token lower than the highest they have seen: what a fencing token is for. */
+/**
+ * Simulates resources that use fencing: they reject a write whose token is lower than the highest that they have seen.
+ */
 final class ProtectedResources {
     private final Map<String, Long> highest = new HashMap<>();
 
-    /** Writes with the token that the step shows; empty when it has none. */
+    /** Performs the step's write. The result is empty if the step has no token yet. */
     Optional<WriteResult> write(Step.Write step, GrantedTokens tokens) {
         OptionalLong token = tokens.tokenFor(step);
         if (token.isEmpty()) {

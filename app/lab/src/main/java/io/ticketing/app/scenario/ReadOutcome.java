@@ -2,11 +2,11 @@ package io.ticketing.app.scenario;
 
 import java.util.List;
 
-/** What became of reading a scenario's file. */
+/** The result of reading a scenario file. */
 public sealed interface ReadOutcome {
-    /** It can be run. */
+    /** The scenario is valid and can be run. */
     record Valid(Scenario scenario) implements ReadOutcome {}
 
-    /** It cannot, for these reasons; at least one. */
+    /** The file has at least one problem. */
     record Unreadable(List<ScenarioProblem> problems) implements ReadOutcome {}
 }

@@ -6,16 +6,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Whether a scenario can be arranged on a server of which nothing but its client port is known. */
+/** Checks whether a scenario can run on a real server, using only its client port. */
 public final class RealServerCheck {
     private RealServerCheck() {}
 
     /**
-     * Why it cannot be, or empty if it can.
+     * Returns why the scenario cannot run there, or empty if it can.
      *
-     * @param prefix in front of every key there
+     * @param prefix the prefix that is added to every key on that server
      * @param cluster whether the server is a cluster
-     * @param mostSeconds that the run may take
+     * @param mostSeconds the time limit for the run
      */
     public static Optional<String> problem(Scenario scenario, String prefix, boolean cluster, long mostSeconds) {
         if (scenario.ownLimits()) {
@@ -57,7 +57,10 @@ public final class RealServerCheck {
         return run.nowNanos() / TimeUnit.SECONDS.toNanos(1);
     }
 
-    /** A single server is asked at any time between two of its sweeps, so the replies must be the same at all. */
+    /**
+     * Returns whether the replies are the expected ones for ten different timings of the expiry sweep, because a run
+     * can start at any point between two sweeps of a single server.
+     */
     private static boolean repliesAlways(Scenario scenario, boolean cluster) {
         return LongStream.rangeClosed(1, 10)
                 .map(half -> TimeUnit.MILLISECONDS.toNanos(half * 500))

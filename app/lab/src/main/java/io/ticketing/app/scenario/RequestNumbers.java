@@ -3,7 +3,7 @@ package io.ticketing.app.scenario;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Numbers the requests of each actor's connection, as wire 0.4 wants it: from 1, rising. */
+/** Numbers the requests on each actor's connection upwards from 1, as wire 0.4 requires. */
 final class RequestNumbers {
     private final Map<String, Long> last = new HashMap<>();
 
@@ -25,7 +25,7 @@ final class RequestNumbers {
         return last.merge(actor, 1L, Long::sum);
     }
 
-    /** The actor's next connection counts from 1 again. */
+    /** Resets the numbering, so that the actor's next connection starts at 1. */
     void forget(String actor) {
         last.remove(actor);
     }

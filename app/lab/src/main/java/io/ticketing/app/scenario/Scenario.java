@@ -6,17 +6,17 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A story on a lock table.
+ * A scripted sequence of requests to a lock table, with their expected effects.
  *
- * @param source the file, for messages
- * @param rows of the matrix that it shows; each is expected by one of its steps at least
- * @param explanation may be empty
- * @param summary what to remember, said at its end; may be empty
- * @param cluster whether expiry is committed by a leader, rather than found by the next request or the sweep
- * @param limits of the table
+ * @param source the file name, for messages
+ * @param rows the rows of the matrix that the scenario demonstrates; at least one step expects each of them
+ * @param explanation the introduction; may be empty
+ * @param summary the lesson shown at the end; may be empty
+ * @param cluster whether a leader commits expiry, instead of the next request or the sweep detecting it
+ * @param limits the limits of the lock table
  * @param ownLimits whether the file sets limits
- * @param actors in order; each has a connection and an owner of its own
- * @param steps with its repeats written out; none where they are made up as it goes
+ * @param actors the clients in order, each with its own connection and owner
+ * @param steps the steps with repeats expanded; empty if the user adds steps interactively
  */
 public record Scenario(
         String source,
@@ -29,13 +29,16 @@ public record Scenario(
         boolean ownLimits,
         List<String> actors,
         List<Step> steps) {
-    /** The most steps, with every repeat counted. */
+    /** The maximum number of steps after repeats are expanded. */
     public static final int MOST_STEPS = 1_000;
 
-    /** The longest time that may go by in one scenario: a day. */
+    /** The maximum simulated time of a scenario, which is one day. */
     public static final long MOST_SECONDS = 86_400;
 
-    /** One without steps: somebody makes them up as it goes. Its queues are small, so that a full one can be seen. */
+    /**
+     * Returns a scenario without steps, to which the user adds steps interactively. Its queues are short, so that the
+     * user can see one fill up.
+     */
     public static Scenario open() {
         LockLimits usual = LockLimits.DEFAULT;
         LockLimits small = new LockLimits(2, 8, 8, usual.connections(), usual.pipelinedPerConnection());
@@ -43,23 +46,23 @@ public record Scenario(
                 "", "", Set.of(), "", "", false, small, true, List.of("ada", "ben", "cem", "dee"), List.of());
     }
 
-    /** Whether its steps are made up as it goes, so that nothing is expected of them. */
+    /** Returns whether the steps are added interactively, in which case they have no expectations. */
     public boolean isOpen() {
         return steps.isEmpty();
     }
 
-    /** The owner that an actor asks as when its step names none. */
+    /** Returns the owner that an actor uses if a step names none. */
     public long ownerOf(String actor) {
         return 1_001L + actors.indexOf(actor);
     }
 
-    /** The name of the file alone, without its ending. */
+    /** Returns the file name without its directory and extension. */
     public String name() {
         String file = source.substring(source.lastIndexOf('/') + 1);
         return file.replaceFirst("(?i)\\.ya?ml$", "");
     }
 
-    /** Where a step stands. */
+    /** Returns the step's location as {@code file:line}. */
     public String place(Step step) {
         return source + ":" + step.note().line();
     }

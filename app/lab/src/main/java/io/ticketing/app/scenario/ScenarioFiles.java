@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The scenarios that come with the program. */
+/** Loads the scenarios that are bundled with the program. */
 public final class ScenarioFiles {
     private static final String FOLDER = "io/ticketing/resources/scenarios/";
     private static final String LESSON = "lesson-";
@@ -25,17 +25,17 @@ public final class ScenarioFiles {
 
     private ScenarioFiles() {}
 
-    /** All of them, lessons too, in order of their names. */
+    /** Returns all scenarios, including the lessons, sorted by name. */
     public static List<Scenario> all() {
         return readAll(names().stream());
     }
 
-    /** The lessons, in the order in which they are taught. */
+    /** Returns the lessons in teaching order. */
     public static List<Scenario> lessons() {
         return readAll(names().stream().filter(name -> name.startsWith(LESSON)));
     }
 
-    /** The names of all of them without the ending, in order. */
+    /** Returns the sorted names of all scenarios, without the file extension. */
     public static List<String> names() {
         URL folder = ScenarioFiles.class.getClassLoader().getResource(FOLDER);
         return folder == null ? List.of() : names(folder);
@@ -70,7 +70,7 @@ public final class ScenarioFiles {
                 .toList();
     }
 
-    /** Reads one of them. */
+    /** Reads the bundled scenario with this name. */
     public static ReadOutcome read(String name) {
         return ScenarioReader.read("scenarios/" + name + ENDING, text(name + ENDING));
     }
@@ -87,8 +87,8 @@ public final class ScenarioFiles {
     }
 
     /**
-     * What they tell, by its English words, in German. The file has a line for each, with the other one below it, and an
-     * empty line between two.
+     * Returns the German translations of the scenarios' texts, keyed by the English text. In the file, each English
+     * line is followed by its German line, and a blank line separates the pairs.
      */
     public static Map<String, String> german() {
         List<String> lines =
@@ -98,7 +98,7 @@ public final class ScenarioFiles {
                 .collect(Collectors.toUnmodifiableMap(i -> lines.get(2 * i), i -> lines.get(2 * i + 1)));
     }
 
-    /** Those that show a row or a rule of the specification, in order of their names. */
+    /** Returns the scenarios that demonstrate a row or rule of the specification, sorted by name. */
     public static List<Scenario> ofSpecification() {
         return readAll(names().stream().filter(name -> !name.startsWith(LESSON)));
     }

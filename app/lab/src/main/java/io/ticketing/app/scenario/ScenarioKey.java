@@ -4,14 +4,14 @@ import io.ticketing.protocol.Key;
 import java.util.List;
 
 /**
- * A registered key as it stands at one instant.
+ * The state of a registered key at one instant.
  *
- * @param holder the actor, or {@link Step.Check#NOBODY} when the key is reserved for a waiter
- * @param fencingToken unsigned; 0 without a holder
- * @param leaseNanos as granted; 0 without a holder
- * @param leaseLeftNanos 0 when expired or without a holder
- * @param expired whether the lease has ended and nobody has taken the key away yet
- * @param waiters in the queue's order
+ * @param holder the holding actor, or {@link Step.Check#NOBODY} if the key is reserved for a waiter
+ * @param fencingToken the unsigned token; 0 without a holder
+ * @param leaseNanos the granted lease; 0 without a holder
+ * @param leaseLeftNanos the remaining lease; 0 if it has expired or there is no holder
+ * @param expired whether the lease has ended but the server has not yet removed the holder
+ * @param waiters the waiting actors in queue order
  */
 public record ScenarioKey(
         Key key,
@@ -21,17 +21,17 @@ public record ScenarioKey(
         long leaseLeftNanos,
         boolean expired,
         List<String> waiters) {
-    /** A key without a holder. */
+    /** Returns a key that has no holder. */
     public static ScenarioKey unheld(Key key, List<String> waiters) {
         return new ScenarioKey(key, Step.Check.NOBODY, 0, 0, 0, false, waiters);
     }
 
-    /** Whether it has a holder, even one whose lease has ended. */
+    /** Returns whether the key has a holder, even one whose lease has ended. */
     public boolean hasHolder() {
         return fencingToken != 0;
     }
 
-    /** The same after so much of its lease has run down. */
+    /** Returns the state after this much more of the lease has elapsed. */
     public ScenarioKey later(long nanos) {
         long left = Math.max(0, leaseLeftNanos - nanos);
         return new ScenarioKey(key, holder, fencingToken, leaseNanos, left, hasHolder() && left == 0, waiters);

@@ -3,10 +3,10 @@ package io.ticketing.app.scenario;
 import io.ticketing.problem.Problem;
 
 /**
- * Something in a scenario's file that cannot be followed.
+ * An error in a scenario file.
  *
- * @param place file and line
- * @param problem what is wrong, and what is allowed
+ * @param place the file and line
+ * @param problem what is wrong and what is allowed
  */
 public record ScenarioProblem(String place, Problem problem) {
     @Override

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.snakeyaml.engine.v2.nodes.Node;
 
-/** The problems of one file, at most so many. */
+/** Collects up to 20 problems of one scenario file. */
 final class ScenarioProblems {
     private static final int MOST = 20;
 

@@ -20,7 +20,7 @@ import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.Node;
 
-/** Reads a scenario's file: YAML, strictly, every problem with its line. Source: {@code docs/scenarios.md}. */
+/** Parses a scenario's YAML file strictly, and reports each problem with its line. See {@code docs/scenarios.md}. */
 public final class ScenarioReader {
     private static final List<String> NAMES =
             List.of("title", "rows", "explain", "summary", "server", "limits", "actors", "steps");
@@ -37,7 +37,6 @@ public final class ScenarioReader {
         this.problems = new ScenarioProblems(file);
     }
 
-    /** Reads a file of the disk. */
     public static ReadOutcome read(Path path) {
         String file = path.toString().replace('\\', '/');
         try {
@@ -51,7 +50,7 @@ public final class ScenarioReader {
         return new ReadOutcome.Unreadable(List.of(new ScenarioProblem(file, problem)));
     }
 
-    /** Reads a text that stands in this file. */
+    /** Parses the text of a scenario. {@code file} is the name to use in messages. */
     public static ReadOutcome read(String file, String text) {
         ScenarioReader reader = new ScenarioReader(file);
         Optional<Scenario> scenario = reader.compose(text).map(reader::scenario);
@@ -73,7 +72,7 @@ public final class ScenarioReader {
             int line = notYaml.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
             problems.add(line, AppProblem.of("scenario.yaml.line", notYaml.getProblem()));
         } catch (YamlEngineException | NumberFormatException | StackOverflowError notYaml) {
-            // The last two are the parser's answers to an escape beyond Unicode, and to thousands of levels.
+            // The parser throws the last two for an escape outside the Unicode range and for very deep nesting.
             problems.ofFile(AppProblem.of("scenario.yaml", Problem.from(notYaml)));
         }
         return Optional.empty();

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A scenario on a lock table of its own, step by step. Time is virtual: a step takes no longer than its arithmetic, and
- * two runs are the same. One thread.
+ * Runs a scenario step by step on its own lock table. Time is virtual, so steps never wait and every run is identical.
+ * This class is not thread-safe.
  */
 public final class ScenarioRun {
     private final Scenario scenario;
@@ -24,19 +24,18 @@ public final class ScenarioRun {
     private final ProtectedResources resources = new ProtectedResources();
     private final Deque<Step> ahead;
 
-    /** At its beginning. */
     public ScenarioRun(Scenario scenario) {
         this(scenario, scenario.cluster(), LockLoop.SWEEP_EVERY_NANOS);
     }
 
-    /** The same on a server of this kind, whose first sweep comes after {@code sweepNanos}. */
+    /** Creates a run on a cluster or on a single server whose first sweep comes after {@code sweepNanos}. */
     ScenarioRun(Scenario scenario, boolean cluster, long sweepNanos) {
         this.scenario = scenario;
         this.server = new VirtualServer(scenario.limits(), cluster, sweepNanos);
         this.ahead = new ArrayDeque<>(scenario.steps());
     }
 
-    /** Runs to the first step that does not go as written, or to the end: that step, or empty. */
+    /** Runs the scenario and returns the first step that does not meet its expectations, or empty if all do. */
     public static Optional<StepReport> firstMismatch(Scenario scenario) {
         ScenarioRun run = new ScenarioRun(scenario);
         while (!run.isOver()) {
@@ -48,7 +47,7 @@ public final class ScenarioRun {
         return Optional.empty();
     }
 
-    /** What each step does, from the first to the last. */
+    /** Runs the whole scenario and returns a report for each step. */
     public static List<StepReport> reportsOf(Scenario scenario) {
         ScenarioRun run = new ScenarioRun(scenario);
         List<StepReport> reports = new ArrayList<>();
@@ -58,27 +57,27 @@ public final class ScenarioRun {
         return reports;
     }
 
-    /** Has one more step, behind all others. */
+    /** Appends a step. */
     public void add(Step step) {
         ahead.addLast(step);
     }
 
-    /** Whether every step was done. */
+    /** Returns whether all steps have run. */
     public boolean isOver() {
         return ahead.isEmpty();
     }
 
-    /** The step that {@link #next} does; there is one until the run is over. */
+    /** Returns the step that {@link #next} will run. The run must not be over. */
     public Step upcoming() {
         return ahead.getFirst();
     }
 
-    /** How long the story has gone on. */
+    /** Returns the virtual time since the start. */
     public long nowNanos() {
         return server.nowNanos();
     }
 
-    /** Does the next step. */
+    /** Runs the next step. */
     public StepReport next() {
         Step step = ahead.removeFirst();
         List<ScenarioKey> before = server.pictures();
@@ -93,7 +92,7 @@ public final class ScenarioRun {
         return scenario.isOpen() ? Optional.empty() : ExpectationCheck.ordered(step.expected(), happened);
     }
 
-    /** What a step sent, and why it could not be done or did not go as written by itself. */
+    /** The request or write that a step made, and any problem found before its effects are compared. */
     private record StepResult(@Nullable SentRequest asked, @Nullable WriteResult written, Optional<Problem> problem) {
         static final StepResult WELL = new StepResult(null, null, Optional.empty());
 

@@ -26,16 +26,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A scenario on a real server, in real time, with a client for each actor. It touches only keys under a prefix of its
- * own, compares replies (nobody tells it the rows), looks at no keys, and gives back what it got when it is closed. One
- * thread.
+ * Runs a scenario on a real server in real time, with one client for each actor. It uses only keys under its own
+ * prefix. It compares replies but not rows, which clients cannot see, and it skips the steps that check a key's state.
+ * Closing it releases the locks that it still holds. This class is not thread-safe.
  */
 public final class ServerRun implements AutoCloseable {
     private static final long SETTLE_MILLIS = 250;
     private static final long REPLY_MILLIS = 5_000;
     private static final long LOOK_EVERY_MILLIS = 20;
 
-    /** What a client told: a reply, or why there is none. */
+    /** The outcome of a request: a reply, or the reason why there is none. */
     private record Answer(SentRequest asked, @Nullable StepEffect effect, Optional<Problem> problem) {}
 
     private record HeldKeys(String actor, KeySet keys, long token) {}
@@ -55,11 +55,11 @@ public final class ServerRun implements AutoCloseable {
     private long startNanos;
 
     /**
-     * At its beginning.
+     * Prepares a run.
      *
-     * @param prefix in front of every key that is touched
+     * @param prefix the prefix that is added to every key
      * @param connect opens a client for an actor
-     * @param mostSeconds that its steps may take
+     * @param mostSeconds the time limit for all steps together
      */
     public ServerRun(
             Scenario scenario,
@@ -74,7 +74,7 @@ public final class ServerRun implements AutoCloseable {
         this.mostNanos = TimeUnit.SECONDS.toNanos(mostSeconds);
     }
 
-    /** Runs to the first step that does not go as written, or to the end: that step, or empty. */
+    /** Runs the scenario and returns the first step that does not meet its expectations, or empty if all do. */
     public Optional<StepReport> firstMismatch() throws InterruptedException {
         connectActors();
         startNanos = nanoTime.getAsLong();
@@ -87,7 +87,10 @@ public final class ServerRun implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** A slow handshake is to use up neither a step's time nor a lease. Who has no connection then fails at its step. */
+    /**
+     * Connects all actors first, so that a slow handshake uses up neither a step's time nor a lease. An actor that is
+     * still not connected fails at its first step.
+     */
     private void connectActors() throws InterruptedException {
         List<TicketingClient> all =
                 scenario.actors().stream().map(this::clientOf).toList();
@@ -227,7 +230,7 @@ public final class ServerRun implements AutoCloseable {
         return open.stream().anyMatch(asked -> asked.actor().equals(actor) && !answered.contains(asked));
     }
 
-    /** Its open requests have no reply from now on; their end is not told. */
+    /** Closes the actor's client and discards its open requests, without reporting their outcomes. */
     private void disconnect(String actor) {
         TicketingClient client = clients.remove(actor);
         if (client != null) {
@@ -240,7 +243,7 @@ public final class ServerRun implements AutoCloseable {
         requests.forget(actor);
     }
 
-    /** Waits for so many replies, and a moment longer for those that should not come. */
+    /** Waits for the expected number of replies, and then a moment longer to catch unexpected ones. */
     private List<Answer> collect(int expected) throws InterruptedException {
         List<Answer> arrived = new ArrayList<>();
         while (arrived.size() < expected) {
@@ -268,12 +271,12 @@ public final class ServerRun implements AutoCloseable {
         }
     }
 
-    /** Gives back every lock that was got and not released, and those that waiters get thereby. */
+    /** Releases every lock that is still held, including those that waiters get as a result. */
     @Override
     public void close() {
         try (TicketingClient cleaner = connect.apply("cleaner")) {
-            // A waiter that left first could be granted its key all the same: the server need not notice that before
-            // the release.
+            // Disconnecting the waiters first would not be enough: the server may process the release before it
+            // notices, and grant them the key.
             do {
                 giveBack(cleaner);
             } while (!open.isEmpty() && !collect(1).isEmpty());

@@ -8,28 +8,28 @@ import java.util.OptionalLong;
 
 /** One step of a scenario. */
 public sealed interface Step {
-    /** Where it stands, and what it is for. */
+    /** Returns the step's line number and explanatory texts. */
     Note note();
 
-    /** What it must bring about, in order, and nothing else. */
+    /** Returns all effects that the step must have, in order. */
     List<Expectation> expected();
 
     /**
-     * What every step has.
+     * The data that every kind of step has.
      *
-     * @param line in its file, from 1
-     * @param ask the question before it; may be empty
+     * @param line the line in the file, counted from 1
+     * @param ask the question to show before the step; may be empty
      * @param say the explanation; may be empty
      */
     record Note(int line, String ask, String say) {}
 
     /**
-     * Asks for a lock.
+     * Acquires a lock.
      *
-     * @param owner unsigned; the actor's own where none is named
-     * @param waitSeconds 0..65535
-     * @param leaseSeconds 1..65535
-     * @param as names the token that it gets, now or later
+     * @param owner the unsigned owner; if empty, the actor's default owner is used
+     * @param waitSeconds the wait, 0..65535
+     * @param leaseSeconds the lease, 1..65535
+     * @param as a name by which later steps can refer to the granted token
      */
     record Acquire(
             Note note,
@@ -42,26 +42,29 @@ public sealed interface Step {
             List<Expectation> expected)
             implements Step {}
 
-    /** Gives a lock back. */
+    /** Releases a lock. */
     record Release(Note note, String actor, KeySet keys, TokenChoice token, List<Expectation> expected)
             implements Step {}
 
     /**
-     * Time goes by.
+     * Advances the time.
      *
-     * @param lateTimers whether the server's timers have not fired yet at its end
-     * @param paused the actor whose program stands still from now until its next step
+     * @param lateTimers whether the server's timers have not fired yet when the step ends
+     * @param paused the actor whose program is paused from now until its next step
      */
     record Pass(Note note, long millis, boolean lateTimers, Optional<String> paused, List<Expectation> expected)
             implements Step {}
 
-    /** Time goes by until every request of the actor is answered. */
+    /** Advances the time until every request of the actor is answered. */
     record Await(Note note, String actor, List<Expectation> expected) implements Step {}
 
-    /** The actor's connection closes; it may open another one. */
+    /** Closes the actor's connection. The actor may connect again later. */
     record Disconnect(Note note, String actor, List<Expectation> expected) implements Step {}
 
-    /** A write to a resource, which with {@code fencing} refuses every token lower than the highest it has seen. */
+    /**
+     * Writes to a resource. With {@code fencing}, the resource rejects any token lower than the highest that it has
+     * seen.
+     */
     record Write(Note note, String actor, String resource, TokenChoice token, boolean fencing, boolean accepted)
             implements Step {
         @Override
@@ -70,10 +73,10 @@ public sealed interface Step {
         }
     }
 
-    /** Looks at a key. What is not named is not looked at. */
+    /** Checks the state of a key. Empty components are not checked. */
     record Check(Note note, Key key, Optional<String> holder, Optional<List<String>> waiters, Optional<Boolean> expired)
             implements Step {
-        /** How a scenario names the holder of a key that nobody holds. */
+        /** The holder name that a scenario uses for a key without a holder. */
         public static final String NOBODY = "nobody";
 
         @Override

@@ -5,13 +5,13 @@ import io.ticketing.protocol.MatrixRow;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a step brought about.
+ * One effect of a step.
  *
- * @param row null where nobody tells it: at a server that is asked as clients ask it
- * @param actor whose request or grant
- * @param asked the request that this answers or queues; null when it belongs to none
- * @param owner unsigned
- * @param fencingToken granted, released, offered or expired; unsigned, 0 for none
+ * @param row the row of the matrix; null on a real server, which does not report rows to clients
+ * @param actor the actor whose request or grant is affected
+ * @param asked the request that is answered or queued; null if the effect belongs to no request
+ * @param owner the unsigned owner
+ * @param fencingToken the unsigned token that was granted, released, offered or expired; 0 for none
  */
 public record StepEffect(
         @Nullable MatrixRow row,
@@ -21,7 +21,7 @@ public record StepEffect(
         KeySet keys,
         long owner,
         long fencingToken) {
-    /** As an expectation would be written that it fits. */
+    /** Formats the effect like a matching expectation. */
     @Override
     public String toString() {
         return (row == null ? "" : row + " ") + outcome.word() + " " + actor;

@@ -5,31 +5,31 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What became of a request or a grant, as scenarios write it: in lower case, with a hyphen between words. */
+/** The outcome of a request or a grant. Scenario files write it in lower case with hyphens. */
 public enum StepOutcome {
-    /** The request waits; no reply yet. */
+    /** The request is waiting and has no reply yet. */
     QUEUED,
-    /** Reply A. */
+    /** The server replied A. */
     GRANTED,
-    /** Reply T. */
+    /** The server replied T. */
     TIMED_OUT,
-    /** Reply B. */
+    /** The server replied B. */
     BUSY,
-    /** Reply R. */
+    /** The server replied R. */
     RELEASED,
-    /** Reply N. */
+    /** The server replied N. */
     NOT_CURRENT,
-    /** A lease ended and the key was taken away. */
+    /** A lease ended, and the holder lost the key. */
     EXPIRED,
-    /** A waiter's connection closed. */
+    /** A waiter was removed because its connection closed. */
     DROPPED;
 
-    /** As a scenario writes it. */
+    /** Returns the name used in scenario files. */
     public String word() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Whether a client is sent something. */
+    /** Returns whether this outcome sends a reply to a client. */
     public boolean isReply() {
         return switch (this) {
             case GRANTED, TIMED_OUT, BUSY, RELEASED, NOT_CURRENT -> true;

@@ -14,7 +14,7 @@ import java.util.Set;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
-/** Reads the steps of a scenario, with its repeats written out. */
+/** Parses the steps of a scenario and expands its repeats. */
 final class StepReader {
     private static final List<String> KINDS =
             List.of("acquire", "release", "pass", "await", "disconnect", "write", "check", "repeat");

@@ -6,15 +6,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a step did.
+ * The result of running one step.
  *
- * @param atNanos when it ended, from the scenario's beginning
- * @param asked the request that it sent; null when it sent none
- * @param written what came of its write; null when it made none, and at a server that is asked as clients ask it
- * @param effects what came of it, in order; replies to earlier requests too
- * @param before the registered keys before it, in byte order; empty at a server that is asked as clients ask it
- * @param after the same behind it
- * @param mismatch a sentence with what was expected and what came instead; empty when it went as written
+ * @param atNanos when the step ended, measured from the start of the scenario
+ * @param asked the request that the step sent; null if it sent none
+ * @param written the result of the step's write; null if it made none, and on a real server
+ * @param effects the effects in order, including replies to earlier requests
+ * @param before the registered keys before the step, in byte order; empty on a real server
+ * @param after the registered keys after the step, in the same form
+ * @param mismatch the difference between the expected and the actual effects; empty if there is none
  */
 public record StepReport(
         Step step,

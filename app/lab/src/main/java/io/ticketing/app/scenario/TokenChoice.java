@@ -1,13 +1,13 @@
 package io.ticketing.app.scenario;
 
-/** Which fencing token a step shows. */
+/** Selects the fencing token that a step sends. */
 public sealed interface TokenChoice {
-    /** That of the actor's latest grant of the step's keys; of a write, of its latest grant of all. */
+    /** The token of the actor's latest grant of the step's keys. A write uses the actor's latest grant of any key. */
     record Latest() implements TokenChoice {}
 
-    /** That of the grant which a step before named. */
+    /** The token that an earlier step gave this name. */
     record Named(String name) implements TokenChoice {}
 
-    /** This number, unsigned. */
+    /** A fixed, unsigned token. */
     record Literal(long token) implements TokenChoice {}
 }

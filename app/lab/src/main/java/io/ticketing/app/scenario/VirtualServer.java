@@ -17,10 +17,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lock table with the timers of a server, on a clock that only {@link #pass} moves. One thread.
+ * A lock table with a server's timers, on a virtual clock. This class is not thread-safe.
  *
  * <p>A single server wakes the table at its next deadline and sweeps every five seconds; a leader commits the expiry of
- * a key at its deadline. Source: {@code docs/matrix.md}, when expiry is processed.
+ * a key at its deadline. See the rules on when expiry is processed in {@code docs/matrix.md}.
  */
 final class VirtualServer {
     private final boolean cluster;
@@ -34,7 +34,7 @@ final class VirtualServer {
     private long connectionNumbers;
     private long correlations;
 
-    /** A server whose first sweep comes after {@code sweepNanos}; a leader does not sweep. */
+    /** Creates a server whose first sweep comes after {@code sweepNanos}. A cluster's leader has no periodic sweep. */
     VirtualServer(LockLimits limits, boolean cluster, long sweepNanos) {
         this.cluster = cluster;
         this.nextSweepNanos = sweepNanos;
@@ -45,7 +45,7 @@ final class VirtualServer {
         return nowNanos;
     }
 
-    /** What happened since this was asked before. */
+    /** Returns the effects since the previous call. */
     List<StepEffect> drain() {
         List<StepEffect> drained = List.copyOf(happened);
         happened = new ArrayList<>();
@@ -80,7 +80,7 @@ final class VirtualServer {
         }
     }
 
-    /** Lets time go by, with the timers firing when they are due. */
+    /** Advances the time and fires each timer when it is due. */
     void pass(long nanos) {
         long end = nowNanos + nanos;
         while (nextDueNanos() <= end) {
@@ -89,12 +89,12 @@ final class VirtualServer {
         nowNanos = end;
     }
 
-    /** Lets time go by while the timers are late: what was due is done with the next command, or the next pass. */
+    /** Advances the time without firing timers. Overdue work is done at the next command or the next {@link #pass}. */
     void passLate(long nanos) {
         nowNanos += nanos;
     }
 
-    /** Lets time go by to what is due next, and does it. */
+    /** Advances the time to the next timer and fires it. */
     void doNextDue() {
         long due = nextDueNanos();
         nowNanos = Math.max(nowNanos, due);
@@ -109,12 +109,12 @@ final class VirtualServer {
         return cluster ? table.nextDeadlineNanos() : Math.min(table.nextDeadlineNanos(), nextSweepNanos);
     }
 
-    /** Whether a request of this actor has no reply yet. */
+    /** Returns whether this actor has an unanswered request. */
     boolean awaitsReply(String actor) {
         return requests.values().stream().anyMatch(asked -> asked.actor().equals(actor));
     }
 
-    /** The registered keys in byte order. */
+    /** Returns the registered keys in byte order. */
     List<ScenarioKey> pictures() {
         return table.keys().stream()
                 .sorted()
@@ -163,7 +163,7 @@ final class VirtualServer {
                 SentRequest asked = requests.remove(dropped.requester().correlation());
                 add(dropped, StepOutcome.DROPPED, asked, dropped.owner(), 0);
             }
-            // Nothing that anybody was promised has changed; undelivered grants do not occur here.
+            // A lapse changes nothing that a client was promised, and grants are always delivered here.
             case Effect.Lapsed _, Effect.GrantReturned _ -> {}
         }
     }

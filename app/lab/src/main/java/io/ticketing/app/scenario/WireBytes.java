@@ -12,14 +12,20 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The bytes of requests and replies on either wire. What a wire cannot say is empty there. Source: {@code docs/wire.md}. */
+/**
+ * Encodes a scenario's requests and replies for both wires. A message that a wire cannot express is left out. See
+ * {@code docs/wire.md}.
+ */
 public final class WireBytes {
     private static final int LONGEST_WAIT_04 = 255;
     private static final int LONGEST_LEASE_04 = 250;
 
     private WireBytes() {}
 
-    /** An exchange on each wire in turn: its request, if that is known, and its reply, if it has one. */
+    /**
+     * Returns the frames of one exchange, first for wire 0.3 and then for wire 0.4: the request and the reply, each if
+     * present.
+     */
     public static List<Frame> frames(Optional<SentRequest> asked, Optional<StepEffect> answered) {
         long requestId = asked.map(SentRequest::requestId).orElse(0L);
         return Stream.of(WireVersion.V0_3, WireVersion.V0_4)
@@ -30,12 +36,12 @@ public final class WireBytes {
                 .toList();
     }
 
-    /** A request as a client sends it. */
+    /** Encodes a request as a client sends it. */
     static Optional<Frame> request(WireVersion wire, SentRequest asked) {
         return wire == WireVersion.V0_4 ? request04(asked) : request03(asked);
     }
 
-    /** A reply as a server sends it; {@code requestId} is 0 where nobody told it. */
+    /** Encodes a reply as a server sends it. {@code requestId} is 0 if it is unknown. */
     static Optional<Frame> reply(WireVersion wire, StepEffect effect, long requestId) {
         return wire == WireVersion.V0_4 ? reply04(effect, requestId) : reply03(effect);
     }

@@ -4,18 +4,18 @@ import io.ticketing.problem.Problem;
 import java.util.Optional;
 
 /**
- * What a protected resource did with a write. Tokens are unsigned.
+ * The result of a write to a protected resource. Tokens are unsigned.
  *
- * @param token that the write carried
- * @param highest that the resource has seen, this one included
+ * @param token the token that the write carried
+ * @param highest the highest token that the resource has seen, including this one
  */
 public record WriteResult(Step.Write step, long token, long highest) {
-    /** Whether a later holder has written before. */
+    /** Returns whether a later holder has already written. */
     public boolean isStale() {
         return token != highest;
     }
 
-    /** Whether it was written; without fencing even a stale write is. */
+    /** Returns whether the write was applied. Without fencing, even a stale write is applied. */
     public boolean isAccepted() {
         return !isStale() || !step.fencing();
     }

@@ -1,4 +1,4 @@
-/** Scenarios: readable files that play requests on a lock table of their own, and say what must come of each. */
+/** Scenarios: YAML files that send requests to a lock table and state the expected effects of each. */
 @NullMarked
 package io.ticketing.app.scenario;
 

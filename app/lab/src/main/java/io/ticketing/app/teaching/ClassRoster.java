@@ -16,11 +16,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The learners at a demo server, as its observer sees them. The wire has no names, so a learner gives one by asking for the key
- * {@code name:NAME}; the upper half of the owner, which a client keeps for all its requests, tells whose the others are. Thread-safe.
+ * Tracks the learners at a classroom server through its observer port. The wire carries no names, so a learner
+ * registers one by acquiring the key {@code name:NAME}. Other requests are matched to that name by the upper 32 bits of
+ * the owner, which a client keeps for all its requests. This class is thread-safe.
  */
 public final class ClassRoster {
-    /** The key that the class contends for. */
+    /** The key that the learners contend for. */
     public static final Key KEY = Key.of("printer");
 
     private static final String NAME_PREFIX = "name:";
@@ -30,12 +31,15 @@ public final class ClassRoster {
     private final long startNanos;
     private @Nullable ObservedKey contended;
 
-    /** Of a class that begins at this monotonic instant. */
+    /** Creates the roster of a class that starts at this monotonic instant. */
     public ClassRoster(long startNanos) {
         this.startNanos = startNanos;
     }
 
-    /** The line of Python that asks for a name, queues for the key, and releases it at Enter. */
+    /**
+     * Returns the Python one-liner that asks for a name, queues for the key, and releases the key when Enter is
+     * pressed.
+     */
     public static String joinLine(HostPort server) {
         return String.join(
                 "; ",
@@ -48,7 +52,7 @@ public final class ClassRoster {
                 "print(t.release_sync())");
     }
 
-    /** Takes what an observer of all events and of the key's queue reports. */
+    /** Processes a signal from an observer that is subscribed to all events and to the queue of {@link #KEY}. */
     public synchronized void see(ObserverSignal signal) {
         if (signal instanceof ObserverSignal.Snapshot snapshot) {
             contended = null;
@@ -83,7 +87,7 @@ public final class ClassRoster {
         }
     }
 
-    /** The class at this monotonic instant. A client that gave no name has a question mark. */
+    /** Returns the stage at this monotonic instant. A client without a name is shown as a question mark. */
     public synchronized StageState stage(long nowNanos) {
         ScenarioKey key = contended == null ? ScenarioKey.unheld(KEY, List.of()) : picture(contended, nowNanos);
         List<Person> people =

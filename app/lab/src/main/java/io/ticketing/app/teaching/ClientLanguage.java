@@ -3,13 +3,16 @@ package io.ticketing.app.teaching;
 import io.ticketing.app.scenario.SentRequest;
 import io.ticketing.app.scenario.Step;
 
-/** How a program takes a lock: with the published clients 0.3 for Python and Rust, and with {@code io.ticketing.lock.Locks}. */
+/**
+ * Generates example code for the published 0.3 clients for Python and Rust, and for {@code io.ticketing.lock.Locks} in
+ * Java.
+ */
 public enum ClientLanguage {
     PYTHON,
     RUST,
     JAVA;
 
-    /** The statement that sends this request for one key. */
+    /** Returns the statement that sends this request for one key. */
     public String call(SentRequest request) {
         return switch (request) {
             case SentRequest.Acquire acquire ->
@@ -26,32 +29,32 @@ public enum ClientLanguage {
                 .formatted(key, waitSeconds, leaseSeconds);
     }
 
-    /** A call of the program's own function that writes. */
+    /** Returns a call to an application function that writes to the resource. */
     public String write(Step.Write step) {
         return "write(" + quoted(step.resource()) + (step.fencing() ? ", " + token() : "") + pick(")", ")?;", ");");
     }
 
-    /** What holds after a grant of this unsigned token. */
+    /** Returns an expression that is true after a grant with this unsigned token. */
     public String granted(long token) {
         return token() + " == " + Long.toUnsignedString(token);
     }
 
-    /** What an acquire fails with when its wait ends. */
+    /** Returns the error of an acquire that times out. */
     public String timedOut() {
         return pick("TicketError: timeout", "TicketError::Timeout", "LockException: TIMED_OUT");
     }
 
-    /** What an acquire fails with at a full queue; empty where the client asks again by itself. */
+    /** Returns the error of an acquire at a full queue, or an empty string if the client retries on its own. */
     public String busy() {
         return pick("", "", "LockException: BUSY");
     }
 
-    /** What a release returns or throws; empty for nothing. */
+    /** Returns what a release returns or throws, or an empty string for nothing. */
     public String released(boolean wasCurrent) {
         return wasCurrent ? pick("True", "true", "") : pick("False", "false", "LockException: LOST");
     }
 
-    /** This line as a comment. */
+    /** Formats the line as a comment. */
     public String comment(String line) {
         return pick("# ", "// ", "// ") + line;
     }

@@ -1,12 +1,12 @@
 package io.ticketing.app.teaching;
 
 /**
- * A client on the stage.
+ * A client shown on the stage.
  *
- * @param staleToken unsigned: of a grant that has expired without the client knowing; 0 for none
+ * @param staleToken the unsigned token of a grant that expired without the client's knowledge; 0 for none
  */
 public record Person(String name, Status status, long staleToken) {
-    /** What last happened to a client, where its place on the stage does not show it. */
+    /** The last thing that happened to a client, if its position on the stage does not show it. */
     public enum Status {
         NONE,
         TIMED_OUT,
@@ -17,7 +17,7 @@ public record Person(String name, Status status, long staleToken) {
         PAUSED
     }
 
-    /** One of whom there is nothing to say. */
+    /** Returns a client with no status and no stale token. */
     public static Person named(String name) {
         return new Person(name, Status.NONE, 0);
     }

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the stage shows at one instant. Immutable.
+ * An immutable snapshot of the stage, which is the picture of a lock and its clients that learners see.
  *
  * @param clockNanos the server's time since the story or the class began
- * @param key the one in the middle
- * @param people everybody, also those who hold the key or wait for it
+ * @param key the key shown in the centre
+ * @param people all clients, including the holder and the waiters
  */
 public record StageState(
         long clockNanos,
@@ -19,15 +19,15 @@ public record StageState(
         List<Person> people,
         Optional<Resource> resource) {
     /**
-     * What the lock protects.
+     * The resource that the lock protects.
      *
-     * @param fencing whether it checks tokens
-     * @param highestToken unsigned; 0 before the first write
-     * @param write the one of this instant
+     * @param fencing whether the resource checks tokens
+     * @param highestToken the highest token seen, unsigned; 0 before the first write
+     * @param write the write that happens at this instant, if any
      */
     public record Resource(String name, boolean fencing, long highestToken, Optional<WriteResult> write) {}
 
-    /** Those who neither hold the key nor wait for it. */
+    /** Returns the clients that neither hold the key nor wait for it. */
     public List<Person> bystanders() {
         return people.stream()
                 .filter(person -> !(key.hasHolder() && person.name().equals(key.holder()))
@@ -35,7 +35,7 @@ public record StageState(
                 .toList();
     }
 
-    /** The client of this name. */
+    /** Returns the client with this name, or one without a status if the name is unknown. */
     public Person person(String name) {
         return people.stream()
                 .filter(person -> person.name().equals(name))
@@ -43,7 +43,7 @@ public record StageState(
                 .orElse(Person.named(name));
     }
 
-    /** The same with the clock and the lease moved on, and nothing decided. */
+    /** Returns a copy with the clock and the lease advanced. Holders and waiters do not change. */
     public StageState later(long nanos) {
         return new StageState(clockNanos + nanos, key.later(nanos), otherKeys, people, resource);
     }

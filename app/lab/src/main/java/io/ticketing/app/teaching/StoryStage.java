@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Works out the stage from the steps of a scenario. The key and the resource that were used last are those shown. */
+/** Derives the stage from the steps of a scenario. It shows the key and the resource that were used last. */
 public final class StoryStage {
-    /** In the middle until a step names a key. */
+    /** The key shown in the centre until a step names one. */
     public static final Key FIRST_KEY = Key.of("order:42");
 
     private final Map<String, Person> people = new LinkedHashMap<>();
@@ -39,7 +39,7 @@ public final class StoryStage {
                 .findFirst();
     }
 
-    /** The stage after these steps, which are the scenario's from its beginning. */
+    /** Returns the stage after these steps, which must start with the scenario's first step. */
     public static StageState after(Scenario scenario, List<StepReport> done) {
         StoryStage stage = new StoryStage(scenario);
         done.forEach(stage::take);

@@ -1,4 +1,4 @@
-/** What learners are shown of a lock table: who stands where on the stage, and the code of its clients. */
+/** The model of what learners see: the stage with a lock and its clients, the class roster, and example client code. */
 @NullMarked
 package io.ticketing.app.teaching;
 

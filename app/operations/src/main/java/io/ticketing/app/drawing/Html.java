@@ -6,7 +6,10 @@ import java.net.URI;
 import java.util.Locale;
 import java.util.Map;
 
-/** A page in the making. Tags are the caller's own markup; all text is escaped. The page runs no script and loads nothing. For one thread. */
+/**
+ * Builds a self-contained HTML page that runs no script and loads no other file. All text is escaped, but tags are
+ * written as given and must not contain user input. This class is not thread-safe.
+ */
 public final class Html {
 
     private final StringBuilder page = new StringBuilder();
@@ -37,29 +40,32 @@ public final class Html {
         });
     }
 
-    /** An element around what {@code content} adds; attributes may follow the name of the tag. */
+    /**
+     * Wraps what {@code content} adds in an element. {@code tag} is the element's name, optionally followed by
+     * attributes.
+     */
     public void within(String tag, Runnable content) {
         page.append('<').append(tag).append('>');
         content.run();
         page.append("</").append(tag.split(" ", 2)[0]).append(">\n");
     }
 
-    /** An element that holds this text. */
+    /** Adds an element that contains this text. */
     public void text(String tag, String text) {
         within(tag, () -> page.append(Markup.escaped(text)));
     }
 
-    /** A link; the caller vouches for its scheme. */
+    /** Adds a link. The caller must make sure that its scheme is safe. */
     public void link(URI target, String text) {
         text("a href=\"" + Markup.escaped(target.toASCIIString()) + "\"", text);
     }
 
-    /** As inline SVG. */
+    /** Adds the drawing as inline SVG. */
     public void drawing(Drawing drawing) {
         page.append(svg.element(drawing));
     }
 
-    /** The whole page. */
+    /** Returns the finished page. */
     public String done() {
         return page + "</html>\n";
     }

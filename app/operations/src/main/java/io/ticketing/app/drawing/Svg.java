@@ -7,23 +7,28 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Map;
 
-/** Writes a drawing as SVG 1.1, an element for each mark. Source: https://www.w3.org/TR/SVG11. */
+/** Writes a drawing as SVG 1.1, with one element for each mark. See https://www.w3.org/TR/SVG11. */
 public final class Svg {
     private static final String FONT = "system-ui, 'Segoe UI', Roboto, 'DejaVu Sans', sans-serif";
 
     private final Map<Ink, String> colours;
 
-    /** @param colours of every ink, such as {@code #1f6f43} */
+    /**
+     * Creates a writer.
+     *
+     * @param colours a CSS colour, such as {@code #1f6f43}, for {@link Ink#SURFACE} and for every ink that the drawings
+     *     use
+     */
     public Svg(Map<Ink, String> colours) {
         this.colours = Map.copyOf(colours);
     }
 
-    /** Writes all of it. */
+    /** Writes the drawing as a complete SVG file. */
     public void write(Drawing drawing, Writer to) throws IOException {
         to.write("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n" + element(drawing));
     }
 
-    /** All of it as an element, which may also stand in a web page. */
+    /** Returns the drawing as an {@code svg} element, which can also be embedded in HTML. */
     public String element(Drawing drawing) {
         String width = number(drawing.width());
         String height = number(drawing.height());
@@ -65,7 +70,7 @@ public final class Svg {
         };
     }
 
-    /** In two halves, since an arc that ends where it begins is not drawn. */
+    /** Draws the arc in two halves, because SVG omits an arc that ends where it starts. */
     private static String path(Mark.Sector sector) {
         String arc = " A" + number(sector.radius()) + " " + number(sector.radius()) + " 0 0 1 ";
         return "M" + number(sector.x()) + " " + number(sector.y()) + " L" + onRim(sector, 0) + arc + onRim(sector, 0.5)
@@ -90,7 +95,7 @@ public final class Svg {
         return " " + name + "=\"" + number(number) + "\"";
     }
 
-    /** With a point in every language, and no more digits than anybody sees. */
+    /** Formats a number with at most two decimals, and with a decimal point in every locale. */
     private static String number(double number) {
         return BigDecimal.valueOf(number)
                 .setScale(2, RoundingMode.HALF_UP)
