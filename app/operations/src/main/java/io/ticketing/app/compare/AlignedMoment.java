@@ -4,10 +4,10 @@ import io.ticketing.app.export.Instants;
 import java.util.List;
 
 /**
- * Two recordings at the same distance from their beginnings. Immutable.
+ * The state of two recordings at the same offset from their starts. Instances are immutable.
  *
- * @param first that instant, by the clocks of the first
- * @param second by the clocks of the second
- * @param keys every key that was there in either, by name
+ * @param first that instant by the clocks of the first recording
+ * @param second that instant by the clocks of the second recording
+ * @param keys every key that exists in either recording at that instant, sorted by name
  */
 public record AlignedMoment(Instants first, Instants second, List<KeyPair> keys) {}

@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Two recordings side by side, aligned from their beginnings: their figures over the whole, and their keys at any distance from
- * there. It reads from the files until it is closed. Used by one thread at a time.
+ * Compares two recordings that are aligned at their starts. It provides their totals, and their keys at any offset from
+ * the start. The files stay open until it is closed. This class is not thread-safe.
  */
 public final class Comparison implements AutoCloseable {
     private final Recording first;
@@ -37,9 +37,9 @@ public final class Comparison implements AutoCloseable {
     }
 
     /**
-     * Opens both and reads all of them.
+     * Opens both recordings and reads them completely.
      *
-     * @throws io.ticketing.app.recording.NoRecording if one is none that can be read
+     * @throws io.ticketing.app.recording.NoRecording if a file is not a readable recording
      * @throws IOException if a file cannot be read
      */
     public static Comparison open(Path first, Path second) throws IOException {
@@ -61,30 +61,31 @@ public final class Comparison implements AutoCloseable {
         }
     }
 
-    /** The first one, counted. */
+    /** Returns the totals of the first recording. */
     public RecordingTotals first() {
         return firstWhole;
     }
 
-    /** The second one, counted. */
+    /** Returns the totals of the second recording. */
     public RecordingTotals second() {
         return secondWhole;
     }
 
-    /** What is wrong with the second one's file. */
+    /** Returns the defects found in the second recording's file. */
     public List<Flaw> flawsOfSecond() {
         return second.flaws();
     }
 
-    /** The figures of every key that something happened to in either. */
+    /** Returns the totals of every key that has events in either recording. */
     public List<KeyFigures> figures() {
         return KeyFigures.of(firstWhole, secondWhole);
     }
 
     /**
-     * Both so long after their beginnings. A recording that has ended by then is taken at its end.
+     * Returns the state of both recordings at this offset from their starts. For a recording that is shorter, its final
+     * state is used.
      *
-     * @throws UncheckedIOException if a file cannot be read any more
+     * @throws UncheckedIOException if a file can no longer be read
      */
     public AlignedMoment after(long offsetNanos) {
         long firstNanos = instantIn(first, offsetNanos);
@@ -102,7 +103,10 @@ public final class Comparison implements AutoCloseable {
                 keys);
     }
 
-    /** The files that do not tell how the keys stood so long after their beginnings: they have ended, or saw nothing of the server. */
+    /**
+     * Returns the files that do not show the keys at this offset, because the recording had ended or was not receiving
+     * data from the server.
+     */
     public List<Path> blindAfter(long offsetNanos) {
         List<Path> blind = new ArrayList<>();
         if (!firstKeys.isSeenAt(first.startNanos() + offsetNanos)) {

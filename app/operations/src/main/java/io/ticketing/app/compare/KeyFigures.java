@@ -6,9 +6,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The figures of a key in two recordings. */
+/** The totals of one key in two recordings. */
 public record KeyFigures(Key key, Totals first, Totals second) {
-    /** Of every key that something happened to in either, and whose figures both know; first those whose waits differ most, then those with other counts. */
+    /**
+     * Returns the totals of every key that has events in either recording and whose totals are known in both. The keys
+     * whose waits differ most come first; ties are ordered by the difference in their counts.
+     */
     public static List<KeyFigures> of(RecordingTotals first, RecordingTotals second) {
         return Stream.concat(first.byKey().keySet().stream(), second.byKey().keySet().stream())
                 .distinct()

@@ -7,21 +7,23 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** A key at the same distance from the beginnings of two recordings; empty where it was not there. */
+/**
+ * The state of a key in two recordings at the same offset from their starts. A side is empty if the key did not exist
+ * there.
+ */
 public record KeyPair(Key key, Optional<ObservedKey> first, Optional<ObservedKey> second) {
-    /** What may differ. */
+    /** A way in which the two states can differ. */
     public enum Difference {
-        /** It was there in one of them alone. */
+        /** The key exists in only one of the recordings. */
         THERE,
-        /** Held, expired or free. */
+        /** The recordings disagree on whether the key is held, expired or free. */
         STATE,
-        /** Held with another fencing token. */
+        /** The fencing tokens differ. */
         TOKEN,
-        /** More or fewer waited. */
+        /** The numbers of waiters differ. */
         WAITERS
     }
 
-    /** In what they differ. */
     public Set<Difference> differences() {
         if (first.isEmpty() || second.isEmpty()) {
             return EnumSet.of(Difference.THERE);

@@ -13,26 +13,27 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * All that happened in a recording, counted. What the server told of the time before it does not count. Immutable.
+ * The totals of a whole recording. Events that the server reported from before the start of the recording are not
+ * counted. Instances are immutable.
  *
- * @param events that were seen
- * @param missed events that were not
- * @param leftOut events of keys that are in no figures but those of all, since there are too many keys
+ * @param events the number of events that were seen
+ * @param missed the number of events that were missed
+ * @param leftOut the number of events that are counted only in {@code all}, because there were too many keys
  */
 public record RecordingTotals(
         Path file, long lengthNanos, long events, long missed, Totals all, Map<Key, Totals> byKey, long leftOut) {
-    /** So many have figures of their own: the first that something happens to. */
+    /** The maximum number of keys with totals of their own. The first keys that have an event get them. */
     public static final int MOST_KEYS = 10_000;
 
-    /** Whether its figures of this key are known, if only to be none. */
+    /** Returns whether the totals of this key are known, even if they are all zero. */
     boolean knows(Key key) {
         return leftOut == 0 || byKey.containsKey(key);
     }
 
     /**
-     * Reads all of it.
+     * Reads the whole recording and returns its totals.
      *
-     * @throws java.io.UncheckedIOException if the file cannot be read any more
+     * @throws java.io.UncheckedIOException if the file can no longer be read
      */
     public static RecordingTotals of(Recording recording) {
         long lengthNanos = recording.endNanos() - recording.startNanos();
@@ -43,7 +44,7 @@ public record RecordingTotals(
         return count.of(recording.path(), lengthNanos);
     }
 
-    /** What has been counted so far. */
+    /** Accumulates the totals while the recording is read. */
     private static final class Count {
         private final long startNanos;
         private final EventCounts all = new EventCounts();
@@ -56,7 +57,10 @@ public record RecordingTotals(
             this.startNanos = startNanos;
         }
 
-        /** What is missing happened before the first event that is there. */
+        /**
+         * Counts one step. The missed events of a step happened before its first event, so they count only if that
+         * event is within the recording.
+         */
         void add(Changes changes) {
             if (changes.events().isEmpty() || isSinceStart(changes.events().getFirst())) {
                 missed += changes.missedEvents();

@@ -1,4 +1,4 @@
-/** What differs between two recordings, aligned from their beginnings. */
+/** Compares two recordings that are aligned at their starts. */
 @NullMarked
 package io.ticketing.app.compare;
 

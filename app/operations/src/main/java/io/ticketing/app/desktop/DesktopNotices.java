@@ -1,15 +1,15 @@
 package io.ticketing.app.desktop;
 
-/** Notices of the desktop, which are seen whatever window is in front. */
+/** Shows desktop notifications, which are visible whichever window is in front. */
 @FunctionalInterface
 public interface DesktopNotices {
-    /** A desktop without any. */
+    /** An implementation for desktops without notifications. It always runs the fallback. */
     DesktopNotices NONE = (_, _, otherwise) -> otherwise.run();
 
     /**
-     * Shows a notice; returns at once.
+     * Shows a notification and returns at once.
      *
-     * @param otherwise run on the JavaFX thread if the desktop cannot show it
+     * @param otherwise the fallback, which is run on the JavaFX thread if the desktop cannot show the notification
      */
     void offer(String title, String text, Runnable otherwise);
 }

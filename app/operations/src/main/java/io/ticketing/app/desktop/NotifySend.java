@@ -7,18 +7,22 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Notices of the Linux desktops, by their own command. Where it is missing, or nobody on the desktop shows notices, they are
- * handed back. Safe for any thread.
+ * Shows notifications on Linux desktops with the {@code notify-send} command. If the command is missing or no
+ * notification service is running, the fallback is run. This class is thread-safe.
  */
 public final class NotifySend implements DesktopNotices {
     private static final String COMMAND = "notify-send";
-    /** Where no desktop listens, the command waits for one. */
+    /** The timeout for the command, which blocks if no notification service is running. */
     private static final long PATIENCE_SECONDS = 3;
 
     private final String command;
     private final Executor fx;
 
-    /** @param fx runs what is to be done instead on the JavaFX thread */
+    /**
+     * Creates an instance.
+     *
+     * @param fx runs the fallback on the JavaFX thread
+     */
     public NotifySend(Executor fx) {
         this(COMMAND, fx);
     }
@@ -39,7 +43,8 @@ public final class NotifySend implements DesktopNotices {
 
     private boolean isShown(String title, String text) {
         try {
-            // Desktops read markup in a text, and the command before them reads escapes; the name of a key is neither.
+            // The desktop interprets markup and notify-send interprets backslashes. Escape both, so that a key is shown
+            // literally.
             String body = Markup.escaped(text).replace("\\", "\\\\");
             Process process = new ProcessBuilder(
                             List.of(command, "--app-name=Ticketing", "--icon=ticketing", "--", title, body))

@@ -1,4 +1,4 @@
-/** What the console says outside its own window. */
+/** Shows the console's notifications on the desktop, outside its window. */
 @NullMarked
 package io.ticketing.app.desktop;
 

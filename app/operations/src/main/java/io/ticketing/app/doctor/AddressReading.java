@@ -4,13 +4,13 @@ import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
 import java.util.Optional;
 
-/** Reads an address that a server is to be found at. */
+/** Parses the server address that the user gave, as the first of the doctor's checks. */
 final class AddressReading {
     static final String STEP = "address";
 
     private AddressReading() {}
 
-    /** The address, or empty after a step that failed. */
+    /** Returns the address. If the text is invalid, records a failed check and returns empty. */
     static Optional<HostPort> read(String text, DiagnosisBuilder diagnosis) {
         try {
             return usable(text, AddressText.toConnect(text, HostPort.DEFAULT), diagnosis);

@@ -7,19 +7,22 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Whether nodes say the same of who leads, and hold the same state. Immutable.
+ * Compares what the nodes of a cluster report about their leader and their state. Instances are immutable.
  *
- * @param nodes what each says, of one moment as nearly as can be had
+ * @param nodes the statistics of each node, taken as close together in time as possible
  */
 record Agreement(List<AddressedFigures> nodes) {
-    /** A node's figures, and the address that it was asked at. */
+    /** A node's statistics, and the address at which the node was queried. */
     record AddressedFigures(String address, NodeFigures figures) {}
 
     Agreement {
         nodes = List.copyOf(nodes);
     }
 
-    /** Whether all name one leader in one term: one of them that says so itself, or a node that could not be asked. */
+    /**
+     * Returns whether all nodes name the same leader in the same term. The leader must confirm its role, unless it is a
+     * node that could not be queried.
+     */
     boolean isOnLeader() {
         return (leaders() == 1 || allFollow())
                 && allSayTheSame(NodeFigures::getLeaderSlot)
@@ -47,7 +50,7 @@ record Agreement(List<AddressedFigures> nodes) {
                 .count();
     }
 
-    /** Each node's word on who leads. */
+    /** Describes which leader the nodes report. */
     String leaderWords() {
         return isOnLeader()
                 ? "slot " + nodes.getFirst().figures().getLeaderSlot() + " leads in term "
@@ -61,7 +64,7 @@ record Agreement(List<AddressedFigures> nodes) {
         return said.address() + " says that " + leader + " in term " + figures.getTerm();
     }
 
-    /** Whether nodes with the same index have different checksums, which must never be. */
+    /** Returns whether nodes with the same applied index have different checksums, which must never happen. */
     boolean isDiverged() {
         return nodes.stream()
                 .collect(Collectors.groupingBy(
@@ -72,14 +75,17 @@ record Agreement(List<AddressedFigures> nodes) {
                 .anyMatch(checksums -> checksums.size() > 1);
     }
 
-    /** How far each is. */
+    /** Describes the applied index of each node. */
     String indexWords() {
         return nodes.stream()
                 .map(said -> said.address() + " at " + said.figures().getAppliedIndex())
                 .collect(Collectors.joining(", "));
     }
 
-    /** Whether {@link #isDiverged} has anything to compare; under load no two may be at one index. */
+    /**
+     * Returns whether two nodes have the same applied index, so that {@link #isDiverged} has something to compare.
+     * Under load, all indexes may differ.
+     */
     boolean hasSharedIndex() {
         return nodes.stream()
                         .map(said -> said.figures().getAppliedIndex())
@@ -88,7 +94,7 @@ record Agreement(List<AddressedFigures> nodes) {
                 < nodes.size();
     }
 
-    /** By how many entries the last is behind the first. */
+    /** Returns by how many log entries the slowest node is behind the fastest. */
     long lag() {
         var indexes = nodes.stream()
                 .mapToLong(said -> said.figures().getAppliedIndex())

@@ -1,10 +1,10 @@
 package io.ticketing.app.doctor;
 
 /**
- * One thing that was looked at.
+ * The result of one of the doctor's checks.
  *
- * @param name what, in a word or two
- * @param detail what was found, for people
- * @param advice the next move, or empty where there is none to make or the detail names it
+ * @param name the name of the check, in a word or two
+ * @param detail what the check found, as text for the user
+ * @param advice the next step; empty if none is needed or the detail already contains it
  */
 public record CheckResult(String name, CheckStatus verdict, String detail, String advice) {}

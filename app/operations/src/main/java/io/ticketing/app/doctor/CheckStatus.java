@@ -1,13 +1,13 @@
 package io.ticketing.app.doctor;
 
-/** What became of a step. */
+/** The outcome of a check. */
 public enum CheckStatus {
-    /** As it should be. */
+    /** The check found no problem. */
     PASSED,
-    /** It works, and somebody should look at it. */
+    /** The server can be used, but something needs attention. */
     WARNED,
-    /** It does not work. */
+    /** The check found a problem that prevents normal use. */
     FAILED,
-    /** Not looked at: nobody asked for it, or a step before it failed. */
+    /** The check was not run, because it was not requested or an earlier check failed. */
     SKIPPED
 }

@@ -14,7 +14,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Speaks to a server as clients do: which wire it has, whether it takes the token, whether and how fast it answers. */
+/**
+ * Connects to a server's client port as a client would. It checks the wire version, whether the token is accepted, and
+ * whether and how fast the server replies.
+ */
 final class ClientPortChecks {
     private static final String WIRE = "wire";
     private static final String AUTHENTICATION = "authentication";
@@ -30,7 +33,7 @@ final class ClientPortChecks {
         this.diagnosis = diagnosis;
     }
 
-    /** Whether it is a Ticketing server at all. */
+    /** Runs the checks and returns whether the port belongs to a Ticketing server. */
     boolean speak() throws InterruptedException {
         CompletableFuture<ConnectionState> settled = new CompletableFuture<>();
         ClientOptions options = HarmlessRequests.options(request, ClientOptions.to(address))
@@ -106,7 +109,10 @@ final class ClientPortChecks {
         return true;
     }
 
-    /** Wire 0.4 names the leader by its slot, which means nothing without the list of all nodes. */
+    /**
+     * Skips the test requests for a cluster node on wire 0.4. That wire identifies the leader by its slot, which a
+     * client can follow only with the list of all nodes.
+     */
     private void leaveToCluster() {
         if (request.addresses().size() > 1) {
             diagnosis.skipped(REQUESTS, "asked of the cluster as a whole");
@@ -124,7 +130,9 @@ final class ClientPortChecks {
                 request.clientToken().isNone() ? "the server wants no client token" : "the client token is accepted");
     }
 
-    /** On wire 0.3 only the first answer tells that the token was accepted. */
+    /**
+     * Records the result of the test requests. On wire 0.3, only the first reply shows whether the token was accepted.
+     */
     private void judge(HarmlessRequests.Answer answer, WireVersion wire) {
         Optional<Refusal> refusal = answer.refusal();
         if (refusal.filter(ClientPortChecks::isAboutTheToken).isPresent()) {

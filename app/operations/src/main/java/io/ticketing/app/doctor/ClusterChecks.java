@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What only all nodes of a cluster together can tell. */
+/** Runs the checks that compare all nodes of a cluster. */
 final class ClusterChecks {
     private static final String LEADER = "leader";
     private static final String STATE = "state";
@@ -21,7 +21,11 @@ final class ClusterChecks {
     private final List<HostPort> addresses;
     private final DiagnosisBuilder diagnosis = new DiagnosisBuilder(Diagnosis.CLUSTER);
 
-    /** @param nodes whose addresses can be read */
+    /**
+     * Creates the checks.
+     *
+     * @param nodes the examined nodes, all of which must have valid addresses
+     */
     ClusterChecks(DoctorRequest request, List<ExaminedServer> nodes) {
         this.request = request;
         this.nodes = nodes;
@@ -58,7 +62,9 @@ final class ClusterChecks {
         compareReplicas(agreement);
     }
 
-    /** During an election nodes differ for a moment. */
+    /**
+     * Queries the nodes until they agree on a leader or the timeout ends. Nodes disagree briefly during an election.
+     */
     private Agreement agreement() throws InterruptedException {
         long end = System.nanoTime() + request.patience().toNanos();
         Agreement agreement = askAll();
@@ -97,7 +103,7 @@ final class ClusterChecks {
         }
     }
 
-    /** With all addresses, as applications do. */
+    /** Sends test requests through a client that knows all addresses, as applications do. */
     private void askAsAClient() throws InterruptedException {
         ClientOptions options = HarmlessRequests.options(
                 request, ClientOptions.to(addresses.getFirst()).withAddresses(addresses));

@@ -3,25 +3,24 @@ package io.ticketing.app.doctor;
 import java.util.List;
 
 /**
- * All steps of one server, or of a cluster as a whole. Immutable.
+ * The results of all checks for one server, or for a cluster as a whole. Instances are immutable.
  *
- * @param subject the address as it was written, or "cluster"
+ * @param subject the address as the user wrote it, or "cluster"
  */
 public record Diagnosis(String subject, List<CheckResult> steps) {
-    /** The subject of what concerns all nodes. */
+    /** The subject of the checks that concern all nodes. */
     public static final String CLUSTER = "cluster";
 
-    /** Copies the list. */
     public Diagnosis {
         steps = List.copyOf(steps);
     }
 
-    /** How many steps came to this. */
+    /** Returns how many checks had this outcome. */
     public long count(CheckStatus verdict) {
         return steps.stream().filter(step -> step.verdict() == verdict).count();
     }
 
-    /** Whether the address itself cannot be one. */
+    /** Returns whether the address could not be parsed. */
     public boolean isWrongAddress() {
         return steps.getFirst().name().equals(AddressReading.STEP)
                 && steps.getFirst().verdict() == CheckStatus.FAILED;

@@ -3,7 +3,7 @@ package io.ticketing.app.doctor;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes down the steps of one subject in their order. Used by one thread. */
+/** Collects the check results for one subject, in order. This class is not thread-safe. */
 final class DiagnosisBuilder {
     private final String subject;
     private final List<CheckResult> steps = new ArrayList<>();

@@ -12,18 +12,27 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 
-/** Looks at all that a question names, at once, and then at what they say of each other. */
+/**
+ * Checks all servers of a request in parallel, and then checks whether the nodes of a cluster agree with each other.
+ */
 public final class Doctor {
     private final DoctorRequest request;
     private final InstantSource wall;
 
-    /** @param wall for the ends of certificates */
+    /**
+     * Creates a doctor for one request.
+     *
+     * @param wall the clock against which the expiry of certificates is checked
+     */
     public Doctor(DoctorRequest request, InstantSource wall) {
         this.request = request;
         this.wall = wall;
     }
 
-    /** One for each address in their order, and of a cluster one for all together. Changes nothing at the servers. */
+    /**
+     * Returns one report for each address, in order, and for a cluster one more report about all nodes together. The
+     * checks change nothing on the servers.
+     */
     public List<Diagnosis> examine() throws InterruptedException {
         List<ExaminedServer> nodes = examineEach();
         try {
@@ -54,7 +63,7 @@ public final class Doctor {
         }
     }
 
-    /** All steps of the server at this index, in the order in which one needs the other. */
+    /** Runs all checks for the server at this index. Each check depends on the ones before it. */
     private ExaminedServer examine(int index) throws InterruptedException {
         String text = request.addresses().get(index);
         DiagnosisBuilder diagnosis = new DiagnosisBuilder(text);

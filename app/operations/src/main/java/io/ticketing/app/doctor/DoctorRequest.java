@@ -10,11 +10,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What to look at, and with what.
+ * The servers that the doctor checks, and the credentials that it uses.
  *
- * @param addresses of a server, or of all nodes of a cluster in slot order, as they were written; at least one
- * @param observers the observer port of each, or empty for the client ports + 100
- * @param patience for each step that waits for the network
+ * @param addresses the address of a server, or those of all nodes of a cluster in slot order, as the user wrote them;
+ *     at least one
+ * @param observers the observer address of each server, or an empty list to use each client port + 100
+ * @param patience the timeout of each check that waits for the network
  */
 public record DoctorRequest(
         List<String> addresses,
@@ -24,16 +25,15 @@ public record DoctorRequest(
         Optional<IdentityFingerprint> identity,
         ClientTls tls,
         Duration patience) {
-    /** Copies the lists. */
     public DoctorRequest {
         addresses = List.copyOf(addresses);
         observers = List.copyOf(observers);
     }
 
     /**
-     * The addresses as they are read: where a port was left out it is the usual one.
+     * Returns the parsed client addresses. An address without a port gets the default port.
      *
-     * @throws IllegalArgumentException if one cannot be read
+     * @throws IllegalArgumentException if an address is invalid
      */
     List<HostPort> clients() {
         return addresses.stream()

@@ -3,9 +3,9 @@ package io.ticketing.app.doctor;
 import java.util.Optional;
 
 /**
- * A server that was looked at.
+ * A server whose checks have been run.
  *
- * @param look goes on until closed, for what only several nodes together can tell
+ * @param look the connection to its observer port, which stays open for the cluster checks until this record is closed
  */
 record ExaminedServer(String address, Diagnosis findings, Optional<ObserverProbe> look) implements AutoCloseable {
     @Override

@@ -16,7 +16,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Requests that change nothing: releases of a key that nobody has, which a server answers with N. */
+/**
+ * Sends test requests that change nothing. Each is a release of a key that no client holds, to which a server replies N
+ * (not the current token).
+ */
 final class HarmlessRequests {
     private static final int TRIES = 5;
     private static final double NANOS_PER_MILLI = 1e6;
@@ -29,7 +32,7 @@ final class HarmlessRequests {
         this.patience = patience;
     }
 
-    /** With what the question says of tokens, TLS and times. */
+    /** Returns the client options with the request's tokens, TLS settings and timeout. */
     static ClientOptions options(DoctorRequest request, ClientOptions base) {
         return new ClientOptions(
                 base.addresses(),
@@ -47,9 +50,9 @@ final class HarmlessRequests {
     }
 
     /**
-     * How the last one ended, and how long those took that were answered.
+     * The outcome of the last test request, and the latency of those that were answered.
      *
-     * @param nanos of the answered ones
+     * @param nanos the round-trip times of the answered requests
      */
     record Answer(ReleaseOutcome outcome, LongSummaryStatistics nanos) {
         Optional<Refusal> refusal() {
@@ -77,7 +80,7 @@ final class HarmlessRequests {
         }
     }
 
-    /** Asks some times, one after the other, until one is not answered as it should. */
+    /** Sends several requests one after another, and stops at the first unexpected outcome. */
     Answer ask() throws InterruptedException {
         LongSummaryStatistics nanos = new LongSummaryStatistics();
         ReleaseOutcome outcome = new ReleaseOutcome.Unknown("Nothing was asked.");
@@ -96,7 +99,7 @@ final class HarmlessRequests {
         return release(client, newKey(), patience);
     }
 
-    /** A key that nobody holds. */
+    /** Returns a random key that no client holds. */
     static Key newKey() {
         return Key.of("ticketing-doctor:" + UUID.randomUUID());
     }

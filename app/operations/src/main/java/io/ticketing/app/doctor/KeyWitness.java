@@ -19,7 +19,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Watches an observer port for an event of one key, until it is closed. Its signals come on a thread of their own. */
+/**
+ * Watches an observer port for an event about one key, until it is closed. The observer's signals arrive on a separate
+ * thread.
+ */
 final class KeyWitness implements AutoCloseable {
     private static final int FIGURES_EVERY_MILLIS = 100;
 
@@ -31,7 +34,11 @@ final class KeyWitness implements AutoCloseable {
     private volatile @Nullable NodeFigures figures;
     private volatile boolean hasGap;
 
-    /** @param seen counted down at the key's first event */
+    /**
+     * Connects to the observer port.
+     *
+     * @param seen counted down when the first event about the key arrives
+     */
     KeyWitness(ObserverOptions options, Key key, CountDownLatch seen) {
         this.key = key;
         this.seen = seen;
@@ -81,7 +88,10 @@ final class KeyWitness implements AutoCloseable {
         }
     }
 
-    /** Waits for the first figures, which show that the subscription stands; empty if they do not come in time. */
+    /**
+     * Waits for the first statistics, which show that the subscription is active, and returns the server's welcome
+     * message. Returns empty if they do not arrive in time.
+     */
     Optional<Welcome> awaitWelcome(Duration patience) throws InterruptedException {
         if (!settled.await(patience.toMillis(), TimeUnit.MILLISECONDS)) {
             hasGap = true;
@@ -93,12 +103,15 @@ final class KeyWitness implements AutoCloseable {
         return Objects.requireNonNullElse(figures, NodeFigures.getDefaultInstance());
     }
 
-    /** Whether the server has served the requests all the while, and has reported every event. */
+    /** Returns whether the server was serving requests the whole time and reported every event. */
     boolean hasSeenEverything() {
         return !hasGap && (figures().getRole() == Role.ROLE_SINGLE || figures().getRole() == Role.ROLE_LEADER);
     }
 
-    /** Behind a tunnel, the address that a follower gives for its leader may lead to some other server. */
+    /**
+     * Returns whether the watched server belongs to the same cluster as the other welcome message. Behind a tunnel, the
+     * leader address that a follower reports may lead to an unrelated server.
+     */
     boolean isOfClusterOf(Welcome other) {
         Welcome own = welcome;
         return own != null && listeners(own).equals(listeners(other));

@@ -12,10 +12,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Whether nodes are those of one cluster, and were named as they name each other. Pure.
+ * Checks that the nodes belong to one cluster and that the user's addresses match the cluster's configuration. It
+ * performs no I/O.
  *
- * @param welcomes of the nodes that can be observed
- * @param given the client addresses that were named, in their order
+ * @param welcomes the welcome messages of the nodes whose observer port responded
+ * @param given the client addresses that the user gave, in order
  */
 record NodeListCheck(List<Welcome> welcomes, List<HostPort> given) {
     private static final String STEP = "members";
@@ -36,7 +37,7 @@ record NodeListCheck(List<Welcome> welcomes, List<HostPort> given) {
         return welcomes.stream().map(welcome -> lists(welcome).toString()).collect(Collectors.joining(" against "));
     }
 
-    /** The client addresses in slot order, by wire. */
+    /** Returns the client addresses in slot order for each wire version. */
     private static Map<String, List<String>> lists(Welcome welcome) {
         Map<String, List<String>> lists = new TreeMap<>();
         for (NodeAddress node : welcome.getNodesList()) {

@@ -11,7 +11,10 @@ import io.ticketing.protocol.KeyText;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Looks at a server through its observer port: its version, what it is, and its clock. */
+/**
+ * Checks a server through its observer port: its version, its mode, its clock, and whether both ports belong to the
+ * same server.
+ */
 final class ObserverChecks {
     private static final String OBSERVER = "observer";
     private static final String CLOCK = "clock";
@@ -27,7 +30,10 @@ final class ObserverChecks {
         this.diagnosis = diagnosis;
     }
 
-    /** The look goes on, for the caller to close; empty if there is nothing to see. */
+    /**
+     * Runs the checks and returns the open connection, which the caller must close. Returns empty if the observer port
+     * cannot be used.
+     */
     Optional<ObserverProbe> look(HostPort client, Optional<String> named) throws InterruptedException {
         Optional<HostPort> address = addressOf(client, named);
         if (address.isEmpty()) {
@@ -65,7 +71,10 @@ final class ObserverChecks {
                                 : "single mode"));
     }
 
-    /** A server need not have an observer port, nor one that is open to all machines: no failure unless it was named. */
+    /**
+     * Records that the observer port could not be used. A closed port is only a warning unless the user named it,
+     * because a server need not have an observer port or expose it to other machines.
+     */
     private void turnedAway(HostPort address, boolean isNamed, String sentence) {
         if (!isNamed && PortProbe.of(address, request.patience()) instanceof PortProbe.Closed) {
             diagnosis.warned(

@@ -17,7 +17,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/** A look at one server's observer port, until closed. Its signals come on a thread of their own. */
+/**
+ * A connection to one server's observer port, open until this probe is closed. The observer's signals arrive on a
+ * separate thread.
+ */
 final class ObserverProbe implements AutoCloseable {
     private static final Duration PING_EVERY = Duration.ofMillis(100);
     private static final int FIGURES_EVERY_MILLIS = 100;
@@ -73,22 +76,25 @@ final class ObserverProbe implements AutoCloseable {
         }
     }
 
-    /** Why the server does not let us look, or empty if it does; not to be in time is a reason too. */
+    /** Returns why the observer connection failed or timed out, or empty if the server accepted it. */
     Optional<String> refusal() throws InterruptedException {
         return within(greeted, patience.multipliedBy(2)).orElseGet(() -> Optional.of("No welcome came."));
     }
 
-    /** Whether it answers as an observer port, with a welcome or a refusal. */
+    /** Returns whether the port responds as an observer port does, with either a welcome or a refusal. */
     boolean isObserverPort() throws InterruptedException {
         return refusal().isEmpty() || session.hasAnswered();
     }
 
-    /** The welcome, where there is one already. */
+    /** Returns the server's welcome message if it has already arrived. */
     Optional<Welcome> known() {
         return Optional.ofNullable(welcome);
     }
 
-    /** With the clock offset of the best round trip. */
+    /**
+     * Waits for a few pings and returns the measurement, which has the clock offset of the best round trip. Returns
+     * empty on a timeout.
+     */
     Optional<ObserverSignal.RoundTrip> trip() throws InterruptedException {
         return within(measured, patience);
     }
@@ -101,7 +107,7 @@ final class ObserverProbe implements AutoCloseable {
         }
     }
 
-    /** The newest, waiting for the first. */
+    /** Returns the latest statistics, and waits for them if none have arrived yet. */
     Optional<NodeFigures> figures() throws InterruptedException {
         return within(described, patience).map(first -> figures == null ? first : figures);
     }

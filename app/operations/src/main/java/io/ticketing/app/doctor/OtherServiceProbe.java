@@ -13,7 +13,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
-/** Speaks to a server that says nothing by itself as the clients of other servers do, to tell what it is. */
+/** Identifies a service that sends no greeting, by trying HTTP, TLS and the observer protocol in turn. */
 final class OtherServiceProbe {
     private static final byte[] WEB_REQUEST =
             "GET / HTTP/1.0\r\nConnection: close\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
@@ -27,7 +27,7 @@ final class OtherServiceProbe {
         this.request = request;
     }
 
-    /** What it is and where to go instead, or empty if that does not show. */
+    /** Returns what the service is and how to connect instead, or an empty string if it cannot be identified. */
     String advice() throws InterruptedException {
         if (isWebServer()) {
             return "It is a web server. Name the server's client port.";
@@ -63,7 +63,7 @@ final class OtherServiceProbe {
         });
     }
 
-    /** A certificate that is not trusted is a sign of TLS as good as one that is. */
+    /** Returns whether the port uses TLS. An untrusted certificate proves that just as well as a trusted one. */
     private boolean speaksTls() {
         try (SSLSocket socket = (SSLSocket) dial(SSLSocketFactory.getDefault())) {
             socket.startHandshake();

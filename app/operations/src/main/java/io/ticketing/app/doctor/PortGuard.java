@@ -16,9 +16,10 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Keeps the console from showing one server's locks under another's name. Whenever a node that the operator named welcomes the
- * console and does not name both of its ports, {@link PortPairing} checks them. If they differ, the store drops what it has shown.
- * Listens on the state thread.
+ * Prevents the console from showing one server's locks under another server's name. When the console connects to a node
+ * that the operator configured, and the node's welcome message does not confirm both ports, {@link PortPairing} checks
+ * the ports. If they belong to different servers, the store discards what it has shown. This listener runs on the state
+ * thread.
  */
 public final class PortGuard implements Store.Listener {
     private final Store store;
@@ -26,18 +27,20 @@ public final class PortGuard implements Store.Listener {
     private final Executor worker;
     private final Consumer<Problem> notices;
 
-    /** By endpoint, the id of the server that was checked there last. */
+    /** The id of the server that was last checked at each endpoint. */
     private final Map<Endpoint, String> checked = new HashMap<>();
 
-    /** Sends the request that shows whether both ports are of one server. It may block. */
+    /** Sends the request that shows whether both ports belong to one server. It may block. */
     @FunctionalInterface
     public interface Check {
         PortPairing.Verdict of(Target target, Endpoint endpoint) throws InterruptedException;
     }
 
     /**
+     * Creates a guard.
+     *
      * @param worker runs the checks
-     * @param notices told, on the state thread, of a read-only server whose ports are in doubt
+     * @param notices receives a notice, on the state thread, if the ports of a read-only server cannot be verified
      */
     public PortGuard(Store store, Check check, Executor worker, Consumer<Problem> notices) {
         this.store = store;
@@ -51,7 +54,8 @@ public final class PortGuard implements Store.Listener {
         if (changes.newServer() && changes.replaceAll()) {
             checked.clear();
         }
-        // Once the keys are live, the marks of a cluster's other nodes are on the target, too.
+        // Wait until the keys are live: by then the target also has the read-only and production marks of the cluster's
+        // other nodes.
         if (state.target().isPresent() && !state.sandbox() && state.link().isLive()) {
             for (NodeState node : state.nodes().all()) {
                 if (!node.told() && node.isLive()) {

@@ -26,31 +26,35 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Finds out whether a client port and an observer port belong to one server, or to one cluster. Addresses cannot tell, because
- * tunnels and containers change them. So a release that changes nothing is sent to the client port, and must appear among the
- * observer's events. Servers of every release answer it. Any thread; {@link #check} blocks for some seconds at most.
+ * Determines whether a client port and an observer port belong to the same server or cluster. The addresses do not show
+ * this, because tunnels and containers change them. Instead, a release that changes nothing is sent to the client port,
+ * and must then appear among the observer's events. All server versions answer such a release.
+ *
+ * <p>This class is thread-safe. {@link #check} blocks for at most a few seconds.
  */
 public final class PortPairing {
 
-    /** Longer than a busy server's events can lag behind before they are reported as missed. */
+    /** How long to wait for the event. A busy server reports events as missed before they lag this far behind. */
     private static final Duration EVENT_PATIENCE = Duration.ofSeconds(3);
 
     private final ClientOptions client;
     private final Function<HostPort, ObserverOptions> observers;
     private final Duration patience;
 
-    /** What the check showed. */
+    /** The result of the check. */
     public enum Verdict {
         SAME,
         DIFFERENT,
-        /** A port did not answer as needed, so that nothing is known. */
+        /** A port did not respond as expected, so the check has no result. */
         UNKNOWN
     }
 
     /**
-     * @param client how the client port is reached; its addresses are not used
-     * @param observers how an observer port is reached
-     * @param patience for each answer
+     * Creates a check.
+     *
+     * @param client the options for connecting to the client port; their addresses are ignored
+     * @param observers returns the options for connecting to an observer port
+     * @param patience the timeout for each reply
      */
     public PortPairing(ClientOptions client, Function<HostPort, ObserverOptions> observers, Duration patience) {
         this.client = client;
@@ -58,7 +62,7 @@ public final class PortPairing {
         this.patience = patience;
     }
 
-    /** A check with the tokens and the TLS of this target. */
+    /** Creates a check that uses this target's tokens and TLS settings. */
     public static PortPairing of(Target target, Optional<IdentityFingerprint> identity) {
         return new PortPairing(
                 target.clientOptions().withIdentity(identity),
@@ -66,7 +70,10 @@ public final class PortPairing {
                 Duration.ofSeconds(2));
     }
 
-    /** Whether the server's welcome names both ports as they were given, on one host, so that no request is needed. */
+    /**
+     * Returns whether both ports are on one host and the server's welcome message lists both port numbers. In that case
+     * no test request is needed.
+     */
     public static boolean isNamedIn(Welcome welcome, Endpoint endpoint) {
         if (!endpoint.isOnOneHost() || welcome.getSlot() >= welcome.getNodesCount()) {
             return false;
@@ -77,17 +84,20 @@ public final class PortPairing {
                         .endsWith(":" + endpoint.client().port()));
     }
 
-    /** Says that these ports are of two servers, and what to do. */
+    /** Returns the problem which reports that these ports belong to different servers. */
     public static Problem difference(Endpoint endpoint) {
         return AppProblem.of("ports.differ", endpoint.observer(), endpoint.client());
     }
 
-    /** Says that these ports of a read-only server could not be checked. */
+    /** Returns the problem which reports that these ports of a read-only server could not be checked. */
     public static Problem doubt(Endpoint endpoint) {
         return AppProblem.of("ports.unchecked", endpoint.observer(), endpoint.client());
     }
 
-    /** What the observer port says of its server; empty if it does not answer. Sends nothing to the client port. */
+    /**
+     * Returns the welcome message of the observer port, or empty if the port does not respond. Nothing is sent to the
+     * client port.
+     */
     public Optional<Welcome> welcome(Endpoint endpoint) throws InterruptedException {
         try (KeyWitness witness = new KeyWitness(
                 observers.apply(endpoint.observer()), HarmlessRequests.newKey(), new CountDownLatch(1))) {
@@ -95,7 +105,10 @@ public final class PortPairing {
         }
     }
 
-    /** Sends one request to the client port. The caller must know that the server is not read-only. */
+    /**
+     * Runs the check, which sends one request to the client port. The caller must make sure that the server is not
+     * marked read-only.
+     */
     public Verdict check(Endpoint endpoint) throws InterruptedException {
         Key key = HarmlessRequests.newKey();
         CountDownLatch seen = new CountDownLatch(1);
@@ -106,7 +119,7 @@ public final class PortPairing {
             if (welcome.isEmpty()) {
                 return Verdict.UNKNOWN;
             }
-            // Only the leader has events, and the observer port may be that of any node.
+            // Only the leader reports events, but the observer port may belong to a follower.
             Optional<HostPort> leader =
                     otherLeader(welcome.get(), witnesses.getFirst().figures());
             if (leader.isPresent()) {
@@ -153,13 +166,16 @@ public final class PortPairing {
         };
     }
 
-    /** A follower and a welcome both name a node by the address in the cluster's configuration, whatever tunnels lead there. */
+    /**
+     * Returns whether the welcome message lists this client address. A follower's redirect and a welcome message both
+     * use the addresses from the cluster's configuration, so tunnels do not affect the comparison.
+     */
     private static boolean hasNode(Welcome welcome, HostPort client) {
         return welcome.getMode() == Mode.MODE_CLUSTER
                 && clientAddresses(welcome).contains(client);
     }
 
-    /** The client addresses of all nodes, as a welcome gives them. */
+    /** Returns the client addresses of all nodes listed in a welcome message. */
     public static List<HostPort> clientAddresses(Welcome welcome) {
         return welcome.getNodesList().stream()
                 .flatMap(node -> node.getListenersList().stream())

@@ -13,18 +13,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What came of one connection to a port, on which nothing was sent. */
+/** The result of opening a connection to a port without sending anything. */
 sealed interface PortProbe {
-    /** The connection was made to this address, in this time. */
+    /** The connection to this address succeeded and took this many nanoseconds. */
     record Open(InetSocketAddress address, long nanos) implements PortProbe {}
 
-    /** The host answers that nothing listens there. */
+    /** The host refused the connection, because nothing listens on the port. */
     record Closed() implements PortProbe {}
 
-    /** The host was not reached; the sentence says how that showed. */
+    /** The host could not be reached. The sentence describes the error. */
     record Unreachable(String sentence) implements PortProbe {}
 
-    /** Looks the host up and connects to the first of its addresses that accepts. */
+    /** Resolves the host and connects to the first of its addresses that accepts. */
     static PortProbe of(HostPort address, Duration patience) {
         try {
             return of(List.of(InetAddress.getAllByName(address.host())), address.port(), patience);
@@ -33,7 +33,7 @@ sealed interface PortProbe {
         }
     }
 
-    /** Connects to the first of a host's addresses that accepts, and waits for that. */
+    /** Connects to the first of these addresses that accepts. Blocks until the attempt has ended. */
     static PortProbe of(List<InetAddress> addresses, int port, Duration patience) {
         long start = System.nanoTime();
         try {

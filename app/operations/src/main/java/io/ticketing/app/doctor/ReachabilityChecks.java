@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
-/** The way to a server, below all that is spoken on it: its name, and a connection. */
+/** Checks the network path to a server: that its name resolves and that a TCP connection can be opened. */
 final class ReachabilityChecks {
     private static final String NAME = "name";
     private static final String CONNECTION = "connection";
@@ -27,13 +27,13 @@ final class ReachabilityChecks {
         this.diagnosis = diagnosis;
     }
 
-    /** Whether a connection comes about to any of the host's addresses. Clients try them all, too. */
+    /** Returns whether any of the host's addresses accepts a connection. Clients also try all addresses. */
     boolean isReached() throws InterruptedException {
         List<InetAddress> found = resolve();
         return !found.isEmpty() && connect(found);
     }
 
-    /** The system's look-up knows no time limit of its own. */
+    /** Resolves the host on a separate thread, because the system's resolver call has no timeout parameter. */
     private List<InetAddress> resolve() throws InterruptedException {
         FutureTask<InetAddress[]> lookUp = new FutureTask<>(() -> InetAddress.getAllByName(address.host()));
         Thread.ofVirtual().start(lookUp);

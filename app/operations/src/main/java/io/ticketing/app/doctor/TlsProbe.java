@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 
-/** A TLS handshake, and the certificates that the server shows in it. */
+/** Checks the TLS handshake and the certificates that the server presents. */
 final class TlsProbe {
     private static final String STEP = "TLS";
 
@@ -47,7 +47,7 @@ final class TlsProbe {
         this.diagnosis = diagnosis;
     }
 
-    /** Whether the server can be spoken to as was chosen. */
+    /** Returns whether a connection with the chosen TLS settings is possible. It is always true if TLS is off. */
     boolean isSecured(TlsSetup setup) throws InterruptedException {
         return switch (setup) {
             case TlsSetup.Plain _ -> {
@@ -136,7 +136,10 @@ final class TlsProbe {
         return KeyText.escaped(certificate.getSubjectX500Principal().getName());
     }
 
-    /** The handshake tells of the failure; without this it would be logged too. */
+    /**
+     * Closes the channel on an error. The handshake future already reports the error, and Netty would otherwise log it
+     * as well.
+     */
     private static final class CloseOnFailure extends ChannelInboundHandlerAdapter {
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {

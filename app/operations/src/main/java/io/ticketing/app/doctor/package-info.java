@@ -1,6 +1,6 @@
 /**
- * Finds out step by step why a server cannot be used, or that it can. Looks from outside, as any client does. Source:
- * {@code docs/troubleshooting.md}.
+ * Checks step by step whether a server can be used, and reports why not. The checks work from outside the server, as
+ * any client does. See {@code docs/troubleshooting.md}.
  */
 @NullMarked
 package io.ticketing.app.doctor;

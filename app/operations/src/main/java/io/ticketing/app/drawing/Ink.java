@@ -1,6 +1,6 @@
 package io.ticketing.app.drawing;
 
-/** What a mark is drawn with: a token of the theme, which gives it its colour. */
+/** The role of a colour in a drawing. The theme maps each role to an actual colour. */
 public enum Ink {
     SURFACE,
     TEXT,

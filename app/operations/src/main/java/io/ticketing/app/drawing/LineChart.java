@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.stream.DoubleStream;
 
 /**
- * A figure over time: a line above a shaded area, a scale from 0, clock times below, and markers for what happened. However many
- * samples there are, it draws one for every few pixels, the highest, so that no peak is lost. Times are milliseconds since 1970.
- * Immutable.
+ * A chart of a value over time: a line over a shaded area, a vertical scale from 0, clock times on the horizontal axis,
+ * and markers for events. If there are many samples, only the highest in every few pixels is drawn, so that no peak is
+ * lost. Times are in milliseconds since 1970. Instances are immutable.
  *
- * @param samples in the order of time; those outside the chart's time are left out
- * @param untilMillis after {@code fromMillis}
+ * @param samples the samples in order of time; those outside the chart's time range are dropped
+ * @param untilMillis the end of the time range, which must be after {@code fromMillis}
  */
 public record LineChart(
         List<Sample> samples, long fromMillis, long untilMillis, Ink ink, List<Marker> markers, Style style) {
@@ -28,13 +28,13 @@ public record LineChart(
     private static final double AREA_OPACITY = 0.14;
     private static final double BAR_OPACITY = 0.55;
 
-    /** The figure at a time: 0 or more, or NaN where it is not known, which leaves a gap in the line */
+    /** The value at one time. It is 0 or more, or NaN if it is unknown, which leaves a gap in the line. */
     public record Sample(long wallMillis, double value) {}
 
     /**
-     * Something that happened, as a line across the chart.
+     * An event, drawn as a vertical line across the chart.
      *
-     * @param sign one character above the line, which tells its kind without colour
+     * @param sign one character above the line, which shows the kind of event without relying on colour
      */
     public record Marker(long wallMillis, String sign, Ink ink) {}
 
@@ -42,10 +42,11 @@ public record LineChart(
     public record Reference(double value, String label) {}
 
     /**
-     * How the figure is drawn.
+     * The way in which the values are drawn.
      *
-     * @param isSeconds whether the scale has that unit, and goes down to tenths
-     * @param barMillis if above 0, each sample is a bar over so long a time before it, and there is no line
+     * @param isSeconds whether the scale is labelled in seconds, with steps down to a tenth
+     * @param barMillis if greater than 0, each sample is drawn as a bar that covers this many milliseconds before it,
+     *     instead of as a line
      */
     public record Style(boolean isSeconds, long barMillis, Optional<Reference> reference) {
         /** A line on a scale of whole numbers. */
@@ -54,7 +55,7 @@ public record LineChart(
         /** A line on a scale of seconds. */
         public static final Style SECONDS = new Style(true, 0, Optional.empty());
 
-        /** Returns this style with bars that are so long. */
+        /** Returns this style with bars that each cover this many milliseconds. */
         public Style asBars(long millis) {
             return new Style(isSeconds, millis, reference);
         }
@@ -65,12 +66,12 @@ public record LineChart(
         }
     }
 
-    /** Makes a line on a scale of whole numbers. */
+    /** Creates a line chart with a scale of whole numbers. */
     public LineChart(List<Sample> samples, long fromMillis, long untilMillis, Ink ink, List<Marker> markers) {
         this(samples, fromMillis, untilMillis, ink, markers, Style.COUNTS);
     }
 
-    /** Leaves out what lies outside the chart's time. */
+    /** Drops the samples and markers outside the chart's time range. */
     public LineChart {
         samples = samples.stream()
                 .filter(sample -> sample.wallMillis() >= fromMillis && sample.wallMillis() <= untilMillis)
@@ -80,7 +81,7 @@ public record LineChart(
                 .toList();
     }
 
-    /** Fills the sketch; one too small for a chart stays empty. */
+    /** Draws the chart over the whole area of the sketch. Draws nothing if the area is too small. */
     public void draw(Sketch sketch) {
         if (plotWidth(sketch) < sketch.em() || yOf(sketch, 0) <= yOf(sketch, 1)) {
             return;
@@ -97,13 +98,13 @@ public record LineChart(
         drawMarkers(sketch);
     }
 
-    /** The time that is drawn at this place of the sketch; beside the chart, its nearer end. */
+    /** Returns the time at this x coordinate. A coordinate outside the plot gives the nearer end of the time range. */
     public long millisAt(Sketch sketch, double x) {
         double share = Math.clamp((x - xOf(sketch, fromMillis)) / Math.max(1, plotWidth(sketch)), 0, 1);
         return fromMillis + Math.round(share * (untilMillis - fromMillis));
     }
 
-    /** The last sample until this time; NaN if there is none. */
+    /** Returns the value of the last sample at or before this time, or NaN if there is none. */
     public double valueAt(long wallMillis) {
         return samples.reversed().stream()
                 .filter(sample -> sample.wallMillis() <= wallMillis)
@@ -112,7 +113,7 @@ public record LineChart(
                 .orElse(Double.NaN);
     }
 
-    /** Round, and so is its half. */
+    /** Returns the top of the vertical scale, chosen so that both it and its half are round numbers. */
     private double topOfScale() {
         double highest = DoubleStream.concat(
                         samples.stream().mapToDouble(Sample::value),
@@ -177,7 +178,7 @@ public record LineChart(
         }
     }
 
-    /** Its label stands above the chart, where it covers nothing. */
+    /** Draws a reference line. Its label goes above the chart, where it covers nothing. */
     private void drawReference(Sketch sketch, Reference level, double top) {
         double right = xOf(sketch, untilMillis);
         drawDashes(sketch, xOf(sketch, fromMillis), right, yOf(sketch, level.value() / top));
@@ -213,7 +214,10 @@ public record LineChart(
         }
     }
 
-    /** At whole pixels, where the parts of the area meet without a seam. */
+    /**
+     * Returns the highest sample for each step of the x axis. Steps are at whole pixels, so that the strips of the
+     * shaded area join without seams.
+     */
     private Map<Long, Double> peaksByPixel(Sketch sketch) {
         Map<Long, Double> peaks = new LinkedHashMap<>();
         for (Sample sample : samples) {
@@ -223,7 +227,7 @@ public record LineChart(
         return peaks;
     }
 
-    /** Of those of a kind that would cover each other, the first stands for all. */
+    /** Draws the markers. If markers of the same kind would overlap, only the first is drawn. */
     private void drawMarkers(Sketch sketch) {
         Map<String, Double> lastXBySign = new HashMap<>();
         for (Marker marker : markers.stream()

@@ -1,23 +1,35 @@
 package io.ticketing.app.drawing;
 
-/** A part of a drawing. Places and sizes are pixels from its upper left corner. */
+/** One shape in a drawing. Positions and sizes are in pixels, measured from the drawing's top left corner. */
 public sealed interface Mark {
-    /** A filled rectangle; {@code opacity} from 0 to 1. */
+    /** A filled rectangle with an {@code opacity} from 0 to 1. */
     record Box(double x, double y, double width, double height, Ink ink, double opacity) implements Mark {}
 
-    /** The outline of a rectangle, a pixel wide. */
+    /** The outline of a rectangle, one pixel wide. */
     record Outline(double x, double y, double width, double height, Ink ink, boolean isDashed) implements Mark {}
 
-    /** A line; {@code opacity} from 0 to 1. */
+    /** A line with an {@code opacity} from 0 to 1. */
     record Line(double fromX, double fromY, double toX, double toY, Ink ink, double width, double opacity)
             implements Mark {}
 
-    /** A line of text that begins at {@code x} and whose middle is at the height {@code y}; {@code size} is its em, {@code whole} the text before it was cut. */
+    /**
+     * A line of text that starts at {@code x} and is vertically centred on {@code y}.
+     *
+     * @param size the font size
+     * @param whole the text before it was truncated
+     */
     record Text(double x, double y, String text, Ink ink, double size, String whole) implements Mark {}
 
-    /** A line of text with its middle at this place; {@code size} is its em. */
+    /**
+     * A line of text that is centred on this point.
+     *
+     * @param size the font size
+     */
     record CentredText(double x, double y, String text, Ink ink, double size, boolean isBold) implements Mark {}
 
-    /** A filled part of the circle around this place. Angles are turns, clockwise from the top; an extent of 1 is a disc. */
+    /**
+     * A filled sector of the circle around this point. Angles are fractions of a full turn, clockwise from the top, so
+     * an extent of 1 is a full disc.
+     */
     record Sector(double x, double y, double radius, double start, double extent, Ink ink) implements Mark {}
 }

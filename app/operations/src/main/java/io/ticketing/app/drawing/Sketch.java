@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A drawing in the making. Used by one thread. */
+/** A builder for a {@link Drawing}. This class is not thread-safe. */
 public final class Sketch {
-    /** The width of a letter, as far as one can say without the font. */
+    /** The approximate width of a character relative to the font size. The actual font is not known here. */
     private static final double LETTER_EMS = 0.59;
 
     private static final double HATCH = 9;
@@ -17,9 +17,9 @@ public final class Sketch {
     private final List<Mark> marks = new ArrayList<>();
 
     /**
-     * An empty one.
+     * Creates an empty builder.
      *
-     * @param em the size of its texts, in pixels
+     * @param em the font size in pixels
      */
     public Sketch(double width, double height, double em) {
         this.width = width;
@@ -27,27 +27,26 @@ public final class Sketch {
         this.em = em;
     }
 
-    /** In pixels. */
+    /** Returns the width in pixels. */
     public double width() {
         return width;
     }
 
-    /** In pixels. */
+    /** Returns the height in pixels. */
     public double height() {
         return height;
     }
 
-    /** The size of its texts, in pixels. */
+    /** Returns the font size in pixels. */
     public double em() {
         return em;
     }
 
-    /** How wide a text is, roughly. */
+    /** Returns the approximate width of a text in pixels. */
     public double widthOf(String text) {
         return text.codePointCount(0, text.length()) * LETTER_EMS * em;
     }
 
-    /** Adds a mark as it is. */
     public void add(Mark mark) {
         marks.add(mark);
     }
@@ -57,7 +56,7 @@ public final class Sketch {
         box(x, y, boxWidth, boxHeight, ink, 1);
     }
 
-    /** Adds a filled rectangle that lets this much through; 1 is nothing. */
+    /** Adds a filled rectangle with an opacity from 0 (invisible) to 1 (opaque). */
     public void box(double x, double y, double boxWidth, double boxHeight, Ink ink, double opacity) {
         marks.add(new Mark.Box(x, y, boxWidth, boxHeight, ink, opacity));
     }
@@ -67,24 +66,23 @@ public final class Sketch {
         marks.add(new Mark.Outline(x, y, boxWidth, boxHeight, ink, isDashed));
     }
 
-    /** Adds a line of one pixel. */
+    /** Adds a line that is one pixel wide. */
     public void line(double fromX, double fromY, double toX, double toY, Ink ink) {
         line(fromX, fromY, toX, toY, ink, 1);
     }
 
-    /** Adds a line. */
     public void line(double fromX, double fromY, double toX, double toY, Ink ink, double lineWidth) {
         marks.add(new Mark.Line(fromX, fromY, toX, toY, ink, lineWidth, 1));
     }
 
-    /** Adds a text whose middle is at this height. */
+    /** Adds a text that starts at {@code x} and is vertically centred on {@code y}. */
     public void text(double x, double y, String text, Ink ink) {
         if (!text.isEmpty()) {
             marks.add(new Mark.Text(x, y, text, ink, em, text));
         }
     }
 
-    /** Adds as much of a text as there is room for. */
+    /** Adds a text, truncated with an ellipsis if it is wider than {@code room}. */
     public void text(double x, double y, String text, Ink ink, double room) {
         int letters = (int) Math.max(1, room / (LETTER_EMS * em));
         boolean fits = text.codePointCount(0, text.length()) <= letters;
@@ -96,7 +94,7 @@ public final class Sketch {
         }
     }
 
-    /** Fills a rectangle with slanting lines. */
+    /** Fills a rectangle with diagonal lines. */
     public void hatch(double x, double y, double boxWidth, double boxHeight, Ink ink) {
         double bottom = y + boxHeight;
         for (double at = x - boxHeight; at < x + boxWidth; at += HATCH) {
@@ -108,7 +106,7 @@ public final class Sketch {
         }
     }
 
-    /** The whole of the cut text that stands at this place, if one does. */
+    /** Returns the full text of the truncated text at this point, if there is one. */
     public Optional<String> cutTextAt(double x, double y) {
         for (Mark mark : marks.reversed()) {
             if (mark instanceof Mark.Text text && !text.text().equals(text.whole()) && covers(text, x, y)) {
@@ -122,12 +120,12 @@ public final class Sketch {
         return x >= text.x() && x <= text.x() + widthOf(text.text()) && Math.abs(y - text.y()) <= em / 2;
     }
 
-    /** What has been drawn until now. */
+    /** Returns a drawing of the shapes that have been added so far. */
     public Drawing done() {
         return new Drawing(width, height, marks);
     }
 
-    /** Puts another drawing here, as it is. */
+    /** Adds all shapes of another drawing, moved to this position and not scaled. */
     public void put(Drawing other, double x, double y) {
         other.marks().forEach(mark -> marks.add(moved(mark, x, y)));
     }

@@ -3,7 +3,7 @@ package io.ticketing.app.drawing;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Where an axis of time has its marks: at round times of the wall clock. */
+/** Computes the ticks of a time axis, which are placed at round times of the wall clock. */
 public final class Ticks {
     private static final long[] STEPS_MILLIS = {
         1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 15_000, 30_000, 60_000, 120_000, 300_000,
@@ -13,14 +13,20 @@ public final class Ticks {
     private Ticks() {}
 
     /**
-     * A mark.
+     * One tick on the axis.
      *
-     * @param share where, from 0 to 1
-     * @param isFine whether milliseconds tell it from the next
+     * @param share the position on the axis, from 0 to 1
+     * @param isFine whether ticks are less than a second apart, so that labels need milliseconds
      */
     public record Tick(double share, long wallMillis, boolean isFine) {}
 
-    /** About so many marks over a time of this length, above 0, whose end the wall clock shows as this. */
+    /**
+     * Returns the ticks of an axis.
+     *
+     * @param lengthMillis the duration that the axis covers, greater than 0
+     * @param endWallMillis the wall time at the end of the axis
+     * @param most the approximate maximum number of ticks
+     */
     public static List<Tick> of(long lengthMillis, long endWallMillis, int most) {
         long step = step(lengthMillis / Math.max(1, most));
         long begin = endWallMillis - lengthMillis;

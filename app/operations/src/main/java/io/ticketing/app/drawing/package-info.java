@@ -1,4 +1,4 @@
-/** Charts as lists of marks, the same on the screen and in a file. */
+/** Represents charts as lists of shapes, so that they look the same on the screen and in a file. */
 @NullMarked
 package io.ticketing.app.drawing;
 

@@ -4,69 +4,75 @@ import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** A value of a table. */
+/** The value of one cell in a table. */
 public sealed interface Cell {
-    /** Nothing is known, or nothing applies. */
+    /** The empty cell. */
     Cell NOTHING = new Nothing();
 
-    /** Nothing is known, or nothing applies. */
+    /** An empty cell: the value is unknown or does not apply. */
     record Nothing() implements Cell {}
 
-    /** Words, or a name as it is. */
+    /** A text or a name, written unchanged. */
     record Text(String text) implements Cell {}
 
-    /** Nothing, in a field that the JSON of commands always has: there it is this text. Exports leave it out. */
+    /**
+     * An empty cell in a field that the JSON output of commands always includes. That output contains {@code inJson};
+     * exports omit the value.
+     */
     record Blank(String inJson) implements Cell {}
 
-    /** A key: exact in a file, escaped for the eye. */
+    /** A key. It is written exactly in files and escaped for display. */
     record OfKey(Key key) implements Cell {}
 
-    /** A duration; whole milliseconds in a file. */
+    /** A duration. Files contain it in whole milliseconds. */
     record Span(long nanos) implements Cell {
         long millis() {
             return nanos / 1_000_000;
         }
     }
 
-    /** Several names. */
+    /** A list of names. */
     record Texts(List<String> texts) implements Cell {}
 
-    /** A whole number. */
+    /** An integer. */
     record Whole(long number) implements Cell {}
 
-    /** A number with a fraction. */
+    /** A decimal number. */
     record Fraction(double number) implements Cell {}
 
-    /** A token, an owner or another number of 64 bits: plain digits, and a text in JSON, whose readers round. */
+    /**
+     * An unsigned 64-bit number, such as a token or an owner. JSON contains it as a string of digits, because JSON
+     * parsers round large numbers.
+     */
     record Unsigned(long number) implements Cell {}
 
-    /** Yes or no. */
+    /** A boolean. */
     record Flag(boolean isSet) implements Cell {}
 
-    /** An instant by a wall clock, in milliseconds since 1970. */
+    /** A wall-clock time in milliseconds since 1970. */
     record Time(long wallMillis) implements Cell {}
 
-    /** Words, or nothing where there are none. */
+    /** Returns a text cell, or {@link #NOTHING} if the text is empty. */
     static Cell text(String text) {
         return text.isEmpty() ? NOTHING : new Text(text);
     }
 
-    /** Words, or a blank where there are none. */
+    /** Returns a text cell, or a {@link Blank} if the text is empty. */
     static Cell textOrBlank(String text) {
         return text.isEmpty() ? new Blank("") : new Text(text);
     }
 
-    /** A number of 64 bits, or nothing where it is 0. */
+    /** Returns an unsigned cell, or {@link #NOTHING} if the number is 0. */
     static Cell unsigned(long number) {
         return number == 0 ? NOTHING : new Unsigned(number);
     }
 
-    /** A whole number, if there is one. */
+    /** Returns an integer cell, or {@link #NOTHING} if the number is absent. */
     static Cell whole(OptionalLong number) {
         return number.isPresent() ? new Whole(number.getAsLong()) : NOTHING;
     }
 
-    /** The names of these keys. */
+    /** Returns a cell that lists these keys. */
     static Cell keys(List<Key> keys) {
         return new Texts(keys.stream().map(Key::text).toList());
     }

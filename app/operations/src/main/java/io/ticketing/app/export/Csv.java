@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A table as CSV. Source: RFC 4180. Text that a spreadsheet would take for a formula is {@linkplain Formulas escaped}; numbers
- * are as they are.
+ * Writes a table as CSV according to RFC 4180. Text that a spreadsheet would treat as a formula is {@linkplain Formulas
+ * escaped}; numbers are written unchanged.
  */
 public final class Csv {
     private static final String QUOTED = ",;\t\"\r\n";
@@ -17,7 +17,7 @@ public final class Csv {
 
     private final IsoTimes zoned;
 
-    /** @param zone of all times */
+    /** Creates a writer that formats times in this zone. */
     public Csv(ZoneId zone) {
         this.zoned = new IsoTimes(zone);
     }
@@ -27,12 +27,12 @@ public final class Csv {
         writeRows(sheet, to);
     }
 
-    /** The names of the columns, with the end of their line. */
+    /** Returns the header line with the column names, including its line ending. */
     public String header(Sheet<?> sheet) {
         return sheet.names().stream().map(Csv::field).collect(Collectors.joining(",", "", END));
     }
 
-    /** Writes the rows alone, a line each. */
+    /** Writes one line for each row, without the header. */
     public void writeRows(Sheet<?> sheet, Writer to) throws IOException {
         sheet.forEach(row -> to.write(row.stream().map(this::cell).collect(Collectors.joining(",", "", END))));
     }
@@ -52,7 +52,10 @@ public final class Csv {
         };
     }
 
-    /** Some spreadsheets skip a tab or a carriage return at the start of a cell, and compute what follows. */
+    /**
+     * Escapes formulas. A leading tab or carriage return is escaped too, because some spreadsheets skip it and evaluate
+     * what follows.
+     */
     private static String harmless(String text) {
         return (text.startsWith("\t") || text.startsWith("\r") ? "'" : "") + Formulas.escaped(text);
     }

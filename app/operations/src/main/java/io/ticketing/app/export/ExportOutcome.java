@@ -4,19 +4,19 @@ import io.ticketing.problem.Problem;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What became of an export. */
+/** The result of an export. */
 public sealed interface ExportOutcome {
     /**
-     * The file is whole.
+     * The file was written completely.
      *
-     * @param rows of a table, without the one that names the columns; 0 for a picture
-     * @param leftOut why rows are missing that could not be had, in sentences; mostly empty
+     * @param rows the number of table rows, excluding the header; 0 for a picture
+     * @param leftOut the reasons why some rows were unavailable; usually empty
      */
     record Written(Path file, long rows, List<Problem> leftOut) implements ExportOutcome {}
 
-    /** Nobody wanted the rest; what was there before is there still. */
+    /** The export was cancelled. Any previous file is unchanged. */
     record Stopped(Path file) implements ExportOutcome {}
 
-    /** What was there before is there still; the cause is that of the system. */
+    /** The export failed with the given error from the operating system. Any previous file is unchanged. */
     record Failed(Path file, Problem cause) implements ExportOutcome {}
 }

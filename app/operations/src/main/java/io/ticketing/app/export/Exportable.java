@@ -3,12 +3,12 @@ package io.ticketing.app.export;
 import io.ticketing.app.drawing.Drawing;
 import java.util.function.Supplier;
 
-/** Something that can be exported as it is at that moment. */
+/** A table or chart whose current content can be exported. */
 public sealed interface Exportable {
-    /** Names it for strings, files and tests. */
+    /** Returns the id that is used in string keys, file names and tests. */
     String id();
 
-    /** The same, but this is done first, on the thread of the views. */
+    /** Returns an exportable that runs {@code first} on the JavaFX thread before it takes the content. */
     default Exportable after(Runnable first) {
         return switch (this) {
             case Table(String id, var now) -> new Table(id, after(first, now));
@@ -23,9 +23,9 @@ public sealed interface Exportable {
         };
     }
 
-    /** A table; {@code now} is asked on the thread of the views, and what it returns on another. */
+    /** A table. {@code now} is called on the JavaFX thread, and its result is evaluated on another thread. */
     record Table(String id, Supplier<? extends TableSnapshot> now) implements Exportable {}
 
-    /** A chart; {@code drawing} is asked likewise. */
+    /** A chart. {@code drawing} is called on the JavaFX thread. */
     record Chart(String id, Supplier<Drawing> drawing) implements Exportable {}
 }

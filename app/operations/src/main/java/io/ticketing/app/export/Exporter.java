@@ -11,16 +11,15 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Writes tables and pictures into files. Takes as long as the disk does; on any thread. */
+/** Writes tables and pictures to files. The methods block on disk I/O and may be called from any thread. */
 public final class Exporter {
     private final ZoneId zone;
 
-    /** @param zone of all times */
+    /** Creates an exporter that formats times in this zone. */
     public Exporter(ZoneId zone) {
         this.zone = zone;
     }
 
-    /** Writes a table. */
     public ExportOutcome write(Sheet<?> sheet, Format format, Path file, Progress progress) {
         RowCount count = new RowCount(progress);
         Sheet<?> counted = sheet.countedBy(count);
@@ -32,12 +31,11 @@ public final class Exporter {
         return write(file, body, () -> new ExportOutcome.Written(file, count.rows(), count.leftOut()));
     }
 
-    /** Writes a picture. */
     public ExportOutcome write(Picture picture, Path file) {
         return write(file, picture::writeTo, () -> new ExportOutcome.Written(file, 0, List.of()));
     }
 
-    /** Writes characters. */
+    /** Writes the content of a text file. */
     @FunctionalInterface
     private interface TextBody {
         void writeTo(Writer to) throws IOException;

@@ -4,11 +4,11 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** As what something is written. */
+/** The file format of an exported table. */
 public enum Format {
-    /** A table, by RFC 4180. */
+    /** CSV according to RFC 4180. */
     CSV("csv"),
-    /** A table, an object a line. */
+    /** One JSON object per line. */
     JSON_LINES("jsonl");
 
     private final String extension;
@@ -17,12 +17,12 @@ public enum Format {
         this.extension = extension;
     }
 
-    /** What a file's name ends with, without the dot. */
+    /** Returns the file extension, without the dot. */
     public String extension() {
         return extension;
     }
 
-    /** Of a file with this name, if that says. */
+    /** Returns the format that the file name's extension indicates, if any. */
     public static Optional<Format> of(String file) {
         return Arrays.stream(values())
                 .filter(format -> file.toLowerCase(Locale.ROOT).endsWith("." + format.extension))

@@ -11,13 +11,13 @@ import java.util.Map;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Writes a table as JSON, an object a line; what is nothing is left out. */
+/** Writes a table as JSON with one object per line. Empty cells are omitted. */
 public final class JsonRows {
     private static final ObjectMapper JSON = JsonMapper.builder().build();
 
     private final IsoTimes zoned;
 
-    /** @param zone of all times */
+    /** Creates a writer that formats times in this zone. */
     public JsonRows(ZoneId zone) {
         this.zoned = new IsoTimes(zone);
     }
@@ -26,7 +26,7 @@ public final class JsonRows {
         sheet.rows().forEach(row -> to.write(JSON.writeValueAsString(object(sheet, row, false)) + "\n"));
     }
 
-    /** A row as commands print it: unlike an export, it has its {@linkplain Cell.Blank blank} fields. */
+    /** Returns a row as commands print it. Unlike an exported row, it includes {@linkplain Cell.Blank blank} fields. */
     public <R> Map<String, Object> printed(Sheet<R> sheet, R row) {
         return object(sheet, row, true);
     }

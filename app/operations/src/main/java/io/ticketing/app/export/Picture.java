@@ -14,12 +14,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import javax.imageio.ImageIO;
 
-/** A picture to be written. Immutable. */
+/** A picture that can be written to a file. Instances are immutable. */
 public sealed interface Picture {
-    /** Writes its file. */
+    /** Writes the content of the picture's file. */
     void writeTo(OutputStream out) throws IOException;
 
-    /** Marks that stay sharp at every size; with the colours of all inks. */
+    /** A vector picture, written as SVG. {@code colours} must have a colour for every {@link Ink}. */
     record Vector(Drawing drawing, Map<Ink, String> colours) implements Picture {
         @Override
         public void writeTo(OutputStream out) throws IOException {
@@ -30,9 +30,10 @@ public sealed interface Picture {
     }
 
     /**
-     * Pixels.
+     * A bitmap, written as PNG.
      *
-     * @param argb row by row, a byte each for opacity, red, green and blue; nobody changes them
+     * @param argb the pixels row by row, with one byte each for alpha, red, green and blue; the array must not be
+     *     modified
      */
     @SuppressWarnings("ArrayRecordComponent")
     record Pixels(int width, int height, int[] argb) implements Picture {

@@ -4,11 +4,11 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** As what a chart is written. */
+/** The file format of an exported chart. */
 public enum PictureFormat {
-    /** Sharp at every size. */
+    /** A vector format, which stays sharp at every size. */
     SVG("svg"),
-    /** For whatever cannot read the other. */
+    /** A bitmap format, for programs that cannot read SVG. */
     PNG("png");
 
     private final String extension;
@@ -17,12 +17,12 @@ public enum PictureFormat {
         this.extension = extension;
     }
 
-    /** What a file's name ends with, without the dot. */
+    /** Returns the file extension, without the dot. */
     public String extension() {
         return extension;
     }
 
-    /** Of a file with this name, if that says. */
+    /** Returns the format that the file name's extension indicates, if any. */
     public static Optional<PictureFormat> of(String file) {
         return Arrays.stream(values())
                 .filter(format -> file.toLowerCase(Locale.ROOT).endsWith("." + format.extension))

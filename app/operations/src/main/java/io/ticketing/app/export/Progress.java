@@ -1,8 +1,8 @@
 package io.ticketing.app.export;
 
-/** Hears how far a table is written, and may end that. Called on the writing thread. */
+/** Receives the progress of a table export and can cancel it. The methods are called on the writing thread. */
 public interface Progress {
-    /** Nobody wants to know, and all is wanted. */
+    /** A listener that ignores the progress and never cancels. */
     Progress SILENT = new Progress() {
         @Override
         public void wrote(long rows) {}
@@ -13,9 +13,12 @@ public interface Progress {
         }
     };
 
-    /** So many rows are written by now; told now and then. */
+    /** Called periodically with the number of rows written so far. */
     void wrote(long rows);
 
-    /** Whether to go on; asked for every row, and also while none comes. */
+    /**
+     * Returns whether the export should continue. It is called for every row, and also while the next row is being
+     * searched for.
+     */
     boolean isWanted();
 }

@@ -5,7 +5,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Counts the rows of a table while it is written, and tells of them now and then. On one thread. */
+/**
+ * Counts the rows of a table while it is written, and reports the count periodically. This class is not thread-safe.
+ */
 final class RowCount {
     private static final int TOLD_EVERY = 10_000;
 
@@ -17,7 +19,7 @@ final class RowCount {
         this.progress = progress;
     }
 
-    /** Nobody wants the rest. */
+    /** Thrown to abort the export when it has been cancelled. */
     static final class Stopped extends IOException {
         private static final long serialVersionUID = 1;
     }
@@ -36,7 +38,7 @@ final class RowCount {
         }
     }
 
-    /** Some rows are not there to be written. */
+    /** Records why some rows are unavailable. */
     void leaveOut(Problem problem) {
         leftOut.add(problem);
     }

@@ -5,41 +5,41 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Rows that are gone through one after the other, since there may be more than memory holds.
+ * A source of rows that are streamed one at a time, because they may not all fit in memory.
  *
- * @param <R> what a row is of
+ * @param <R> the type of a row
  */
 @FunctionalInterface
 public interface Rows<R> {
     /**
-     * Hands each row to the taker, in order.
+     * Passes each row to the taker, in order.
      *
-     * @throws IOException what the taker threw
+     * @throws IOException if the taker throws it
      */
     void forEach(Taker<? super R> taker) throws IOException;
 
-    /** Takes one row after the other. */
+    /** Receives the rows one at a time. */
     @FunctionalInterface
     interface Taker<R> {
         /**
-         * Takes the next row.
+         * Receives the next row.
          *
-         * @throws IOException to be given no more
+         * @throws IOException to stop the iteration
          */
         void take(R row) throws IOException;
 
         /**
-         * Asked now and then while it takes long to find the next row.
+         * Called periodically during a long search for the next row, so that the export can be cancelled.
          *
-         * @throws IOException to be given no more
+         * @throws IOException to stop the iteration
          */
         default void goOn() throws IOException {}
 
-        /** Some rows cannot be had, for this reason, in a sentence. */
+        /** Reports why some rows are unavailable. */
         default void leaveOut(Problem problem) {}
     }
 
-    /** These, as they are now. */
+    /** Returns a source with a copy of these rows. */
     static <R> Rows<R> of(List<R> rows) {
         List<R> copy = List.copyOf(rows);
         return taker -> {

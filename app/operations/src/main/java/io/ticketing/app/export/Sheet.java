@@ -6,19 +6,19 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A table to be written: its values are worked out row by row while it is, so the rows must not change. Immutable.
+ * A table to be exported. Its cells are computed row by row during the export, so the rows must not change. Instances
+ * are immutable.
  *
- * @param <R> what a row is of
+ * @param <R> the type of a row
  */
 public record Sheet<R>(List<Field<R>> fields, Rows<R> rows) implements TableSnapshot {
     /**
-     * A field.
+     * A column of the table.
      *
-     * @param name the same in every format and language, so that scripts can rely on it
+     * @param name the column's name, which is the same in every format and language so that scripts can rely on it
      */
     public record Field<R>(String name, Function<R, Cell> value) {}
 
-    /** Of these fields and rows. */
     public Sheet {
         fields = List.copyOf(fields);
     }
@@ -28,12 +28,12 @@ public record Sheet<R>(List<Field<R>> fields, Rows<R> rows) implements TableSnap
         return this;
     }
 
-    /** The same; each row is counted before it is written. */
+    /** Returns a copy of this table that counts each row before it is written. */
     Sheet<R> countedBy(RowCount count) {
         return new Sheet<>(fields, taker -> rows.forEach(new Counted<>(count, taker)));
     }
 
-    /** Counts what another one takes. */
+    /** Counts the rows that it passes on. */
     private record Counted<R>(RowCount count, Rows.Taker<? super R> taker) implements Rows.Taker<R> {
         @Override
         public void take(R row) throws IOException {
@@ -56,7 +56,7 @@ public record Sheet<R>(List<Field<R>> fields, Rows<R> rows) implements TableSnap
         return fields.stream().map(Field::name).toList();
     }
 
-    /** Hands on the cells of each row, in order. */
+    /** Passes the cells of each row to the taker, in order. */
     void forEach(Rows.Taker<List<Cell>> taker) throws IOException {
         rows.forEach(row -> taker.take(
                 fields.stream().map(field -> field.value().apply(row)).toList()));

@@ -1,8 +1,11 @@
 package io.ticketing.app.export;
 
-/** A table as it stood when this was made; may be worked out on any thread, since that may take a while. */
+/**
+ * The content of a table at the time when this snapshot was taken. Computing the table may be slow, and can be done on
+ * any thread.
+ */
 @FunctionalInterface
 public interface TableSnapshot {
-    /** The table. */
+    /** Computes the table. */
     Sheet<?> sheet();
 }

@@ -1,4 +1,7 @@
-/** Tables as CSV and JSON lines, in files that are whole or as before. Knows no screen. */
+/**
+ * Exports tables as CSV and JSON Lines, and charts as pictures. A file is either written completely or left unchanged.
+ * This package does not depend on the user interface.
+ */
 @NullMarked
 package io.ticketing.app.export;
 

@@ -11,18 +11,18 @@ import java.lang.invoke.MethodHandle;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** A library of the system, called without one of our own between. */
+/** A native system library that is called directly through the Foreign Function API, without native code of our own. */
 @SuppressWarnings("restricted")
 public final class ForeignLibrary {
-    /** More than any secret or message has. */
+    /** The maximum length of a C string that is read. No secret or error message is this long. */
     private static final long LONGEST_TEXT_BYTES = 1 << 16;
 
     private final SymbolLookup symbols;
 
     /**
-     * Loads it.
+     * Loads the library.
      *
-     * @throws IllegalArgumentException if this system does not have it
+     * @throws IllegalArgumentException if the library is not available on this system
      */
     public ForeignLibrary(String name) {
         this(SymbolLookup.libraryLookup(name, Arena.global()));
@@ -32,12 +32,12 @@ public final class ForeignLibrary {
         this.symbols = symbols;
     }
 
-    /** The C library, whatever its file is called here. */
+    /** Returns the system's standard C library. */
     public static ForeignLibrary standard() {
         return new ForeignLibrary(Linker.nativeLinker().defaultLookup());
     }
 
-    /** A function of it, or of what it loads itself. */
+    /** A function of the library or of one of its dependencies. */
     public record Function(MethodHandle handle) {
         public int number(@Nullable Object... arguments) {
             return (int) call(arguments);
@@ -59,7 +59,7 @@ public final class ForeignLibrary {
         }
     }
 
-    /** Where a function or a variable is. */
+    /** Returns the address of a function or variable. */
     public MemorySegment symbol(String name) {
         return symbols.find(name)
                 .orElseThrow(() -> new IllegalArgumentException("The system's library has no " + name + "."));
@@ -81,12 +81,12 @@ public final class ForeignLibrary {
         return new Function(Linker.nativeLinker().downcallHandle(symbol(name), shape, options));
     }
 
-    /** The text that ends with NUL there. */
+    /** Reads the NUL-terminated string at this address. */
     public static String text(MemorySegment at) {
         return at.reinterpret(LONGEST_TEXT_BYTES).getString(0);
     }
 
-    /** The text of this many bytes there. */
+    /** Reads this many bytes at this address as UTF-8. */
     public static String text(MemorySegment at, long bytes) {
         return new String(at.reinterpret(bytes).toArray(ValueLayout.JAVA_BYTE), StandardCharsets.UTF_8);
     }

@@ -1,4 +1,4 @@
-/** Calls into the system's libraries. */
+/** Calls native system libraries. */
 @NullMarked
 package io.ticketing.app.foreign;
 

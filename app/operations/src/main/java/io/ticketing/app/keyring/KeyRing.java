@@ -4,14 +4,14 @@ import io.ticketing.secret.SecretText;
 import java.io.IOException;
 import java.util.Optional;
 
-/** A place that keeps secrets. Calls may block for as long as somebody thinks about a password. */
+/** A store for secrets. Calls may block for as long as the user takes to enter a password. */
 public interface KeyRing {
-    /** The secret; empty if none is kept. */
+    /** Returns the secret, or empty if none is stored. */
     Optional<SecretText> read(SecretId entry) throws IOException;
 
-    /** Keeps a secret in place of any before it. */
+    /** Stores a secret, replacing any previous one. */
     void write(SecretId entry, SecretText secret) throws IOException;
 
-    /** Forgets a secret, if there is one. */
+    /** Removes the secret if one is stored. */
     void remove(SecretId entry) throws IOException;
 }

@@ -14,11 +14,11 @@ import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** The login keychain of macOS. Source: Keychain Services of Apple's Security framework. */
+/** Stores secrets in the macOS login keychain, using the Keychain Services of Apple's Security framework. */
 final class MacKeychain implements KeyRing {
     private static final int DONE = 0;
     private static final int NOT_FOUND = -25_300;
-    /** errSecUserCanceled, errSecAuthFailed, errSecInteractionNotAllowed. */
+    /** This and the next two constants are errSecUserCanceled, errSecAuthFailed and errSecInteractionNotAllowed. */
     private static final int CANCELLED = -128;
 
     private static final int NOT_ALLOWED = -25_293;
@@ -33,7 +33,7 @@ final class MacKeychain implements KeyRing {
     private final Function freeContent = library.returningNumber("SecKeychainItemFreeContent", ADDRESS, ADDRESS);
     private final Function release = library.returningNothing("CFRelease", ADDRESS);
 
-    /** A text with its length, as these functions take them. */
+    /** A string as the keychain functions take it: a pointer and a length in bytes. */
     private record Bytes(MemorySegment at, int count) {
         static Bytes of(String text, Arena memory) {
             byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);

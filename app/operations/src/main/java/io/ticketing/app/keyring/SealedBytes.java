@@ -9,10 +9,11 @@ import java.util.Optional;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * What stands in a file of tokens: "TCKTOKEN", a version, how it is sealed, a nonce, the sealed tokens, and a SHA-256 over all
- * of that. A wrong passphrase and a changed file look the same to the cipher; by the sum an accident is told apart.
+ * The content of an encrypted token file: "TCKTOKEN", a version, the key derivation parameters, a nonce, the encrypted
+ * tokens, and a SHA-256 checksum of all of those. The cipher cannot distinguish a wrong passphrase from a damaged file,
+ * so the checksum is used to detect accidental damage.
  */
-@SuppressWarnings("ArrayRecordComponent") // The bytes are never changed.
+@SuppressWarnings("ArrayRecordComponent") // The arrays are never modified.
 record SealedBytes(Sealing sealing, byte[] nonce, byte[] sealed) {
     private static final byte[] MAGIC = "TCKTOKEN".getBytes(StandardCharsets.US_ASCII);
     private static final byte VERSION = 1;
@@ -23,7 +24,7 @@ record SealedBytes(Sealing sealing, byte[] nonce, byte[] sealed) {
         return new SealedBytes(sealing, nonce, Sealing.seal(key, nonce, header(sealing, nonce), plain));
     }
 
-    /** The plain bytes, or empty when this is not the key. */
+    /** Returns the decrypted bytes, or empty if the key is wrong. */
     Optional<byte[]> open(SecretKeySpec key) {
         return Sealing.open(key, nonce, header(sealing, nonce), sealed);
     }
@@ -45,7 +46,7 @@ record SealedBytes(Sealing sealing, byte[] nonce, byte[] sealed) {
                 .array();
     }
 
-    /** Empty for anything that this version did not write, or that is not as it was written. */
+    /** Parses a file. Returns empty if the file is damaged or is not in this version's format. */
     static Optional<SealedBytes> read(byte[] file) {
         int end = file.length - SUM_BYTES;
         if (end < HEADER_BYTES || !MessageDigest.isEqual(sum(Arrays.copyOf(file, end)), tail(file, end))) {

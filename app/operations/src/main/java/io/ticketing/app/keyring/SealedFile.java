@@ -21,8 +21,8 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tokens in a file under a passphrase, which is asked for once a session: what stays in memory is the key. The file is read
- * anew for each call, so that two programs can use it. Thread-safe.
+ * Stores tokens in a file that is encrypted with a passphrase. The passphrase is needed once per session, and only the
+ * derived key stays in memory. Each call reads the file again, so two programs can share it. This class is thread-safe.
  */
 public final class SealedFile implements KeyRing {
     private final Path path;
@@ -30,10 +30,10 @@ public final class SealedFile implements KeyRing {
     private final Function<byte[], Sealing> sealings;
     private @Nullable Opened opened;
 
-    /** The key that opens the file, and what it follows from. */
+    /** The file's key and the parameters that it was derived with. */
     private record Opened(Sealing sealing, SecretKeySpec key) {}
 
-    /** The file there, which need not exist. */
+    /** Creates a keyring for this path. The file need not exist yet. */
     public SealedFile(Path path, SecureRandom random) {
         this(path, random, Sealing::with);
     }
@@ -44,17 +44,17 @@ public final class SealedFile implements KeyRing {
         this.sealings = sealings;
     }
 
-    /** Whether there is one yet; the first passphrase makes it. */
+    /** Returns whether the file exists. It is created when the first passphrase is entered. */
     public boolean exists() {
         return Files.exists(path);
     }
 
-    /** Whether a passphrase has opened it in this session. */
+    /** Returns whether the file has been unlocked in this session. */
     public synchronized boolean isOpen() {
         return opened != null;
     }
 
-    /** Opens the file, or makes one. The passphrase is wiped. */
+    /** Unlocks the file, or creates it if it does not exist. The passphrase array is overwritten with zeros. */
     synchronized void open(char[] passphrase) throws IOException {
         try {
             opened = exists() ? openExisting(passphrase) : UpdateLock.locked(path, () -> begin(passphrase));
@@ -65,7 +65,7 @@ public final class SealedFile implements KeyRing {
 
     private Opened begin(char[] passphrase) throws IOException {
         if (exists()) {
-            // Another console was quicker.
+            // Another console has created the file in the meantime.
             return openExisting(passphrase);
         }
         Sealing sealing = sealings.apply(fresh(Sealing.SALT_BYTES));
@@ -113,7 +113,7 @@ public final class SealedFile implements KeyRing {
     private Map<String, String> tokens() throws IOException {
         Optional<byte[]> plain = opened == null ? Optional.empty() : stored().open(opened.key());
         if (plain.isEmpty()) {
-            // Somebody may have put another file in its place since it was opened.
+            // The file may have been replaced since it was unlocked.
             opened = null;
             throw new KeyRingFailure(AppProblem.of("keyring.sealed"));
         }
@@ -137,7 +137,10 @@ public final class SealedFile implements KeyRing {
         return bytes;
     }
 
-    /** Neither a kind nor a server has a NUL, and neither has a token that was typed. */
+    /**
+     * Returns the name of an entry in the file. Names and tokens are separated by NUL, which cannot occur in a kind, a
+     * server address or a typed token.
+     */
     private static String name(SecretId entry) {
         return entry.kind() + " " + entry.server();
     }

@@ -12,35 +12,38 @@ import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 
 /**
- * How a passphrase becomes a key, and a key seals bytes: Argon2id (RFC 9106), then AES-256-GCM, which also vouches for the
- * header that these values stand in.
+ * The parameters and algorithms that encrypt a token file. Argon2id (RFC 9106) derives a key from the passphrase.
+ * AES-256-GCM then encrypts the content and authenticates the header that contains these parameters.
  *
- * @param memoryKib what a guess costs in memory
- * @param passes over that memory
- * @param lanes that can be worked on at once
- * @param salt 16 bytes, chosen once for a file
+ * @param memoryKib the memory that each attempt at the passphrase needs
+ * @param passes the number of passes over that memory
+ * @param lanes the degree of parallelism
+ * @param salt 16 bytes, chosen once for each file
  */
-@SuppressWarnings("ArrayRecordComponent") // The bytes are never changed.
+@SuppressWarnings("ArrayRecordComponent") // The array is never modified.
 record Sealing(int memoryKib, int passes, int lanes, byte[] salt) {
-    /** The second choice that RFC 9106 recommends: a third of a second here, and 64 MB for each guess. */
+    /**
+     * The memory cost of the second option that RFC 9106 recommends. Each attempt needs 64 MB and about a third of a
+     * second.
+     */
     static final int MEMORY_KIB = 65_536;
 
     static final int PASSES = 3;
     static final int LANES = 4;
     static final int SALT_BYTES = 16;
     static final int NONCE_BYTES = 12;
-    /** Memory, passes, lanes and salt. */
+    /** The serialized size of the memory cost, passes, lanes and salt. */
     static final int BYTES = 3 * Integer.BYTES + SALT_BYTES;
 
     private static final int KEY_BYTES = 32;
     private static final int TAG_BITS = 128;
-    /** What a file may ask this program for; far more than any was written with. */
+    /** The highest memory cost that is accepted from a file. It is far above the value that this program writes. */
     private static final int MOST_MEMORY_KIB = 1 << 20;
 
     private static final int MOST_PASSES = 64;
     private static final int LEAST_MEMORY_PER_LANE_KIB = 8;
 
-    /** As a new file has it. */
+    /** Returns the parameters for a new file. */
     static Sealing with(byte[] salt) {
         return new Sealing(MEMORY_KIB, PASSES, LANES, salt);
     }
@@ -59,7 +62,7 @@ record Sealing(int memoryKib, int passes, int lanes, byte[] salt) {
         out.putInt(memoryKib).putInt(passes).putInt(lanes).put(salt);
     }
 
-    /** Whether somebody could have meant these values. */
+    /** Returns whether the parameters are within the accepted limits. */
     boolean isSane() {
         return lanes > 0
                 && passes > 0
@@ -68,7 +71,7 @@ record Sealing(int memoryKib, int passes, int lanes, byte[] salt) {
                 && memoryKib / lanes >= LEAST_MEMORY_PER_LANE_KIB;
     }
 
-    /** The key of this passphrase, which costs time and memory on purpose. */
+    /** Derives the key from the passphrase. This is deliberately slow and uses much memory. */
     SecretKeySpec key(char[] passphrase) {
         Argon2BytesGenerator generator = new Argon2BytesGenerator();
         generator.init(new Argon2Parameters.Builder(Argon2Parameters.ARGON2_id)
@@ -93,7 +96,7 @@ record Sealing(int memoryKib, int passes, int lanes, byte[] salt) {
         }
     }
 
-    /** What was sealed, or empty when another key sealed it, or somebody changed it. */
+    /** Returns the decrypted bytes, or empty if the key is wrong or the data was modified. */
     static Optional<byte[]> open(SecretKeySpec key, byte[] nonce, byte[] header, byte[] sealed) {
         try {
             return Optional.of(cipher(Cipher.DECRYPT_MODE, key, nonce, header).doFinal(sealed));

@@ -3,18 +3,18 @@ package io.ticketing.app.keyring;
 import io.ticketing.secret.SecretName;
 
 /**
- * Which secret of which server. The addresses are part of it, so that no server is ever told what was kept for another one,
- * whatever it is called.
+ * Identifies one secret of one server. A server is identified by its addresses rather than its name, so that a secret
+ * is never sent to a different server.
  *
- * @param server its client addresses as a profile has them
+ * @param server the server's client addresses, as written in its profile
  */
 public record SecretId(SecretName secret, String server) {
-    /** What people read in the key ring's own window. */
+    /** Returns the label that users see in the keyring's own application. */
     String title() {
         return "Ticketing " + secret.title() + " of " + server;
     }
 
-    /** The secret's name among the attributes of an entry: "client-token". */
+    /** Returns the secret's name as an attribute of a keyring entry, such as "client-token". */
     String kind() {
         return secret.title().replace(' ', '-');
     }

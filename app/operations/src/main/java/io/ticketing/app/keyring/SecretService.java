@@ -14,12 +14,17 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.util.Optional;
 
-/** The key rings of Linux desktops (GNOME, KDE, KeePassXC), by libsecret. Source: the Secret Service API of freedesktop.org. */
+/**
+ * Stores secrets in the keyring of a Linux desktop (GNOME, KDE, KeePassXC) through libsecret. See the Secret Service
+ * API of freedesktop.org.
+ */
 @SuppressWarnings("restricted")
 final class SecretService implements KeyRing {
     private static final String SERVER = "server";
     private static final String SECRET = "secret";
-    /** Of a SecretSchema: its name, flags, 32 attributes of a name and a type, and what is reserved. */
+    /**
+     * The size of a SecretSchema: its name, its flags, 32 attributes with a name and a type each, and reserved fields.
+     */
     private static final int SCHEMA_BYTES = 592;
 
     private static final int FIRST_ATTRIBUTE = 16;
@@ -52,7 +57,9 @@ final class SecretService implements KeyRing {
         return schema;
     }
 
-    /** One call: its memory, the attributes of its entry, and a place for an error. */
+    /**
+     * The native resources of one call: its memory, the attributes of the entry, and the output parameter for an error.
+     */
     private final class Call implements AutoCloseable {
         private final Arena memory = Arena.ofConfined();
         private final MemorySegment error = memory.allocate(ADDRESS);
@@ -88,7 +95,10 @@ final class SecretService implements KeyRing {
         }
     }
 
-    /** Source: SecretError of libsecret; GDBusError and GIOErrorEnum of GLib, which say so when no bus or no service is there. */
+    /**
+     * Maps a native error to a problem. The codes are from libsecret's SecretError, and from GLib's GDBusError and
+     * GIOErrorEnum, which report a missing service or bus.
+     */
     private static Problem problem(String domain, int code, String message) {
         boolean locked = domain.startsWith("secret") && code == 2;
         boolean noService = domain.startsWith("g-dbus") && code == 2;
@@ -116,7 +126,10 @@ final class SecretService implements KeyRing {
         }
     }
 
-    /** What is locked is passed over without an error, as if it were not there; that it is there can be seen all the same. */
+    /**
+     * Throws if the entry exists but is locked. A lookup skips locked entries without an error, but a search still
+     * lists them.
+     */
     private void checkUnlocked(Call call) throws KeyRingFailure {
         MemorySegment items = search.address(NULL, schema, call.attributes, 0, NULL, NULL);
         if (!ForeignLibrary.isNull(items)) {

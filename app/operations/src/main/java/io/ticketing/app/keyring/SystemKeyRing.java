@@ -5,19 +5,22 @@ import io.ticketing.problem.Problem;
 import java.time.Duration;
 import java.util.Locale;
 
-/** The key ring of the system that this program runs on; each asks its user by itself when it is locked. */
+/** Opens the operating system's keyring. A locked keyring prompts the user for its password by itself. */
 public final class SystemKeyRing {
-    /** Long enough to type a password that somebody has to look up. */
+    /** The timeout of a keyring call. It is long enough for the user to look up and type a password. */
     private static final Duration PATIENCE = Duration.ofSeconds(45);
 
     private SystemKeyRing() {}
 
-    /** That of this system, which answers in bounded time whatever happens. */
+    /** Returns this system's keyring, with a timeout on every call. */
     public static KeyRing open() {
         return new TimeLimitedKeyRing(() -> ofSystem(System.getProperty("os.name")), PATIENCE);
     }
 
-    /** The system's library is looked for when the program runs: it can be missing, and everything else goes on. */
+    /**
+     * Loads the system's keyring library at run time. If the library is missing, only the keyring fails, and the rest
+     * of the program works.
+     */
     private static KeyRing ofSystem(String name) throws KeyRingFailure {
         String system = name.toLowerCase(Locale.ROOT);
         try {

@@ -14,8 +14,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits for another key ring only so long. A call that does not come back keeps its thread, since nothing can interrupt a
- * foreign library; until it does come back nothing else is asked, so that there is one such thread at most. Thread-safe.
+ * Adds a timeout to the calls of another keyring. A native call cannot be interrupted, so a call that hangs keeps its
+ * thread. Further calls fail until that call returns, which limits the hung threads to one. This class is thread-safe.
  */
 final class TimeLimitedKeyRing implements KeyRing {
     private final Callable<KeyRing> opening;
@@ -23,7 +23,11 @@ final class TimeLimitedKeyRing implements KeyRing {
     private @Nullable FutureTask<?> last;
     private volatile @Nullable KeyRing slow;
 
-    /** @param opening called when the key ring is needed, until it has given one */
+    /**
+     * Creates a wrapper.
+     *
+     * @param opening opens the underlying keyring on first use, and is called again on each use until it succeeds
+     */
     TimeLimitedKeyRing(Callable<KeyRing> opening, Duration patience) {
         this.opening = opening;
         this.patience = patience;
@@ -50,14 +54,16 @@ final class TimeLimitedKeyRing implements KeyRing {
         });
     }
 
-    /** One call at a time comes here. */
+    /**
+     * Returns the underlying keyring, and opens it if necessary. Only one call runs at a time, so no lock is needed.
+     */
     private KeyRing ring() throws Exception {
         KeyRing opened = slow == null ? opening.call() : slow;
         slow = opened;
         return opened;
     }
 
-    /** Whether whatever was asked before is over. */
+    /** Makes this task the current one and returns true if the previous task has finished. */
     private synchronized boolean isNext(FutureTask<?> task) {
         boolean isFree = last == null || last.isDone();
         last = isFree ? task : last;

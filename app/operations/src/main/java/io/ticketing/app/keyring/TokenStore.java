@@ -12,35 +12,40 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Optional;
 
-/** The tokens of saved servers, each where its profile says. Calls may wait for people. Thread-safe. */
+/**
+ * Stores the tokens of saved servers, in the keyring or file that each profile specifies. Calls may block while the
+ * user enters a password. This class is thread-safe.
+ */
 public final class TokenStore {
     private final KeyRing system;
     private final SealedFile file;
 
-    /** What became of looking for the tokens of a server. */
+    /** The result of looking up the tokens of a server. */
     public sealed interface Lookup {
-        /** These; none where nothing is kept. */
+        /** The lookup succeeded. The tokens are empty if none are stored. */
         record Found(Tokens tokens) implements Lookup {}
 
-        /** They are in the file, which needs its passphrase, or a first one. */
+        /**
+         * The token file needs its passphrase. If {@code isNew} is set, the file does not exist yet and a passphrase
+         * must be chosen.
+         */
         record Sealed(boolean isNew) implements Lookup {}
 
-        /** Whether there are any is not known. */
+        /** The lookup failed, so it is unknown whether tokens are stored. */
         record Failed(Problem problem) implements Lookup {}
     }
 
-    /** These two places. */
     public TokenStore(KeyRing system, SealedFile file) {
         this.system = system;
         this.file = file;
     }
 
-    /** This system's key ring, and the file beside these settings. */
+    /** Creates a store that uses the system's keyring and the token file next to these settings. */
     public static TokenStore beside(SettingsFile settings) {
         return new TokenStore(SystemKeyRing.open(), new SealedFile(settings.tokensPath(), new SecureRandom()));
     }
 
-    /** Looks for the tokens of the server with these client addresses. */
+    /** Looks up the tokens of the server with these client addresses. */
     public Lookup find(TokenPlace place, String server) {
         if (!place.isKept()) {
             return new Lookup.Found(Tokens.NONE);
@@ -63,12 +68,18 @@ public final class TokenStore {
                 .orElse("");
     }
 
-    /** Opens the file of tokens, or makes one; empty, or why it stays closed. The passphrase is wiped. */
+    /**
+     * Unlocks the token file, or creates it. Returns the problem if that fails. The passphrase array is overwritten
+     * with zeros.
+     */
     public Optional<Problem> open(char[] passphrase) {
         return tried(() -> file.open(passphrase));
     }
 
-    /** Keeps those that there are; the other one stays as it was kept. Empty, or why they are not kept. */
+    /**
+     * Stores the tokens that are not empty, and leaves any other stored token unchanged. Returns the problem if that
+     * fails.
+     */
     public Optional<Problem> keep(TokenPlace place, String server, Tokens tokens) {
         return tried(() -> {
             write(
@@ -88,7 +99,7 @@ public final class TokenStore {
         }
     }
 
-    /** Forgets those of this server; empty, or why they may still be there. */
+    /** Removes this server's tokens. Returns the problem if that fails, in which case they may still be stored. */
     public Optional<Problem> forget(TokenPlace place, String server) {
         return tried(() -> {
             for (SecretName name : SecretName.values()) {

@@ -16,13 +16,15 @@ import java.lang.foreign.MemorySegment;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** The Credential Manager of Windows. Source: wincred.h, the functions CredRead, CredWrite and CredDelete, and CREDENTIAL. */
+/**
+ * Stores secrets in the Windows Credential Manager. See CredRead, CredWrite, CredDelete and CREDENTIAL in wincred.h.
+ */
 @SuppressWarnings("restricted")
 final class WindowsCredentials implements KeyRing {
     private static final int GENERIC = 1;
     private static final int KEPT_ON_THIS_MACHINE = 2;
     private static final int NOT_FOUND = 1_168;
-    /** The layout of a CREDENTIALW on 64 bits, in bytes. */
+    /** This and the next constants are the field offsets and the size of a CREDENTIALW on 64-bit Windows, in bytes. */
     private static final int TYPE = 4;
 
     private static final int TARGET = 8;
@@ -38,7 +40,10 @@ final class WindowsCredentials implements KeyRing {
     private final Function delete = failing("CredDeleteW", ADDRESS, JAVA_INT, JAVA_INT);
     private final Function free = library.returningNothing("CredFree", ADDRESS);
 
-    /** A function that leaves its error where the JVM would overwrite it, unless it is caught at once. */
+    /**
+     * Looks up a function that reports errors through GetLastError. The error must be captured during the call, before
+     * the JVM overwrites it.
+     */
     private Function failing(String name, java.lang.foreign.MemoryLayout... arguments) {
         return library.function(
                 name, FunctionDescriptor.of(JAVA_INT, arguments), Linker.Option.captureCallState("GetLastError"));

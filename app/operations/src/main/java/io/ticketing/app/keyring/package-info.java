@@ -1,4 +1,7 @@
-/** Where tokens are kept: in the key ring of the system, or in a file under a passphrase. Everything here may wait for people; never on the JavaFX thread. */
+/**
+ * Stores tokens in the system's keyring or in a file that is encrypted with a passphrase. Any call may block while the
+ * user enters a password, so never use this package on the JavaFX thread.
+ */
 @NullMarked
 package io.ticketing.app.keyring;
 

@@ -9,7 +9,7 @@ import java.util.Map;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Writes each event of the log as one line of JSON: time, level, logger, thread, message, and the error if there is one. */
+/** Encodes each log event as one line of JSON with its time, level, logger, thread, message and error, if any. */
 public final class JsonLines extends EncoderBase<ILoggingEvent> {
     private static final byte[] NOTHING = {};
 

@@ -16,9 +16,12 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
-/** The log of the console and the command line: a file of a megabyte at most, and the three before it. */
+/**
+ * Manages the log file of the console and the command line. The file is rotated at one megabyte, and three older files
+ * are kept.
+ */
 public final class LogFile {
-    /** Its name in the {@link #folder}; those before it have a number behind. */
+    /** The name of the log file in the {@link #folder}. Older files have a number appended. */
     public static final String NAME = "ticketing.log";
 
     private static final String OURS = "io.ticketing";
@@ -27,14 +30,14 @@ public final class LogFile {
 
     private LogFile() {}
 
-    /** Where it is on this machine; empty for a user without a home folder. */
+    /** Returns the log directory, or empty if the user has no home directory. */
     public static Optional<Path> folder() {
         return UserFolders.ofThisProcess().state().map(state -> state.resolve("log"));
     }
 
     /**
-     * From now on what our own code says at this level or above goes there too. A folder that cannot be written is no
-     * reason not to work: then there is no such file. Without effect the second time.
+     * Starts writing this project's log messages of this level and above to the file as well. If the directory is not
+     * writable, the program continues without a log file. A second call has no effect.
      */
     public static void open(Path folder, Level level) {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
@@ -47,7 +50,9 @@ public final class LogFile {
         }
     }
 
-    /** What is written to the file is no reason to write more there. */
+    /**
+     * Limits standard error to warnings, so that lowering the level for the file does not add output to the terminal.
+     */
     private static void keepStandardErrorCalm(LoggerContext context) {
         ThresholdFilter warnings = new ThresholdFilter();
         warnings.setLevel(Level.WARN.toString());
@@ -58,7 +63,7 @@ public final class LogFile {
         }
     }
 
-    /** Ends it, so that the file is whole. */
+    /** Flushes and closes the log file. */
     public static void close() {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
             Logger ours = context.getLogger(OURS);

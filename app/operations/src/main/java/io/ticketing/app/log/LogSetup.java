@@ -7,14 +7,14 @@ import ch.qos.logback.core.OutputStreamAppender;
 import org.slf4j.ILoggerFactory;
 import org.slf4j.LoggerFactory;
 
-/** Changes the log while the program runs. */
+/** Reconfigures logging at run time. */
 public final class LogSetup {
-    /** The name of the appender that writes there. */
+    /** The name of the appender that writes to standard error. */
     public static final String STANDARD_ERROR = "err";
 
     private LogSetup() {}
 
-    /** From now on what goes to standard error is JSON. */
+    /** Switches the log on standard error to JSON. */
     public static void writeJson() {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context
                 && root(context).getAppender(STANDARD_ERROR) instanceof OutputStreamAppender<ILoggingEvent> appender) {

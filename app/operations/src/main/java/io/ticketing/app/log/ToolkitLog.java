@@ -7,17 +7,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What JavaFX says of itself goes into our log, where it helps who looks for a fault, and not to the terminal of whoever
- * started the console.
+ * Redirects JavaFX's own log messages from the terminal to this program's log, where they help with troubleshooting.
  */
 public final class ToolkitLog extends Handler {
     private static final Logger LOG = LoggerFactory.getLogger(ToolkitLog.class);
-    /** Held, since a logger that nobody holds is forgotten with its handlers. */
+    /** A strong reference to the logger. Without one, the logger and its handlers could be garbage-collected. */
     private static final java.util.logging.Logger JAVAFX = java.util.logging.Logger.getLogger("javafx");
 
     private ToolkitLog() {}
 
-    /** From now on; once. */
+    /** Installs the redirection. A second call has no effect. */
     public static void begin() {
         if (JAVAFX.getUseParentHandlers()) {
             JAVAFX.setUseParentHandlers(false);

@@ -1,4 +1,4 @@
-/** Where this program's log goes, and how its lines look. Source: {@code docs/service.md}, the log. */
+/** Configures the destination and format of this program's log. See {@code docs/service.md}. */
 @NullMarked
 package io.ticketing.app.log;
 

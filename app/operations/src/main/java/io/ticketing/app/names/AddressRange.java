@@ -7,7 +7,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** IP addresses from the first to the last; those of IPv4 are numbered as IPv6 maps them. Nothing here asks a name server. */
+/**
+ * An inclusive range of IP addresses. IPv4 addresses are represented as IPv4-mapped IPv6 addresses. This class never
+ * performs a DNS lookup.
+ */
 record AddressRange(BigInteger first, BigInteger last) {
     private static final BigInteger MAPPED_IPV4 = BigInteger.valueOf(0xFFFF_0000_0000L);
     private static final Pattern IPV4 = Pattern.compile("(\\d{1,3}(?:\\.\\d{1,3}){3})(?::\\d+)?");
@@ -15,7 +18,10 @@ record AddressRange(BigInteger first, BigInteger last) {
     private static final Pattern FULL_IPV6_WITH_PORT = Pattern.compile("((?:[^:]+:){7}[^:]+):\\d+");
     private static final Pattern CIDR = Pattern.compile("(.+?)\\s*/\\s*(\\d{1,3})");
 
-    /** Reads 10.0.3.7, 10.0.3.0/24, 10.0.3.*, 10.0.3.10-10.0.3.19 or the like in IPv6; empty for anything else. */
+    /**
+     * Parses forms such as 10.0.3.7, 10.0.3.0/24, 10.0.3.* and 10.0.3.10-10.0.3.19, or their IPv6 equivalents. Returns
+     * empty for anything else.
+     */
     static Optional<AddressRange> parse(String text) {
         Matcher cidr = CIDR.matcher(text);
         if (cidr.matches()) {
@@ -44,7 +50,7 @@ record AddressRange(BigInteger first, BigInteger last) {
                 .filter(range -> range.width().signum() >= 0);
     }
 
-    /** The IP address of a host, with or without a port. */
+    /** Parses an IP address with or without a port. Returns empty if the text is not an IP literal. */
     static Optional<InetAddress> address(String text) {
         Optional<String> host = Stream.of(IPV4, BRACKETED, FULL_IPV6_WITH_PORT)
                 .map(form -> form.matcher(text))
@@ -53,7 +59,7 @@ record AddressRange(BigInteger first, BigInteger last) {
                 .findFirst()
                 .or(() -> Optional.of(text).filter(bare -> bare.contains(":")));
         try {
-            // A zone names an interface of the server, which this machine need not have.
+            // Drop the IPv6 zone. It names an interface of the server, which may not exist on this machine.
             return host.map(literal -> InetAddress.ofLiteral(literal.split("%", 2)[0]));
         } catch (IllegalArgumentException _) {
             return Optional.empty();

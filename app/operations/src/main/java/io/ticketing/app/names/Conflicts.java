@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds prefixes and address ranges that a table gives to two services. */
+/** Finds prefixes and address ranges that a name table assigns to two different services. */
 final class Conflicts {
     private final Map<String, Service> byPrefix = new HashMap<>();
     private final Map<AddressRange, Service> byRange = new HashMap<>();
@@ -20,7 +20,7 @@ final class Conflicts {
         return found;
     }
 
-    /** Returns the conflicts of this row with the rows that were added before. */
+    /** Adds a row and returns its conflicts with the rows that were added before. */
     List<Problem> add(NameRow row) {
         List<Problem> found = new ArrayList<>();
         if (!row.prefix().isEmpty()) {

@@ -7,11 +7,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One record of a CSV text. Any text can be read: a quote that does not enclose a whole cell is an ordinary character.
+ * One record of a CSV text. Parsing never fails: a quote that does not enclose a whole cell is treated as an ordinary
+ * character.
  *
- * @param cells without the empty cells at the end, and without the apostrophe that keeps a spreadsheet from computing a cell
+ * @param cells the cells, without trailing empty cells and without the apostrophes that escape formulas
  * @param end the index in the text at which the next record begins
- * @param hasOpenQuote whether a cell begins with a quote that is not closed, so that the cells may be cut at the wrong places
+ * @param hasOpenQuote whether a cell begins with an unclosed quote, in which case the cells may be split incorrectly
  */
 record CsvRecord(Separator separator, List<String> cells, int end, boolean hasOpenQuote) {
     private static final Pattern OPEN_QUOTE = Pattern.compile("\"[^\"“”]*+");
@@ -54,7 +55,7 @@ record CsvRecord(Separator separator, List<String> cells, int end, boolean hasOp
         return new CsvRecord(separator, cells, end, hasOpenQuote);
     }
 
-    /** The cleaned cells that are not empty. */
+    /** Returns the cleaned cells that are not empty. */
     List<String> filled() {
         return cells.stream()
                 .map(CellText::clean)

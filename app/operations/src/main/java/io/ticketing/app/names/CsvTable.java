@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Reads the records under one row of headings: entries, comments, section titles, and rows whose cells were merged. */
+/**
+ * Reads the records below one row of headings. It handles entries, comments, section titles, and rows with merged
+ * cells.
+ */
 final class CsvTable {
     private static final Pattern COMMENT = Pattern.compile("(?s)#( .*|[^,;\t|]*)");
     private static final Pattern RULE = Pattern.compile("(?=.*(---|===))[-=_:,+ ]*+");
@@ -14,7 +17,10 @@ final class CsvTable {
     private static final List<NameField> OF_SERVICE =
             List.of(NameField.SERVICE, NameField.TEAM, NameField.CONTACT, NameField.RUNBOOK);
 
-    /** So many values are unlikely in a title, and so many known headings are unlikely in an entry. */
+    /**
+     * The number of cells that counts as strong evidence: a title rarely has this many values, and an entry rarely has
+     * this many known headings.
+     */
     private static final int TELLING_CELLS = 3;
 
     private final int headingsLine;
@@ -22,7 +28,7 @@ final class CsvTable {
     private final CsvRecord.Separator separator;
     private final NamesReading reading;
 
-    /** The fields of the entry directly above, or none if something else stands there. */
+    /** The fields of the entry in the previous record; empty if that record was not an entry. */
     private Map<NameField, String> above = Map.of();
 
     private CsvTable(int headingsLine, CsvRecord headings, NamesReading reading) {
@@ -40,7 +46,10 @@ final class CsvTable {
         return table;
     }
 
-    /** Tells headings in the middle of a file from an entry that happens to use their words, such as "key1,service1". */
+    /**
+     * Returns whether a record in the middle of a file is a new row of headings, rather than an entry that happens to
+     * use heading words, such as "key1,service1".
+     */
     boolean isLaterHeadings(CsvRecord record) {
         List<String> filled = record.filled();
         Headings next = new Headings(filled.stream()
@@ -63,7 +72,7 @@ final class CsvTable {
         return separator;
     }
 
-    /** Takes a record that stands above the headings. */
+    /** Handles a record that precedes the headings, and warns if it looks like an entry. */
     void addTitle(int line, CsvRecord record) {
         if (record.cells().isEmpty()) {
             return;
@@ -120,7 +129,10 @@ final class CsvTable {
         }
     }
 
-    /** Some programs repeat the text of a merged cell in each column that it spans. */
+    /**
+     * Returns whether the record is a section title. Some programs repeat the text of a merged cell in each column that
+     * it spans.
+     */
     private static boolean isSectionTitle(CsvRecord record, Map<NameField, String> fields) {
         List<String> filled = record.filled();
         boolean isOneText = filled.size() == 1
@@ -130,7 +142,9 @@ final class CsvTable {
         return isOneText && !hasKeysOrAddresses(fields);
     }
 
-    /** Whether the fields hold something that clearly is a prefix or an address, and not just a word. */
+    /**
+     * Returns whether the fields contain a value that is clearly a prefix or an address, rather than an ordinary word.
+     */
     private static boolean hasKeysOrAddresses(Map<NameField, String> fields) {
         return PrefixText.split(fields.getOrDefault(NameField.PREFIX, "")).stream()
                         .anyMatch(part -> PrefixText.isWholePrefix(part) || part.matches("\\S+:\\S+"))
@@ -151,7 +165,10 @@ final class CsvTable {
         }
     }
 
-    /** A spreadsheet saves a cell that spans several rows in the first of them, and leaves it empty in the others. */
+    /**
+     * Returns whether a row continues the previous entry. A spreadsheet saves a cell that spans several rows in the
+     * first row, and leaves it empty in the others.
+     */
     private static boolean continues(Map<NameField, String> previous, Map<NameField, String> fields) {
         return !previous.isEmpty()
                 && !fields.containsKey(NameField.SERVICE)

@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Assigns the headings of a CSV table, or the keys of a YAML entry, to fields. */
+/** Maps the headings of a CSV table, or the keys of a YAML entry, to fields. */
 final class Headings {
-    /** Several columns may feed these fields, as "Prefix 1" and "Prefix 2" do. */
+    /** The fields that may be spread over several columns, such as "Prefix 1" and "Prefix 2". */
     private static final Set<NameField> LISTS = Set.of(NameField.PREFIX, NameField.ADDRESSES, NameField.CONTACT);
 
     private static final Pattern NOTES = Pattern.compile(
@@ -41,7 +41,10 @@ final class Headings {
         }
     }
 
-    /** A column of notes is clearly for people, so leaving it out needs no warning. */
+    /**
+     * Returns whether this is the heading of a notes column. Such a column is meant for human readers, so it is skipped
+     * without a warning.
+     */
     static boolean isForNotes(String heading) {
         return NOTES.matcher(heading).matches();
     }
@@ -54,13 +57,13 @@ final class Headings {
         return columns.keySet();
     }
 
-    /** Whether rows under these headings can name anything. */
+    /** Returns whether there are enough columns for an entry: a service, and a prefix or addresses. */
     boolean areSufficient() {
         return columns.containsKey(NameField.SERVICE)
                 && (columns.containsKey(NameField.PREFIX) || columns.containsKey(NameField.ADDRESSES));
     }
 
-    /** The columns that feed this field, counted from 0. */
+    /** Returns the zero-based indexes of the columns for this field. */
     List<Integer> columnsOf(NameField field) {
         return columns.getOrDefault(field, List.of());
     }
@@ -69,7 +72,7 @@ final class Headings {
         return columns.values().stream().anyMatch(used -> used.contains(column));
     }
 
-    /** Returns the fields that are not empty in a row, which may be shorter than the headings. */
+    /** Returns the non-empty fields of a row. The row may have fewer cells than there are headings. */
     Map<NameField, String> read(List<String> values) {
         Map<NameField, String> fields = new EnumMap<>(NameField.class);
         columns.forEach((field, used) -> used.stream()

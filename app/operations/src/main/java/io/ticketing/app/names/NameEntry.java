@@ -10,22 +10,37 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Turns the fields of one entry, from a file or a form, into rows. A wrong value costs only itself and leaves a remark. */
+/**
+ * Converts the fields of one entry, from a file or a form, into rows. An invalid value is skipped with a remark, and
+ * the rest of the entry is still used.
+ */
 final class NameEntry {
     static final int MAX_VALUE_LENGTH = 2_000;
 
-    /** A host name with a path or with two dots, so that a file name such as billing.md is not taken for one. */
+    /**
+     * Matches a link that lacks its scheme. The host name needs a path or two dots, so that a file name such as
+     * billing.md does not match.
+     */
     private static final Pattern LINK_WITHOUT_SCHEME =
             Pattern.compile("[\\w-]++\\.(?:[\\w.-]++(?::\\d++)?/.*|[\\w-]++\\.[\\w.-]++)");
 
-    /** @param isLeftOut whether the value is missing from the rows, rather than read in a way that may not be meant */
+    /**
+     * A warning about one field.
+     *
+     * @param isLeftOut true if the value was skipped, false if it was used but may have been misinterpreted
+     */
     record Remark(NameField field, Problem problem, boolean isLeftOut) {}
 
     private final Map<NameField, String> fields;
     private final List<Remark> remarks = new ArrayList<>();
     private final List<NameRow> rows;
 
-    /** @throws InvalidValue if a value is too long, or the entry names no service or nothing that belongs to it */
+    /**
+     * Parses an entry.
+     *
+     * @throws InvalidValue if a value is too long, or if the entry lacks a service or has neither a prefix nor an
+     *     address
+     */
     NameEntry(Map<NameField, String> fields) {
         if (fields.values().stream().anyMatch(text -> text.length() > MAX_VALUE_LENGTH)) {
             throw new InvalidValue(AppProblem.of("names.long", MAX_VALUE_LENGTH));
@@ -43,7 +58,7 @@ final class NameEntry {
                 .toList();
     }
 
-    /** Empty if all prefixes and addresses were left out. */
+    /** Returns the rows. The list is empty if all prefixes and addresses were skipped. */
     List<NameRow> rows() {
         return rows;
     }

@@ -6,7 +6,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The columns of a table of names, with the headings that people give them. */
+/** The columns of a name table, with the headings that users write for them. */
 public enum NameField {
     PREFIX(
             "(key|schlüssel)?(prefix|präfix)(es)?|keys?|schlüssel",
@@ -33,7 +33,7 @@ public enum NameField {
     private final Pattern headings;
     private final Pattern synonyms;
 
-    @SuppressWarnings("ImmutableEnumChecker") // Getters have no state.
+    @SuppressWarnings("ImmutableEnumChecker") // The functions are stateless getters.
     private final Function<NameRow, String> value;
 
     NameField(String headings, String synonyms, Function<NameRow, String> value) {
@@ -42,7 +42,10 @@ public enum NameField {
         this.value = value;
     }
 
-    /** Only the letters of a heading count, in any case, and a remark in parentheses may follow them. */
+    /**
+     * Returns the field that a heading refers to. Only the heading's letters are compared, ignoring case and any remark
+     * in parentheses.
+     */
     static Optional<NameField> headed(String heading) {
         String whole = letters(heading);
         String withoutRemark = letters(REMARK.matcher(heading).replaceAll(""));
@@ -52,7 +55,10 @@ public enum NameField {
                 .findFirst();
     }
 
-    /** In a table with both "Service" and "Application", the first is the main heading and the second only a synonym. */
+    /**
+     * Returns whether this is the field's main heading rather than a synonym. If a table has both "Service" and
+     * "Application", the main heading "Service" is used.
+     */
     boolean hasMainHeading(String heading) {
         return headings.matcher(letters(heading)).matches();
     }
@@ -61,17 +67,17 @@ public enum NameField {
         return NO_LETTER.matcher(heading.toLowerCase(Locale.ROOT)).replaceAll("");
     }
 
-    /** The heading that is written. */
+    /** Returns the heading that is written to files. */
     public String id() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** What a row has in this column. */
+    /** Returns a row's value in this column. */
     public String of(NameRow row) {
         return value.apply(row);
     }
 
-    /** The text for a file or an input field from which {@link NameRow#read} gets the same value again. */
+    /** Returns the value escaped for a file or an input field, so that {@link NameRow#read} restores it exactly. */
     public String written(NameRow row) {
         return this == PREFIX ? PrefixText.escape(of(row)) : of(row);
     }

@@ -7,14 +7,15 @@ import java.util.Map;
 /**
  * A row of a {@link NameTable}.
  *
- * @param prefix what the service's keys begin with; empty for none
- * @param addresses the range that its clients come from, such as 10.0.3.0/24; empty for none
+ * @param prefix the prefix of the service's keys, or an empty string
+ * @param addresses the address range of the service's clients, such as 10.0.3.0/24, or an empty string
  */
 public record NameRow(String prefix, String addresses, Service service) {
     /**
-     * Reads what somebody typed into a form. Several prefixes or ranges in one field make several rows.
+     * Parses the fields of a form. Several prefixes or ranges in one field produce several rows.
      *
-     * @throws InvalidValue saying what to correct, also where a file would only get a warning
+     * @throws InvalidValue with a message that says what to correct, even for mistakes that cause only a warning in a
+     *     file
      */
     public static List<NameRow> read(Map<NameField, String> fields) {
         NameEntry entry = new NameEntry(fields);

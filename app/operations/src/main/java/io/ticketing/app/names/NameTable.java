@@ -9,9 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The names that a team gave; of two rows that fit equally well the first counts. Its answers never change. Any thread. */
+/**
+ * Maps key prefixes and address ranges to the services that a team has named. If two rows match equally well, the first
+ * is used. The results never change, and this class is thread-safe.
+ */
 public final class NameTable implements Names {
-    /** Names nothing. */
+    /** A table without any names. */
     public static final NameTable EMPTY = new NameTable(List.of());
 
     private static final int MAX_REMEMBERED = 20_000;
@@ -20,10 +23,9 @@ public final class NameTable implements Names {
     private final List<String> prefixes;
     private final List<Integer> longestFirst;
     private final List<Map.Entry<AddressRange, Service>> narrowestFirst = new ArrayList<>();
-    /** A filter asks for the same few clients once for each key. */
+    /** Caches the results by address, because a filter looks up the same few clients once for each key. */
     private final Map<String, Optional<Service>> byAddress = new ConcurrentHashMap<>();
 
-    /** Of these rows. */
     public NameTable(List<NameRow> rows) {
         for (NameRow row : rows) {
             if (!row.prefix().isEmpty()) {

@@ -17,13 +17,14 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Brings names into every table, on the screen and in exports. A field is known by what it is called: {@code key}, {@code keys}
- * (named after the first that has a name), {@code address}, or anything that ends in {@code Address}. Any thread.
+ * Adds service names to tables, both on the screen and in exports. Fields are recognised by their names: {@code key},
+ * {@code keys} (which uses the first key that has a service), {@code address}, and any name that ends in
+ * {@code Address}. This class is thread-safe.
  */
 public final class NamedFields {
     private NamedFields() {}
 
-    /** Whether the values of this field can have names. */
+    /** Returns whether names can be added to the values of this field. */
     public static boolean isNamed(String field) {
         return field.equals("key") || field.equals("keys") || isAddress(field);
     }
@@ -32,7 +33,7 @@ public final class NamedFields {
         return field.equals("address") || field.endsWith("Address");
     }
 
-    /** The text of a cell of such a field with its name, unless it says that already. */
+    /** Returns a cell's text with the name added, unless the text already contains the name. */
     public static String shown(String field, Cell value, String text, Names names) {
         if (isAddress(field)) {
             return value instanceof Cell.Text(String address) && !text.contains(names.client(address))
@@ -46,7 +47,10 @@ public final class NamedFields {
                 .orElse(text);
     }
 
-    /** The same exports; while there are names, each table has further fields behind its own, such as {@code addressTeam}. */
+    /**
+     * Returns the exports with extra name fields, such as {@code addressTeam}, appended to each table. Nothing is added
+     * while no names are configured.
+     */
     public static List<Exportable> addTo(List<Exportable> exports, Names names) {
         return exports.stream()
                 .map(one -> one instanceof Exportable.Table(String id, var now)
@@ -59,7 +63,10 @@ public final class NamedFields {
         return names.isEmpty() ? table : () -> addTo(table.sheet(), names);
     }
 
-    /** What follows a line of tab-separated parts: the service of its keys, then that of its client. Nothing without names. */
+    /**
+     * Returns the columns to append to a tab-separated line: the service of its keys and the name of its client.
+     * Returns an empty string if no names are configured.
+     */
     public static String behindLine(List<Key> keys, String address, Names names) {
         return names.isEmpty()
                 ? ""
@@ -69,13 +76,13 @@ public final class NamedFields {
                                 .orElse("") + "\t" + names.clientName(address).orElse("");
     }
 
-    /** The field {@code key} of a JSON object, and those of its names. */
+    /** Returns the JSON field {@code key} together with its name fields. */
     public static Map<String, Object> json(Key key, Names names) {
         Sheet<Key> sheet = new Sheet<>(List.of(new Sheet.Field<Key>("key", Cell.OfKey::new)), Rows.of(List.of(key)));
         return new JsonRows(ZoneOffset.UTC).printed(addTo(sheet, names), key);
     }
 
-    /** The same table; while there are names, with their fields behind its own. */
+    /** Returns the table with name fields appended, or the same table if no names are configured. */
     public static <R> Sheet<R> addTo(Sheet<R> sheet, Names names) {
         if (names.isEmpty()) {
             return sheet;

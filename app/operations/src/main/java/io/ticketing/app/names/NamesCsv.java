@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Names as spreadsheets save them. Each row of headings begins a {@link CsvTable} with its own separator and order of columns.
- * What stands above the first one is a title.
+ * Reads and writes a name table as CSV, in the forms that spreadsheets produce. Each row of headings starts a
+ * {@link CsvTable} with its own separator and column order. Text above the first headings is treated as a title.
  */
 final class NamesCsv {
     private final String text;
@@ -94,7 +94,10 @@ final class NamesCsv {
         }
     }
 
-    /** With a byte order mark, without which Excel takes UTF-8 for another encoding. */
+    /**
+     * Formats the rows as CSV. The text starts with a byte order mark, because Excel does not recognise UTF-8 without
+     * one.
+     */
     static String write(List<NameRow> rows) throws IOException {
         Sheet<NameRow> sheet = new Sheet<>(
                 Stream.of(NameField.values())

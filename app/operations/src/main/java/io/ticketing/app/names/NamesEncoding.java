@@ -11,13 +11,14 @@ import java.nio.charset.Charset;
 import java.util.List;
 
 /**
- * Decodes a file of names. Excel's plain CSV is Windows-1252 in western countries, so lines that are not UTF-8 are read as that,
- * with a warning. {@link TextFile} does not guess, because a wrong guess would change a token; here it only garbles a name.
+ * Decodes a names file. In western locales Excel saves plain CSV as Windows-1252, so lines that are not valid UTF-8 are
+ * decoded as Windows-1252, with a warning. {@link TextFile} does not guess encodings, because a wrong guess would
+ * corrupt a token; here it would only garble a name.
  */
 final class NamesEncoding {
     private static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
 
-    /** The first bytes of .xlsx and .ods files, and of .xls files. */
+    /** The magic bytes of .xlsx and .ods files, and those of .xls files. */
     private static final List<String> WORKBOOKS = List.of("PK\3\4", "\320\317\21\340");
 
     private NamesEncoding() {}
@@ -30,7 +31,7 @@ final class NamesEncoding {
         try {
             return TextFile.decode(bytes);
         } catch (UnreadableText notUnicode) {
-            // Zero bytes belong to a binary file or to damaged UTF-16.
+            // Zero bytes indicate a binary file or damaged UTF-16.
             if (raw.indexOf(0) >= 0) {
                 throw notUnicode;
             }
@@ -38,7 +39,7 @@ final class NamesEncoding {
         }
     }
 
-    /** Each line has its own encoding, because two programs may have written to the file. */
+    /** Detects the encoding of each line separately, because different programs may have written to the file. */
     private static String decodeByLine(String raw, NamesReading reading) {
         StringBuilder text = new StringBuilder();
         List<String> lines = raw.lines().toList();

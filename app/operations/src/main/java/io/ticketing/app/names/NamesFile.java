@@ -13,25 +13,27 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * A table of names that a team may share: CSV if the file ends in .csv, .tsv or .txt, otherwise YAML. Takes as long as the disk
- * does; any thread. Whatever goes wrong is an {@link InvalidValue} that says what to do.
+ * A file with a name table, which a team may share. It is CSV if its name ends in .csv, .tsv or .txt, and YAML
+ * otherwise. The methods block on disk I/O and may be called from any thread. Every failure is thrown as an
+ * {@link InvalidValue} whose message says what to do.
  */
 public record NamesFile(Path path) {
     private static final int MAX_BYTES = 2 << 20;
 
     /**
-     * What was read.
+     * The result of reading a file.
      *
-     * @param warnings what was left out or may have been misunderstood, in the order of the lines, each with its line; if there
-     *     are very many, the last one counts the rest
-     * @param isRewritable whether the file has nothing but its rows, in the form that is written
+     * @param warnings what was skipped or may have been misinterpreted, in line order and with line numbers; if there
+     *     are very many, the last warning counts the rest
+     * @param isRewritable whether the file contains only its rows, in the form that this program writes, so that
+     *     rewriting it loses nothing
      */
     public record Content(List<NameRow> rows, List<Problem> warnings, boolean isRewritable) {
-        /** Of an empty file. */
+        /** The content of an empty file. */
         public static final Content EMPTY = new Content(List.of(), List.of(), true);
     }
 
-    /** Returns every row that can be read, with warnings about the rest. Fails if the file has entries and none is usable. */
+    /** Returns every valid row, with warnings about the rest. Throws if the file has entries but none is usable. */
     public Content read() {
         try {
             NamesReading reading = new NamesReading();
@@ -51,8 +53,9 @@ public record NamesFile(Path path) {
     }
 
     /**
-     * Changes the rows as they are in the file by now, so that what colleagues have added stays. Refuses a change that gives a
-     * prefix or a range to a second service; such conflicts that the file already has can be removed one by one.
+     * Reads the file again and applies a change to its rows, so that rows that colleagues have added are kept. Refuses
+     * a change that assigns a prefix or a range to a second service. Conflicts that the file already has can be removed
+     * one at a time.
      */
     public void change(UnaryOperator<List<NameRow>> change) {
         Content now = Files.exists(path) ? read() : Content.EMPTY;
@@ -69,7 +72,7 @@ public record NamesFile(Path path) {
         write(next);
     }
 
-    /** Replaces whatever is there. */
+    /** Replaces the file's content with these rows. */
     public void write(List<NameRow> rows) {
         try {
             Files.createDirectories(path.toAbsolutePath().resolveSibling(""));

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 
-/** Gathers the rows of a file and the warnings about it, entry by entry and whatever its format. Lines count from 1. */
+/** Collects the rows and warnings while a names file of any format is read. Line numbers start at 1. */
 final class NamesReading {
     private static final int MAX_ROWS = 10_000;
     private static final int MAX_WARNINGS = 20;
@@ -29,10 +29,10 @@ final class NamesReading {
     private boolean hasLeftOut;
 
     /**
-     * Reads one entry, and returns whether it gave any rows.
+     * Parses one entry and returns whether it produced any rows.
      *
-     * @param line where the entry begins
-     * @param lineOf where each of its fields stands
+     * @param line the line on which the entry begins
+     * @param lineOf returns the line of each field
      * @throws InvalidValue if the table has too many rows
      */
     boolean add(int line, Map<NameField, String> fields, ToIntFunction<NameField> lineOf) {
@@ -61,7 +61,10 @@ final class NamesReading {
         return !entry.rows().isEmpty();
     }
 
-    /** The values under this heading are not read. Each heading gets one warning, however many entries have it. */
+    /**
+     * Records that the values under this heading are skipped. Each heading causes one warning, however many entries use
+     * it.
+     */
     void skipHeading(int line, String written) {
         forbidRewriting();
         String heading = CellText.clean(written);
@@ -78,7 +81,9 @@ final class NamesReading {
         leaveOut(line, AppProblem.of("names.without.entry", why));
     }
 
-    /** Warns of something that is missing from the rows, and that rewriting the file would therefore delete. */
+    /**
+     * Warns about content that was skipped. Rewriting the file would delete that content, so rewriting is forbidden.
+     */
     void leaveOut(int line, Problem problem) {
         hasLeftOut = true;
         forbidRewriting();
@@ -94,7 +99,7 @@ final class NamesReading {
         }
     }
 
-    /** The file has something that writing its rows would lose. */
+    /** Records that the file has content that rewriting it would lose. */
     void forbidRewriting() {
         isRewritable = false;
     }

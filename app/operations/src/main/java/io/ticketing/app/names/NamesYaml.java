@@ -23,8 +23,8 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /**
- * Names as YAML: a list of entries, lists under headings, or entries under the names of their services. Every value is the text
- * that stands there, so 007 is no number.
+ * Reads and writes a name table as YAML. It accepts a list of entries, lists under headings, or entries under the names
+ * of their services. Every value is read as text, so 007 is not converted to a number.
  */
 final class NamesYaml {
     private static final int MAX_DEPTH = 8;
@@ -32,7 +32,7 @@ final class NamesYaml {
     private final NamesReading reading;
     private final YamlDocument document;
 
-    /** An alias may lead to a node again, even from within that node. */
+    /** The nodes that were already visited. A YAML alias can refer to a node again, even from within that node. */
     private final Set<Node> visited = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private NamesYaml(NamesReading reading, YamlDocument document) {
@@ -44,7 +44,11 @@ final class NamesYaml {
         YamlDocument.parse(text, reading, document -> new NamesYaml(reading, document).visit(document.root(), "", 0));
     }
 
-    /** @param heading the key that the node stands under, or empty */
+    /**
+     * Reads the entries in a node.
+     *
+     * @param heading the key whose value the node is, or an empty string
+     */
     private void visit(Node node, String heading, int depth) {
         if (!visited.add(node) || isEmpty(node)) {
             return;
@@ -75,7 +79,10 @@ final class NamesYaml {
         }
     }
 
-    /** A heading such as "services" looks like a field too, but entries stand under it rather than a value. */
+    /**
+     * Returns whether a mapping is an entry. A heading such as "services" looks like a field too, but it contains
+     * entries rather than a value.
+     */
     private static boolean isEntry(MappingNode mapping, int depth) {
         return mapping.getValue().stream()
                 .filter(field -> NameField.headed(keyOf(field)).isPresent())
@@ -89,7 +96,10 @@ final class NamesYaml {
                 : node instanceof ScalarNode;
     }
 
-    /** YAML takes an unquoted "invoice:" for a key without a value. */
+    /**
+     * Returns whether a node is a single text. YAML parses an unquoted "invoice:" as a key without a value, so that
+     * form counts too.
+     */
     private static boolean isWord(Node node) {
         return node instanceof ScalarNode
                 || (node instanceof MappingNode mapping
@@ -144,7 +154,7 @@ final class NamesYaml {
         return text.toString();
     }
 
-    /** The length is checked at each step, because aliases can repeat a long text very often. */
+    /** Appends an item. The length is checked each time, because aliases can repeat a long text many times. */
     private static void append(StringJoiner text, String item) {
         if (!item.isBlank() && text.add(item.strip()).length() > NameEntry.MAX_VALUE_LENGTH) {
             throw new InvalidValue(AppProblem.of("names.long", NameEntry.MAX_VALUE_LENGTH));

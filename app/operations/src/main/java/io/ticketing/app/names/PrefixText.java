@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Reads a list of key prefixes. A key may contain commas and semicolons, so these separate prefixes only before a blank, or
- * behind something that clearly is a whole prefix, such as "payment:". A backslash makes them part of the prefix.
+ * Parses a list of key prefixes. Keys may contain commas and semicolons, so those characters separate prefixes only if
+ * a space follows, or if the preceding text is clearly a complete prefix, such as "payment:". A backslash escapes them.
  */
 final class PrefixText {
     private static final String QUOTES = "\"'`“”„«»‘’‚";
@@ -26,7 +26,7 @@ final class PrefixText {
 
     private PrefixText() {}
 
-    /** Returns each prefix of the list as it was written. */
+    /** Splits the list into its prefixes, without unquoting or unescaping them. */
     static List<String> split(String text) {
         String list = BRACKETED_LIST.matcher(CellText.unquote(text)).replaceFirst("$1");
         return Stream.of(SEPARATOR.split(list))
@@ -49,18 +49,18 @@ final class PrefixText {
         return isList ? parts.stream() : Stream.of(text);
     }
 
-    /** Whether the text is in quotes, or ends as prefixes usually do and words do not. */
+    /** Returns whether the text is clearly a prefix: it is quoted, or it ends in a character such as ":" or "/". */
     static boolean isWholePrefix(String text) {
         return !text.contains(" ")
                 && (QUOTED.matcher(text).matches() || OPEN_ENDED.matcher(text).matches());
     }
 
-    /** Returns the prefix that one part of the list stands for, which may be no valid start of a key. */
+    /** Unquotes and unescapes one item of the list. The result is not necessarily a valid start of a key. */
     static String read(String part) {
         return ESCAPED.matcher(bare(part)).replaceAll("$1");
     }
 
-    /** Says so if the writer of this part probably meant something else than {@link #read} makes of it. */
+    /** Returns a warning if the author of this item probably meant something other than what {@link #read} returns. */
     static Optional<Problem> doubt(String part) {
         if (TIGHT_SEPARATOR.matcher(part).find()) {
             return Optional.of(AppProblem.of("names.prefix.joined", part));
@@ -76,7 +76,7 @@ final class PrefixText {
                 .replaceFirst(""));
     }
 
-    /** Returns the text that is read as exactly this prefix, without any doubt. */
+    /** Escapes a prefix so that it is read back exactly and without a warning. */
     static String escape(String prefix) {
         return SPECIAL.matcher(prefix).replaceAll("\\\\$0");
     }

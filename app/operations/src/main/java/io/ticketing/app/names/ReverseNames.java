@@ -10,7 +10,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/** The host names of addresses, asked for in the background and remembered for a while, failures too. Any thread. */
+/**
+ * Resolves addresses to host names in the background, and caches the results, including failures, for a limited time.
+ * This class is thread-safe.
+ */
 public final class ReverseNames {
     static final int MAX_AT_ONCE = 4;
     static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(10);
@@ -24,14 +27,21 @@ public final class ReverseNames {
 
     private record Answer(Optional<String> name, long askedNanos) {}
 
-    /** @param resolver may take long; gives the address itself where it has no name */
+    /**
+     * Creates a cache.
+     *
+     * @param resolver returns the host name, or the address itself if there is none; it may block for a long time
+     */
     public ReverseNames(Function<InetAddress, String> resolver, Executor background, LongSupplier nanoTime) {
         this.resolver = resolver;
         this.background = background;
         this.nanoTime = nanoTime;
     }
 
-    /** By the system's resolver, whose native call would pin a virtual thread. */
+    /**
+     * Creates a cache that uses the system's resolver. It runs on platform threads, because the native call would pin a
+     * virtual thread.
+     */
     public static ReverseNames ofSystem() {
         return new ReverseNames(
                 InetAddress::getCanonicalHostName,
@@ -42,7 +52,10 @@ public final class ReverseNames {
                 System::nanoTime);
     }
 
-    /** What is known by now. Nothing is queued: an address that finds no free place is asked for when it is shown again. */
+    /**
+     * Returns the cached name, and starts a lookup if one is due. Lookups are not queued: if too many are running, the
+     * address is tried again the next time it is shown.
+     */
     synchronized Optional<String> of(InetAddress address) {
         long now = nanoTime.getAsLong();
         Answer known = answers.getOrDefault(address, new Answer(Optional.empty(), now - KEPT_NANOS));

@@ -3,23 +3,30 @@ package io.ticketing.app.names;
 import java.util.List;
 import java.util.Optional;
 
-/** The names of whichever server a window shows: none at first. One thread changes them, any may ask. */
+/**
+ * Provides the names for the server that a window currently shows. There are none initially. One thread changes them,
+ * and any thread may read them.
+ */
 public final class ServerNames implements Names {
     private final ReverseNames reverse;
     private volatile NameTable table = NameTable.EMPTY;
     private volatile boolean isLookupAllowed;
 
-    /** @param reverse not asked until that is allowed */
+    /**
+     * Creates an instance without names.
+     *
+     * @param reverse the reverse DNS cache, which is not used until lookups are allowed
+     */
     public ServerNames(ReverseNames reverse) {
         this.reverse = reverse;
     }
 
-    /** Answers by this table from now on. */
+    /** Replaces the name table. */
     public void use(NameTable next) {
         table = next;
     }
 
-    /** Whether the addresses of clients may be told to a name server. */
+    /** Sets whether client addresses may be sent to a DNS server for reverse lookups. */
     public void allowLookup(boolean isAllowed) {
         isLookupAllowed = isAllowed;
     }

@@ -7,12 +7,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Whom to call about a key or a client. All of it is users' text, and empty where it is not known.
+ * The service that a key or a client belongs to, and whom to contact about it. All components are user text, and empty
+ * if unknown.
  *
- * @param runbook as it was written; only {@link #runbookLink} may be opened or linked to
+ * @param runbook the text as it was written; only {@link #runbookLink} may be opened or linked to
  */
 public record Service(String name, String team, String contact, String runbook) {
-    /** The runbook, if it is an http or https address: a shared file must not start programs or open local files. */
+    /**
+     * Returns the runbook as a link if it is an http or https URL. Other schemes are refused, because a shared file
+     * must not be able to start programs or open local files.
+     */
     public Optional<URI> runbookLink() {
         try {
             return Optional.of(new URI(runbook.replace(" ", "%20")))
@@ -23,7 +27,7 @@ public record Service(String name, String team, String contact, String runbook) 
         }
     }
 
-    /** Name, team and contact in one line. */
+    /** Returns the name, team and contact on one line. */
     public String summary() {
         return Stream.of(name, team, contact).filter(part -> !part.isEmpty()).collect(Collectors.joining(" · "));
     }

@@ -12,16 +12,20 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /**
- * A parsed part of a YAML file. A file with a syntax error is parsed entry by entry, so that the error costs only its own entry.
+ * A parsed part of a YAML file. A file with a syntax error is parsed entry by entry, so that only the faulty entry is
+ * lost.
  *
- * @param firstLine the line of the file, counted from 1, at which the parsed text began
+ * @param firstLine the line number in the file, starting at 1, at which the parsed text begins
  */
 record YamlDocument(Node root, int firstLine) {
     int lineOf(Node node) {
         return firstLine + node.getStartMark().map(Mark::getLine).orElse(0);
     }
 
-    /** Passes on the documents of the file in their order, and tells {@code reading} what could not be parsed. */
+    /**
+     * Passes the file's documents to the consumer in order, and reports the parts that cannot be parsed to
+     * {@code reading}.
+     */
     static void parse(String text, NamesReading reading, Consumer<YamlDocument> documents) {
         YamlLines file = YamlLines.of(text, reading);
         Attempt whole = Attempt.on(file);
@@ -40,9 +44,13 @@ record YamlDocument(Node root, int firstLine) {
         }
     }
 
-    /** @param errorLine 0 if the lines were parsed */
+    /**
+     * The result of trying to parse some lines.
+     *
+     * @param errorLine the line of the syntax error, or 0 if parsing succeeded
+     */
     private record Attempt(YamlLines lines, List<Node> roots, int errorLine) {
-        /** Missing quotes are added only after a failure, so that valid YAML keeps its meaning. */
+        /** Parses the lines. Missing quotes are added only after a failure, so that valid YAML keeps its meaning. */
         static Attempt on(YamlLines lines) {
             Attempt asWritten = compose(lines);
             return asWritten.isParsed() ? asWritten : compose(lines.withMissingQuotes());
@@ -58,12 +66,16 @@ record YamlDocument(Node root, int firstLine) {
             } catch (MarkedYamlEngineException wrong) {
                 return new Attempt(lines, List.of(), lines.firstLine() + lineOf(wrong, lines));
             } catch (YamlEngineException | NumberFormatException | StackOverflowError _) {
-                // The last two are the parser's answers to an escape beyond Unicode, and to thousands of levels.
+                // The parser throws the last two for an escape outside the Unicode range and for thousands of nesting
+                // levels.
                 return new Attempt(lines, List.of(), lines.firstLine());
             }
         }
 
-        /** The parser notices an open quote or bracket only at the end of the text; its context says where it was opened. */
+        /**
+         * Returns the line of a syntax error. The parser detects an unclosed quote or bracket only at the end of the
+         * text, so the error's context is then used to find where it was opened.
+         */
         private static int lineOf(MarkedYamlEngineException wrong, YamlLines lines) {
             return wrong.getProblemMark()
                     .filter(mark -> mark.getLine() < lines.lines().size())

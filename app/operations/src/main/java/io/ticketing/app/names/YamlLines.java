@@ -9,24 +9,27 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Lines of hand-written YAML, and the repairs that they need before a parser sees them. No repair adds or removes a line.
+ * Lines of hand-written YAML, with the repairs that they need before they are parsed. No repair adds or removes a line.
  *
- * @param firstLine the number that the first of the lines has in the file, counted from 1
+ * @param firstLine the line number of the first line in the file, starting at 1
  */
 record YamlLines(List<String> lines, int firstLine) {
     private static final String KEY = "(?<key>\\p{L}[\\p{L}\\p{N} _()-]*+):";
 
-    /** A field with its value, or an item of a list that begins like a chat channel or a user name. */
+    /** Matches a field with its value, or a list item that starts like a chat channel or a user name. */
     private static final Pattern VALUE =
             Pattern.compile("(?s)(?<lead>[ -]*+)(?:" + KEY + " ++|(?<=- )(?=[#@]))(?<value>.+)");
 
     private static final Pattern HEADING = Pattern.compile("(?s) *+" + KEY + " *+(#.*)?");
     private static final Pattern FIRST_FIELD = Pattern.compile("(?s) *+- ++\\{? *+" + KEY + " ++\\S.*");
 
-    /** A line at the left margin that is no field, such as a title, a document marker or the end of a Markdown block. */
+    /**
+     * Matches an unindented line that is not a field, such as a title, a document marker or the end of a Markdown
+     * block.
+     */
     private static final Pattern STRAY_TEXT = Pattern.compile("(?s)(?!- |.*: )[^ \\]}].*");
 
-    /** A # after a blank, outside of quotes. */
+    /** Matches a line with a comment, which is a # after a space and outside quotes. */
     private static final Pattern COMMENT = Pattern.compile("^(?:'[^']*'|\"[^\"]*\"|[^#]|(?<=\\S)#)*+#");
 
     private static final Pattern ANY_HASH = Pattern.compile(" #");
@@ -35,7 +38,7 @@ record YamlLines(List<String> lines, int firstLine) {
     private static final Pattern PLAIN = Pattern.compile("(?s)[^\"'\\[{|>&*!#].*");
     private static final Pattern CURLY_QUOTED = Pattern.compile("(?s)[“„‘‚«»].*[”“’‘»«]");
 
-    /** The forms of a value that YAML refuses unless the value is in quotes. */
+    /** Matches the values that YAML rejects unless they are quoted. */
     private static final Pattern NEEDS_QUOTES = Pattern.compile(
             """
             [@%`].*                                 # a reserved first character
@@ -46,7 +49,10 @@ record YamlLines(List<String> lines, int firstLine) {
             """,
             Pattern.COMMENTS | Pattern.DOTALL);
 
-    /** Quotes the values that YAML would silently cut off at a #, as in "contact: #desk or Ida". */
+    /**
+     * Splits the text into lines, and quotes the values that YAML would silently cut off at a #, as in "contact: #desk
+     * or Ida".
+     */
     static YamlLines of(String text, NamesReading reading) {
         String spaced = text.replaceAll("\\p{Zs}", " ").replace("\t", "  ");
         YamlLines written = new YamlLines(spaced.lines().toList(), 1);
@@ -90,7 +96,7 @@ record YamlLines(List<String> lines, int firstLine) {
                 firstLine);
     }
 
-    /** Empty if the line has no value, or if the value goes on in the lines below. */
+    /** Returns the value on this line, or empty if there is none or it continues on the following lines. */
     private Optional<Value> valueAt(int index) {
         Matcher line = VALUE.matcher(lines.get(index));
         if (!line.matches()) {
@@ -111,7 +117,11 @@ record YamlLines(List<String> lines, int firstLine) {
                         line.group("value")));
     }
 
-    /** @param rest the value and any comment behind it */
+    /**
+     * A line that is split before its value.
+     *
+     * @param rest the value and any comment after it
+     */
     private record Value(String before, String key, String rest) {
         boolean is(NameField field) {
             return NameField.headed(key).equals(Optional.of(field));
@@ -132,7 +142,7 @@ record YamlLines(List<String> lines, int firstLine) {
         }
     }
 
-    /** Cuts the lines before each entry and each heading, going by their indentation alone. */
+    /** Splits the lines before each entry and each heading, based on their indentation only. */
     List<YamlLines> entries() {
         List<YamlLines> entries = new ArrayList<>();
         int start = 0;

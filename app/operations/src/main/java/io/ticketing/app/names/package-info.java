@@ -1,4 +1,4 @@
-/** Who is behind a key or an address: the table that a team keeps, its files, and reverse names. */
+/** Maps keys and addresses to names, using a table that a team keeps in a file, and reverse DNS lookups. */
 @NullMarked
 package io.ticketing.app.names;
 

@@ -11,8 +11,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Has Linux make this process the parent of every orphan below it (a subreaper), so that none is missed. Unlike a process group,
- * that leaves the program in the terminal's foreground. This process must start nothing else meanwhile.
+ * Finds orphans on Linux by making this process a subreaper, so that it becomes the parent of every orphaned descendant
+ * and none is missed. Unlike a new process group, this keeps the program in the terminal's foreground. This process
+ * must not start other programs in the meantime.
  */
 final class AdoptedOrphans implements Orphans {
     private static final int PR_SET_CHILD_SUBREAPER = 36;
@@ -22,7 +23,10 @@ final class AdoptedOrphans implements Orphans {
     private final ForeignLibrary.Function waitpid;
     private final ForeignLibrary.Function getsid;
 
-    /** A shell may have left children to us, such as the "tee" that our output goes to. */
+    /**
+     * The descendants that existed before the program started. A shell may have left children to this process, such as
+     * a "tee" that receives its output.
+     */
     private final Set<ProcessHandle> earlier =
             ProcessHandle.current().descendants().collect(Collectors.toSet());
 
@@ -35,7 +39,7 @@ final class AdoptedOrphans implements Orphans {
         getsid = library.returningNumber("getsid", ValueLayout.JAVA_INT);
     }
 
-    /** Empty on other systems, and where the kernel refuses. */
+    /** Makes this process a subreaper. Returns empty on systems other than Linux, or if the kernel refuses. */
     static Optional<Orphans> begin() {
         if (!System.getProperty("os.name").equals("Linux")) {
             return Optional.empty();
@@ -44,7 +48,10 @@ final class AdoptedOrphans implements Orphans {
         return orphans.prctl.number(PR_SET_CHILD_SUBREAPER, 1L) == 0 ? Optional.of(orphans) : Optional.empty();
     }
 
-    /** One that has ended is named a last time: its own children may have come to us after the list was read. */
+    /**
+     * Returns the adopted processes. A process that has ended is listed one last time, because its own children may
+     * have been adopted after the list was read.
+     */
     @Override
     public List<ProcessHandle> of(ProcessHandle program) {
         List<ProcessHandle> adopted = ProcessHandle.current()
@@ -59,7 +66,7 @@ final class AdoptedOrphans implements Orphans {
         var _ = waitpid.number((int) child.pid(), MemorySegment.NULL, WNOHANG);
     }
 
-    /** A daemon leaves the session that it was started in. */
+    /** Returns whether the process has left the session that it was started in, as a daemon does. */
     @Override
     public boolean mayBeDaemon(ProcessHandle orphan) {
         int session = getsid.number((int) orphan.pid());

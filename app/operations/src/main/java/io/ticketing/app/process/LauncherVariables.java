@@ -2,9 +2,12 @@ package io.ticketing.app.process;
 
 import java.util.Map;
 
-/** What the launcher that jpackage makes adds to the environment, for itself alone. */
+/** Removes the environment variables that the jpackage launcher sets for its own use. */
 final class LauncherVariables {
-    /** A launcher that finds it believes that it has restarted itself, and takes its arguments for Java's. */
+    /**
+     * A launcher that inherits this variable assumes that it has restarted itself, and treats its arguments as JVM
+     * arguments.
+     */
     private static final String RESTARTED = "_JPACKAGE_LAUNCHER";
 
     private static final String LIBRARIES = "LD_LIBRARY_PATH";

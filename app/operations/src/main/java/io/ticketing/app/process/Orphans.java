@@ -2,17 +2,20 @@ package io.ticketing.app.process;
 
 import java.util.List;
 
-/** Finds the processes of a program whose parent has ended. Used by one thread. */
+/** Finds the descendants of a program whose parent process has ended. Implementations are not thread-safe. */
 interface Orphans extends AutoCloseable {
-    /** The best way that this system offers; before the program is started. */
+    /** Returns the best implementation for this system. Call it before starting the program. */
     static Orphans ofThisSystem() {
         return AdoptedOrphans.begin().orElseGet(RememberedOrphans::new);
     }
 
-    /** Those of now; may name one that has only just ended. Asked again and again while the program runs, too. */
+    /**
+     * Returns the current orphans, possibly including one that has just ended. Call it regularly, also while the
+     * program is still running.
+     */
     List<ProcessHandle> of(ProcessHandle program);
 
-    /** Whether it may be meant to outlive the program. */
+    /** Returns whether the orphan may be intended to outlive the program. */
     boolean mayBeDaemon(ProcessHandle orphan);
 
     @Override

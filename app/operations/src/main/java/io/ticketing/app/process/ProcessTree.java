@@ -6,7 +6,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** A program with all that it starts. One at a time in a process, used by one thread. */
+/**
+ * A child program together with all processes that it starts. Only one instance may be open in a JVM at a time. This
+ * class is not thread-safe.
+ */
 public final class ProcessTree implements AutoCloseable {
     private final Process program;
     private final Orphans orphans;
@@ -18,9 +21,9 @@ public final class ProcessTree implements AutoCloseable {
     }
 
     /**
-     * Starts it, without what a package's launcher has put into our environment.
+     * Starts the program, without the environment variables that the package's launcher has added.
      *
-     * @throws IOException if it cannot be run
+     * @throws IOException if the program cannot be started
      */
     public static ProcessTree start(ProcessBuilder builder) throws IOException {
         LauncherVariables.removeFrom(builder.environment());
@@ -33,12 +36,15 @@ public final class ProcessTree implements AutoCloseable {
         }
     }
 
-    /** The process that was started. */
+    /** Returns the process that was started. */
     public Process program() {
         return program;
     }
 
-    /** The program and those whose parent has ended, but for daemons; empty when the work is over. To be asked every second or so. */
+    /**
+     * Returns the program and its orphans, excluding daemons. The list is empty once all of them have ended. Call this
+     * method about once a second.
+     */
     public List<ProcessHandle> running() {
         return topmost().stream()
                 .filter(process -> process.equals(program.toHandle()) || !orphans.mayBeDaemon(process))
@@ -46,10 +52,10 @@ public final class ProcessTree implements AutoCloseable {
     }
 
     /**
-     * Sends SIGTERM to the program and to those whose parent has ended, once to each. The children of a living process are its own
-     * business: they may be the steps by which it ends in order.
+     * Sends SIGTERM once to the program and once to each orphan. The children of a running process are not signalled,
+     * because they may be part of its orderly shutdown.
      *
-     * @return those that are still to be waited for; to be called until there are none
+     * @return the processes that have not ended yet; call this method again until the list is empty
      */
     public List<ProcessHandle> terminate() {
         List<ProcessHandle> left = topmost();
@@ -62,7 +68,10 @@ public final class ProcessTree implements AutoCloseable {
         return left;
     }
 
-    /** The program first: if it has ended by then, all its children are among the orphans. */
+    /**
+     * Returns the program and its orphans. The program is checked first, so that if it has ended, all its children are
+     * already among the orphans.
+     */
     private List<ProcessHandle> topmost() {
         List<ProcessHandle> found = new ArrayList<>();
         if (program.isAlive()) {
@@ -72,7 +81,7 @@ public final class ProcessTree implements AutoCloseable {
         return found;
     }
 
-    /** Stops following; ends no process. */
+    /** Stops tracking the processes without ending any of them. */
     @Override
     public void close() {
         orphans.close();

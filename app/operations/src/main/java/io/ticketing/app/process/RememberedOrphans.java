@@ -4,7 +4,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Remembers each process that it sees below the program. One that begins and loses its parent between two looks is missed. */
+/**
+ * Finds orphans by remembering each descendant of the program that it has seen. It misses a process that starts and
+ * loses its parent between two polls.
+ */
 final class RememberedOrphans implements Orphans {
     private final Set<ProcessHandle> seen = new HashSet<>();
 
@@ -19,7 +22,7 @@ final class RememberedOrphans implements Orphans {
         return topmost.stream().filter(process -> !process.equals(program)).toList();
     }
 
-    /** Nothing tells here. */
+    /** Returns true, because this implementation cannot recognise daemons. */
     @Override
     public boolean mayBeDaemon(ProcessHandle orphan) {
         return true;

@@ -1,4 +1,4 @@
-/** Programs of other people that this one starts, with all that they start in turn. */
+/** Starts external programs and tracks all processes that they start in turn. */
 @NullMarked
 package io.ticketing.app.process;
 

@@ -5,21 +5,26 @@ import io.ticketing.observer.ObservedKey;
 import io.ticketing.protocol.WireVersion;
 
 /**
- * The client behind a holder: a program with all its connections. Two holders are the same client if these values are equal.
+ * Identifies the client of a holder, which is a program with all its connections. Two holders belong to the same client
+ * if these records are equal.
  *
- * <p>On wire 0.3 a client is one host with one upper half of the owner, because clients count their owners up from a random base.
- * On wire 0.4 it is one connection. A holder without an address could be on any host, so it matches only its own grant.
+ * <p>On wire 0.3, a client is identified by its host and the upper half of the owner, because clients count their
+ * owners up from a random base. On wire 0.4, a client is one connection. A holder without an address could be on any
+ * host, so it matches only its own grant.
  *
  * @param place the host on wire 0.3, {@code host:port} on wire 0.4, or empty if the server does not know the address
- * @param number tells clients of the same place apart
+ * @param number distinguishes clients that have the same {@code place}
  */
 public record HolderClient(String place, long number) {
-    /** The client that holds this grant. */
+    /** Returns the client of this holder. */
     public static HolderClient of(ObservedHolder holder) {
         return at(holder.address(), holder);
     }
 
-    /** The same with an address that is known from elsewhere, such as from before a change of leader. */
+    /**
+     * Returns the client of this holder, using an address from another source, such as the state before a change of
+     * leader.
+     */
     public static HolderClient at(String address, ObservedHolder holder) {
         if (address.isEmpty()) {
             return new HolderClient("", holder.fencingToken());
@@ -38,7 +43,7 @@ public record HolderClient(String place, long number) {
         return colon < 0 ? address : address.substring(0, colon);
     }
 
-    /** Whether this client holds the key. */
+    /** Returns whether this client holds the key. */
     public boolean holds(ObservedKey key) {
         ObservedHolder holder = key.holder();
         return holder != null && equals(of(holder));

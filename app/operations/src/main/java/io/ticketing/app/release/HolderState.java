@@ -1,13 +1,18 @@
 package io.ticketing.app.release;
 
-/** What the server's table of keys shows about the client that holds a lock, from the most alive to the least. */
+/**
+ * The liveness of a lock's holder according to the server's lock table. The constants are ordered from most to least
+ * likely alive.
+ */
 public enum HolderState {
-    /** The connection that was granted the lock is open. */
+    /** The connection on which the lock was granted is open. */
     CONNECTED,
-    /** That connection has closed, but the same client holds another lock over an open one. */
+    /** The grant's connection has closed, but the same client holds another lock on an open connection. */
     CONNECTED_ELSEWHERE,
-    /** The server has not recognised the client since a change of leader or a restart. The client may well be alive. */
+    /**
+     * The server has not recognised the client since a change of leader or a restart. The client may still be alive.
+     */
     NOT_SEEN,
-    /** The connection has closed, and the client holds no lock over an open one. */
+    /** The grant's connection has closed, and the client holds no lock on an open connection. */
     GONE
 }

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tells which holders are gone. A closed connection alone does not show that, because a client on wire 0.3 has several connections
- * and replaces those that break. Immutable.
+ * Determines which holders are gone. A closed connection alone does not prove that, because a client on wire 0.3 has
+ * several connections and replaces those that break. Instances are immutable.
  */
 public final class HolderStates {
     private final Set<HolderClient> stillConnected;
@@ -18,9 +18,9 @@ public final class HolderStates {
         this.stillConnected = stillConnected;
     }
 
-    /** Reads the keys twice, so a large table needs a worker thread. */
+    /** Examines the holders of these keys. It reads the keys twice, so use a worker thread for a large table. */
     public static HolderStates among(Supplier<Stream<ObservedKey>> keys) {
-        // Comparing numbers first avoids building a client for each of a million connected holders.
+        // Filter by owner first, to avoid creating a HolderClient for each of up to a million connected holders.
         Set<Long> closed = holders(keys, ObservedHolder.Presence.GONE)
                 .map(HolderClient::ownerBase)
                 .collect(Collectors.toSet());
@@ -40,7 +40,7 @@ public final class HolderStates {
         });
     }
 
-    /** The state of the holder of one of those keys. */
+    /** Returns the state of a holder, which must hold one of the examined keys. */
     public HolderState of(ObservedHolder holder) {
         return switch (holder.presence()) {
             case CONNECTED -> HolderState.CONNECTED;
@@ -50,7 +50,7 @@ public final class HolderStates {
         };
     }
 
-    /** Whether the key is held by a client that is {@link HolderState#GONE}. */
+    /** Returns whether the key is held by a client that is {@link HolderState#GONE}. */
     public boolean isGone(ObservedKey key) {
         ObservedHolder holder = key.holder();
         return holder != null && of(holder) == HolderState.GONE;

@@ -9,17 +9,24 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * An operator's order to release locks that somebody else holds.
+ * An operator's request to force-release locks that other clients hold.
  *
- * @param locks at least one; {@link Releaser} refuses more than {@link #MAX_LOCKS}
- * @param reason for the audit file; may be empty
- * @param confirmation what the operator typed when a production server required it; otherwise empty
+ * @param locks at least one lock; {@link Releaser} refuses more than {@link #MAX_LOCKS}
+ * @param reason the reason for the audit file; may be empty
+ * @param confirmation the text that the operator typed to confirm a release on a production server, and otherwise empty
  */
 public record ReleaseOrder(List<SeenLock> locks, String reason, String confirmation) {
-    /** A person can no longer check a longer list, and its audit lines would exceed what the console reads back. */
+    /**
+     * The maximum number of locks in one request. A person cannot review a longer list, and its audit lines would
+     * exceed the number that the console reads back.
+     */
     public static final int MAX_LOCKS = 20_000;
 
-    /** @throws IllegalArgumentException if there is no lock */
+    /**
+     * Creates a request.
+     *
+     * @throws IllegalArgumentException if the list of locks is empty
+     */
     public ReleaseOrder {
         locks = List.copyOf(locks);
         if (locks.isEmpty()) {
@@ -27,24 +34,30 @@ public record ReleaseOrder(List<SeenLock> locks, String reason, String confirmat
         }
     }
 
-    /** What a production server requires the operator to type: the key of a single lock, or the number of several. */
+    /**
+     * Returns the text that the operator must type on a production server: the key for a single lock, or the number of
+     * locks for several.
+     */
     public static String confirmationOf(List<SeenLock> locks) {
         return locks.size() == 1 ? KeyText.escaped(locks.getFirst().key()) : Integer.toString(locks.size());
     }
 
-    /** Whether the operator typed what {@link #confirmationOf} asks for. A key may also be typed without escapes. */
+    /**
+     * Returns whether the operator typed the text from {@link #confirmationOf}. A key may also be typed without
+     * escapes.
+     */
     public boolean isConfirmed() {
         return confirmation.equals(confirmationOf(locks))
                 || (locks.size() == 1
                         && confirmation.equals(locks.getFirst().key().text()));
     }
 
-    /** Why so many locks cannot be released at once, or empty if they can. */
+    /** Returns a problem if this number of locks exceeds the limit. */
     public static Optional<Problem> whyTooMany(int locks) {
         return locks > MAX_LOCKS ? Optional.of(AppProblem.of("release.limit", locks, MAX_LOCKS)) : Optional.empty();
     }
 
-    /** A running request for each lock, numbered from this id on. */
+    /** Returns a pending request entry for each lock, with consecutive ids from {@code firstId}. */
     public List<RequestEntry> requests(long firstId, long startedNanos) {
         return IntStream.range(0, locks.size())
                 .mapToObj(i -> RequestEntry.release(

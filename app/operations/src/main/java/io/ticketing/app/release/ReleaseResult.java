@@ -6,18 +6,21 @@ import io.ticketing.app.words.AppProblem;
 import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.problem.Problem;
 
-/** What became of one lock of a {@link ReleaseOrder}. */
+/** The result for one lock of a {@link ReleaseOrder}. */
 public sealed interface ReleaseResult {
-    /** The release was written to the audit file and handed to the client. */
+    /** The release was written to the audit file and passed to the client for sending. */
     record Attempted(ReleaseOutcome outcome) implements ReleaseResult {}
 
-    /** The release was not sent, because a mark or the limit forbids it or because the audit file cannot be written. */
+    /**
+     * The release was not sent, because the server's read-only or production mark or the size limit forbids it, or
+     * because the audit file cannot be written.
+     */
     record Forbidden(Problem problem) implements ReleaseResult {}
 
-    /** The release was not sent, because the server did not answer the releases before it. */
+    /** The release was not sent, because the server did not answer the preceding releases. */
     record Skipped() implements ReleaseResult {}
 
-    /** The result as the list of requests and the audit file show it. */
+    /** Returns the status that the list of requests and the audit file show for this result. */
     default RequestStatus status() {
         return switch (this) {
             case Attempted(ReleaseOutcome outcome) -> RequestStatuses.release(outcome);

@@ -22,11 +22,12 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * The only code that releases somebody else's locks, for the console and the command line alike. It checks the server's marks,
- * writes each release to the audit file, sends it with the token that was seen, and writes down the outcome.
+ * Force-releases locks. The console and the command line do that only through this class. It checks the server's
+ * read-only and production marks, writes each release to the audit file, sends it with the token that the operator saw,
+ * and records the outcome.
  *
- * <p>It works in rounds, so that a long order needs few writes to the disk and does not flood the server. It must be called on the
- * audit trail's thread, which it never blocks to wait for the server.
+ * <p>Releases are sent in batches, so that a long list needs few disk writes and does not flood the server. Call this
+ * class on the audit trail's thread; it never blocks that thread to wait for the server.
  */
 public final class Releaser {
     static final int LOCKS_PER_ROUND = 250;
@@ -38,8 +39,10 @@ public final class Releaser {
     private final Executor thread;
 
     /**
-     * @param target the server, with the marks of all its nodes
-     * @param node gives the address that the audit file names for a request
+     * Creates a releaser for one server.
+     *
+     * @param target the server, with the read-only and production marks of all its nodes
+     * @param node supplies the address that is written to the audit file for a request
      * @param thread the audit trail's thread
      */
     public Releaser(Target target, TicketingClient client, Supplier<String> node, AuditTrail audit, Executor thread) {
@@ -50,7 +53,7 @@ public final class Releaser {
         this.thread = thread;
     }
 
-    /** Why no request at all may be sent to this server, or empty. */
+    /** Returns a problem if the server is marked read-only, so that no request may be sent to it. */
     public static Optional<Problem> whyReadOnly(Target target) {
         return target.safeguards().readOnly()
                 ? Optional.of(AppProblem.of("readonly.profile", target.name()))
@@ -58,11 +61,11 @@ public final class Releaser {
     }
 
     /**
-     * Carries the order out. The future never fails, and has a result for each lock in the order's sequence.
+     * Releases the locks. The future never fails, and contains one result for each lock, in order.
      *
-     * @param requests what {@link ReleaseOrder#requests} returned
-     * @param tap is shown the bytes of all requests
-     * @param progress is given the results so far after each round but the last, on the audit trail's thread
+     * @param requests the result of {@link ReleaseOrder#requests}
+     * @param tap receives the bytes of all requests
+     * @param progress receives the results so far after each batch except the last, on the audit trail's thread
      */
     public CompletableFuture<List<ReleaseResult>> release(
             ReleaseOrder order, List<RequestEntry> requests, WireTap tap, Consumer<List<ReleaseResult>> progress) {
@@ -91,7 +94,7 @@ public final class Releaser {
         };
     }
 
-    /** One order on its way. */
+    /** The state of one force release in progress. */
     private final class Run {
         private final List<SeenLock> locks;
         private final List<RequestEntry> requests;
@@ -139,7 +142,7 @@ public final class Releaser {
             }
             audit.ended(statuses);
             if (locks.size() > 1) {
-                // Only a single release is followed further, to note who holds the key next.
+                // The audit trail records the next holder of the key only after a single release.
                 audit.forget(statuses.keySet());
             }
             if (results.size() < locks.size() && outcomes.stream().anyMatch(Releaser::isAnswer)) {

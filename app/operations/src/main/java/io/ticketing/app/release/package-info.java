@@ -1,4 +1,4 @@
-/** The one guarded way to release locks, which the console and the command line share. */
+/** Force-releases locks with safety checks and auditing. The console and the command line share this code. */
 @NullMarked
 package io.ticketing.app.release;
 

@@ -8,17 +8,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a saved server or cluster is reached; addresses as people write them, commas between.
+ * The connection settings of a saved server or cluster. Addresses are comma-separated, as users write them.
  *
- * @param observer empty for the convention
- * @param tls as {@link TlsText} has it
- * @param wire "0.3" or "0.4"; anything else is found out
+ * @param observer the observer addresses, or empty for the default ports
+ * @param tls the TLS mode in the format of {@link TlsText}
+ * @param wire "0.3" or "0.4"; any other value means that the wire version is detected
  */
 public record Access(String client, String observer, @Nullable String tls, String wire) {
-    /** The wire is what the server's first bytes say. */
+    /** The value of {@code wire} that detects the version from the server's first bytes. */
     public static final String DETECT = "detect";
 
-    /** What a file leaves out is by convention. */
+    /** Applies defaults for the values that are missing in the file. */
     @SuppressWarnings("ConstantValue")
     public Access {
         observer = observer == null ? "" : observer;
@@ -33,7 +33,10 @@ public record Access(String client, String observer, @Nullable String tls, Strin
                 target.wire().map(WireVersion::label).orElse(DETECT));
     }
 
-    /** The observer addresses for a form: none where they are the convention's, so that they follow another client address. */
+    /**
+     * Returns the observer addresses to show in a form. The text is empty if they are the defaults, so that they follow
+     * when the user changes the client address.
+     */
     public String observerToType() {
         return new ConnectForm(client, "", "")
                         .observerByConvention()
@@ -43,14 +46,17 @@ public record Access(String client, String observer, @Nullable String tls, Strin
                 : observer;
     }
 
-    /** The only wire that is spoken with it, if one was chosen. */
+    /** Returns the wire version if a specific one was chosen. */
     public Optional<WireVersion> wireVersion() {
         return Arrays.stream(WireVersion.values())
                 .filter(version -> version.label().equals(wire))
                 .findFirst();
     }
 
-    /** Whom to trust is for each console's user to choose. */
+    /**
+     * Returns a copy in which insecure TLS is replaced by verification against the system's roots. Only the user of
+     * this console may turn verification off.
+     */
     Access trustingNobodyBlindly() {
         ClientTls wanted = TlsText.parse(tls);
         String checked = TlsText.of(wanted instanceof ClientTls.Insecure ? new ClientTls.SystemRoots() : wanted);
@@ -58,8 +64,9 @@ public record Access(String client, String observer, @Nullable String tls, Strin
     }
 
     /**
-     * This, from a file that somebody handed on, in place of ours. Our tokens go where it leads, so it names no other observer port, and
-     * changes TLS only where ours is off or checks nobody.
+     * Returns these imported settings as a replacement for the local ones. The local tokens are sent to these
+     * addresses, so the import cannot change the observer addresses, and can change TLS only if it is locally off or
+     * insecure.
      */
     Access importedOver(Access ours) {
         ClientTls own = TlsText.parse(ours.tls);

@@ -6,16 +6,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What alarms start at. Thresholds stand as they are written; one that this program cannot read is kept as it is. Immutable.
+ * The thresholds that raise alarms. They are stored as text, and one that this version cannot parse is kept unchanged.
+ * Instances are immutable.
  *
- * @param everywhere for servers that have none of their own
- * @param own of single servers, the one changed last first
- * @param quiet whether nobody wants to be told of them
+ * @param everywhere the thresholds for servers that have none of their own
+ * @param own the thresholds of individual servers, most recently changed first
+ * @param quiet whether notifications about alarms are turned off
  */
 public record AlarmSettings(List<String> everywhere, List<Own> own, boolean quiet) {
     /**
-     * Before anything was chosen: what hurts wherever locks are held for seconds. A T does no harm by itself, since many ask
-     * without waiting, so there is none for them.
+     * The default thresholds, which suit any application that holds locks for seconds. There is none for T (timeout)
+     * replies, because many clients ask without waiting and expect them.
      */
     public static final AlarmSettings FIRST = new AlarmSettings(
             List.of("waiters>50", "wait>30s", "busy-rate>1%", "expiries>10/min", "leader-changes>1/10min", "node-down"),
@@ -27,11 +28,11 @@ public record AlarmSettings(List<String> everywhere, List<Own> own, boolean quie
     /**
      * The thresholds of one server.
      *
-     * @param client its client addresses, as its profile has them
-     * @param inUse whether they count; otherwise those for every server do, and these are kept
+     * @param client the server's client addresses, as written in its profile
+     * @param inUse whether these thresholds apply; if not, they are kept but the global ones apply
      */
     public record Own(String client, List<String> thresholds, boolean inUse) {
-        /** What a hand-edited file leaves out is none. */
+        /** Treats the values that are missing in a hand-edited file as empty. */
         @SuppressWarnings("ConstantValue")
         public Own {
             client = client == null ? "" : client;
@@ -39,7 +40,7 @@ public record AlarmSettings(List<String> everywhere, List<Own> own, boolean quie
         }
     }
 
-    /** What a hand-edited file leaves out is as at the first start. */
+    /** Applies defaults for the values that are missing in a hand-edited file. */
     @SuppressWarnings("ConstantValue")
     public AlarmSettings {
         everywhere = everywhere == null ? FIRST.everywhere() : texts(everywhere);
@@ -53,17 +54,17 @@ public record AlarmSettings(List<String> everywhere, List<Own> own, boolean quie
                 : written.stream().filter(Objects::nonNull).distinct().toList();
     }
 
-    /** The thresholds of this server alone, whether they count or not. */
+    /** Returns this server's own thresholds, whether or not they are in use. */
     public Optional<Own> of(String client) {
         return own.stream().filter(each -> each.client().equals(client)).findFirst();
     }
 
-    /** With others for every server. */
+    /** Returns a copy with other global thresholds. */
     public AlarmSettings withEverywhere(List<String> thresholds) {
         return new AlarmSettings(thresholds, own, quiet);
     }
 
-    /** With these for one server. */
+    /** Returns a copy with these thresholds for one server. */
     public AlarmSettings with(Own one) {
         Stream<Own> others = own.stream().filter(each -> !each.client().equals(one.client()));
         return new AlarmSettings(
@@ -72,7 +73,7 @@ public record AlarmSettings(List<String> everywhere, List<Own> own, boolean quie
                 quiet);
     }
 
-    /** With or without a word of them. */
+    /** Returns a copy with notifications turned off or on. */
     public AlarmSettings withQuiet(boolean next) {
         return new AlarmSettings(everywhere, own, next);
     }

@@ -17,27 +17,30 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * What was typed to connect, and what it means. Immutable.
+ * Validates and parses the fields of the connect form. Instances are immutable.
  *
- * @param address a server, or some or all nodes of a cluster with commas between
- * @param observer blank for the convention: the client port + 100; a port alone is one of the same host; otherwise one
- *     for each address
- * @param name blank for the addresses themselves
+ * @param address the address of a server, or the comma-separated addresses of some or all nodes of a cluster
+ * @param observer one observer address for each client address, or blank for the client port + 100. A port without a
+ *     host refers to the same host
+ * @param name the display name, or blank to use the addresses
  */
 public record ConnectForm(String address, String observer, String name) {
-    /** The nodes of the largest cluster. Source: {@code docs/configuration.md}. */
+    /** The maximum number of nodes in a cluster. See {@code docs/configuration.md}. */
     public static final int MAX_ADDRESSES = 5;
 
     private static final int MAX_PORT = 65_535;
     private static final Pattern COLON_BEFORE_PORT = Pattern.compile("(^|[,;])\\s*:(?=\\d)");
 
-    /** What is wrong with the client addresses, or empty. */
+    /** Returns the problem with the client addresses, if any. */
     public Optional<Problem> addressProblem() {
         boolean missing = AddressText.split(address).stream().allMatch(String::isEmpty);
         return missing ? Optional.of(AppProblem.of("address.empty")) : problemOf(this::clients);
     }
 
-    /** What is wrong with the observer addresses, or empty; nothing is while the addresses they build on are wrong. */
+    /**
+     * Returns the problem with the observer addresses, if any. Returns empty while the client addresses, on which they
+     * depend, are invalid.
+     */
     public Optional<Problem> observerProblem() {
         if (addressProblem().isPresent()) {
             return Optional.empty();
@@ -78,12 +81,12 @@ public record ConnectForm(String address, String observer, String name) {
                         : Optional.empty());
     }
 
-    /** The same with the observer ports where convention puts them. */
+    /** Returns a copy with the default observer ports. */
     ConnectForm byConvention() {
         return new ConnectForm(address, "", name);
     }
 
-    /** The client addresses; none while something is wrong with them. */
+    /** Returns the client addresses, or an empty list if they are invalid. */
     public List<HostPort> addresses() {
         return addressProblem().isPresent() ? List.of() : clients();
     }
@@ -92,7 +95,10 @@ public record ConnectForm(String address, String observer, String name) {
         return AddressText.clients(address);
     }
 
-    /** Saved servers and links rely on this: ":PORT" is on the server's host too, and a host alone has port 5325. */
+    /**
+     * Parses the observer addresses. Saved servers and links rely on two rules: ":PORT" also refers to the server's
+     * host, and a host without a port has port 5325.
+     */
     private List<HostPort> observersTyped() {
         List<HostPort> clients = clients();
         List<String> typed =
@@ -104,7 +110,7 @@ public record ConnectForm(String address, String observer, String name) {
                 .toList();
     }
 
-    /** Where the convention puts the observer ports, or empty while the addresses are not known. */
+    /** Returns the default observer addresses, or empty if they cannot be derived from the client addresses. */
     public Optional<String> observerByConvention() {
         return addressProblem().isPresent() || problemOfConvention().isPresent()
                 ? Optional.empty()
@@ -113,7 +119,7 @@ public record ConnectForm(String address, String observer, String name) {
                         .collect(Collectors.joining(", ")));
     }
 
-    /** The server or cluster that is meant, or empty while something is wrong. */
+    /** Returns the server or cluster that the form describes, or empty if a field is invalid. */
     public Optional<Target> target() {
         if (addressProblem().isPresent() || observerProblem().isPresent()) {
             return Optional.empty();

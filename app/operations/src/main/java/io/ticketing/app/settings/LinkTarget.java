@@ -4,13 +4,14 @@ import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
 import java.util.Optional;
 
-/** What a link leads to. */
+/** Resolves a {@link ProfileLink} to the server that it refers to. */
 public final class LinkTarget {
     private LinkTarget() {}
 
     /**
-     * The saved server of that name or those addresses, as it is saved; otherwise the addresses, as the link has them. A link
-     * may add a safeguard, never take one away. Empty when there is no such server and the addresses are none.
+     * Returns the saved server with the link's name or addresses, or else a target with the link's addresses. A link
+     * can add a safeguard but never remove one. Returns empty if there is no such saved server and the addresses are
+     * invalid.
      */
     public static Optional<Target> of(ProfileLink link, Profiles saved) {
         return saved.named(link.address())

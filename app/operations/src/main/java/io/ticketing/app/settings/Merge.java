@@ -10,13 +10,17 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A three-way merge of settings, value by value: what we have changed counts, and everything else is theirs. It works on their
- * JSON, so that a new setting needs nothing here.
+ * Merges settings three ways, value by value: a value that we changed is kept, and every other value is taken from
+ * theirs. It works on the JSON form, so a new setting needs no code here.
  */
 final class Merge {
     private Merge() {}
 
-    /** @param base what ours were made from */
+    /**
+     * Merges our and their changes.
+     *
+     * @param base the value from which {@code ours} was derived
+     */
     static <T extends Record> T of(T base, T ours, T theirs, Class<T> type) {
         return SettingsJson.value(
                 merge(SettingsJson.tree(base), SettingsJson.tree(ours), SettingsJson.tree(theirs)), type);
@@ -32,7 +36,7 @@ final class Merge {
         if (ours instanceof ArrayNode array && theirs.isArray()) {
             return array.arrayNode().addAll(mergeParts(base, ours, theirs).values());
         }
-        // Where both have added the same server, a mark of either stays.
+        // If both sides added the same server, keep a mark that either side has set.
         return base.isMissingNode() && theirs.equals(BooleanNode.TRUE) ? theirs : ours;
     }
 
@@ -48,7 +52,10 @@ final class Merge {
         return merged;
     }
 
-    /** In a list, what belongs to a server is known by its client addresses, and anything else by its value. */
+    /**
+     * Returns the children of a node by identity. In a list, an item that belongs to a server is identified by its
+     * client addresses, and any other item by its value.
+     */
     private static Map<String, JsonNode> parts(JsonNode whole) {
         Map<String, JsonNode> parts = new LinkedHashMap<>();
         if (whole.isArray()) {

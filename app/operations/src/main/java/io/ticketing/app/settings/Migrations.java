@@ -7,22 +7,22 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Brings a file of an older version to what this one reads, one version at a time. A step is written once and never changed:
- * it knows names that stand nowhere else any more.
+ * Upgrades a settings file from an older version, one version at a time. Never change an existing step: it uses field
+ * names that no longer exist anywhere else.
  */
 final class Migrations {
     private static final String VERSION = "version";
-    /** The first leads from version 1 to 2. */
+    /** The migration steps in order. The first upgrades version 1 to version 2. */
     private static final List<Consumer<ObjectNode>> STEPS = List.of(Migrations::marks, Migrations::profiles);
 
     private Migrations() {}
 
-    /** Whether a later release wrote it. */
+    /** Returns whether a newer release wrote the file. */
     static boolean isNewer(ObjectNode file) {
         return file.path(VERSION).asInt(0) > Settings.VERSION;
     }
 
-    /** Whether the file is now one of this version; otherwise it names a newer one, or none that ever was. */
+    /** Upgrades the file in place. Returns false if its version is newer than this one or has never existed. */
     static boolean migrate(ObjectNode file) {
         JsonNode version = file.path(VERSION);
         int from = version.isMissingNode() ? versionByShape(file) : version.asInt(0);
@@ -34,17 +34,20 @@ final class Migrations {
         return true;
     }
 
-    /** A file written by hand may name none. */
+    /** Infers the version of a hand-written file that does not state one. */
     private static int versionByShape(ObjectNode file) {
         return file.has("layout") || file.findValue("access") != null ? 3 : 1;
     }
 
-    /** Version 2 has TLS and marks; a server without them is spoken to in plain text, and is not marked. */
+    /** Upgrades to version 2, which added TLS and marks. A server without them uses plain text and is not marked. */
     private static void marks(ObjectNode file) {
-        // What is left out means just that.
+        // Nothing to convert: the missing fields already have that meaning.
     }
 
-    /** Version 3 has servers as profiles in folders, and a layout, also for each profile. */
+    /**
+     * Upgrades to version 3, which stores servers as profiles in folders, and has a global layout and one for each
+     * profile.
+     */
     private static void profiles(ObjectNode file) {
         move(file, "servers", "profiles", file);
         if (file.get("profiles") instanceof ArrayNode profiles) {

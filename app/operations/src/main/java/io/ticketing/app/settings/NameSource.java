@@ -8,22 +8,22 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Where the names of one server come from.
+ * The sources of the names for one server.
  *
- * @param client its client addresses, with commas between
- * @param observer its observer addresses, by which a recording knows it
- * @param file of its table; empty while it has none
- * @param reverseLookup whether a name server may be asked for the names of its clients
+ * @param client the server's comma-separated client addresses
+ * @param observer the server's observer addresses, which identify it in a recording
+ * @param file the path of the name table, or empty if there is none
+ * @param reverseLookup whether reverse DNS lookups of the server's clients are allowed
  */
 public record NameSource(String client, String observer, String file, boolean reverseLookup) {
-    /** What a file leaves out is empty. */
+    /** Treats the values that are missing in the file as empty. */
     public NameSource {
         client = Objects.requireNonNullElse(client, "");
         observer = Objects.requireNonNullElse(observer, "");
         file = Objects.requireNonNullElse(file, "");
     }
 
-    /** One node is enough to know a cluster by. */
+    /** Returns whether this source belongs to the target. One matching node is enough to identify a cluster. */
     boolean isOf(Target target) {
         return hasAny(client, target.clients()) || hasAny(observer, target.observers());
     }
@@ -33,12 +33,11 @@ public record NameSource(String client, String observer, String file, boolean re
                 .anyMatch(one -> addresses.stream().map(HostPort::toString).anyMatch(one.strip()::equalsIgnoreCase));
     }
 
-    /** With the table in this file. */
+    /** Returns a copy that uses the name table in this file. */
     public NameSource with(Path next) {
         return new NameSource(client, observer, next.toAbsolutePath().toString(), reverseLookup);
     }
 
-    /** With reverse lookup allowed or not. */
     public NameSource withLookup(boolean isAllowed) {
         return new NameSource(client, observer, file, isAllowed);
     }

@@ -12,13 +12,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A saved server or cluster. Its client addresses tell it from others, and its tokens are kept under them. Immutable;
- * holds no secret.
+ * A saved server or cluster. Its client addresses identify it, and its tokens are stored under them. Instances are
+ * immutable and contain no secrets.
  *
- * @param folder where it is listed, with / between levels; empty for the top
- * @param tokens where its tokens are
- * @param used when it was last connected to; null for never
- * @param layout how the console is arranged for it; null while it is as for any other
+ * @param folder the folder in which it is listed, with / between levels; empty for the top level
+ * @param tokens where its tokens are stored
+ * @param used when it was last connected to, or null if never
+ * @param layout the console's layout for this server, or null to use the global layout
  */
 public record Profile(
         String name,
@@ -28,7 +28,7 @@ public record Profile(
         TokenPlace tokens,
         @Nullable Instant used,
         @Nullable Layout layout) {
-    /** What a file leaves out is as for a server that was only just typed. */
+    /** Applies the defaults of a new profile for the values that are missing in the file. */
     @SuppressWarnings("ConstantValue")
     public Profile {
         if ((name == null || name.isBlank()) && access != null) {
@@ -39,14 +39,14 @@ public record Profile(
         tokens = tokens == null ? TokenPlace.NONE : tokens;
     }
 
-    /** This target, never connected to. */
+    /** Creates a profile for this target that has never been used. */
     public static Profile of(Target target, String folder, ProfileMarks marks, TokenPlace tokens) {
         return new Profile(target.name(), folder, Access.of(target), marks, tokens, null, null);
     }
 
     /**
-     * What it leads to, without tokens; empty when somebody has edited the client addresses into none. Where the observer
-     * addresses were, they are the convention's.
+     * Returns the target without tokens, or empty if the client addresses were edited to be invalid. Invalid observer
+     * addresses are replaced by the defaults.
      */
     public Optional<Target> target() {
         ConnectForm form = new ConnectForm(client(), access.observer(), name);
@@ -55,17 +55,17 @@ public record Profile(
                 .with(marks.safeguards()));
     }
 
-    /** The client addresses. */
+    /** Returns the client addresses as text. */
     public String client() {
         return access.client();
     }
 
-    /** The client addresses one by one; none if somebody has edited them into none. */
+    /** Returns the parsed client addresses, or an empty list if they were edited to be invalid. */
     List<HostPort> clients() {
         return new ConnectForm(client(), "", "").addresses();
     }
 
-    /** Whether one of its client addresses is among these. */
+    /** Returns whether any of this profile's client addresses is in the list. */
     public boolean hasAnyOf(List<HostPort> addresses) {
         return !Collections.disjoint(plain(clients()), plain(addresses));
     }
@@ -74,14 +74,17 @@ public record Profile(
         return plain(clients()).containsAll(plain(addresses));
     }
 
-    /** Host names have no case. */
+    /** Normalizes addresses for comparison, because host names are case-insensitive. */
     private static Set<String> plain(List<HostPort> addresses) {
         return addresses.stream()
                 .map(address -> address.toString().toLowerCase(Locale.ROOT))
                 .collect(Collectors.toSet());
     }
 
-    /** This one, if these are its client addresses; otherwise a server of these, reached and marked like this one. */
+    /**
+     * Returns this profile if these are its client addresses. Otherwise returns a new profile for these addresses, with
+     * this profile's connection settings and marks.
+     */
     Profile at(List<HostPort> named) {
         if (plain(clients()).equals(plain(named))) {
             return this;
@@ -99,24 +102,30 @@ public record Profile(
                 .orElse("");
     }
 
-    /** Whether nothing that it needs was left out of the file it came from. */
+    /** Returns whether the file that this profile came from contained all required fields. */
     @SuppressWarnings("ConstantValue")
     boolean isWhole() {
         return access != null && access.client() != null;
     }
 
-    /** What is handed on: where one's own tokens are, when it was used and how things stood is nobody else's. */
+    /**
+     * Returns a copy for export, without the personal parts: where the tokens are stored, when it was used, and the
+     * layout.
+     */
     Profile toHandOn() {
         return new Profile(
                 name, folder, access, marks, tokens == TokenPlace.NONE ? tokens : TokenPlace.ASKED, null, null);
     }
 
-    /** As it may come in from a file that somebody handed on. */
+    /** Returns a copy that is safe to import: it has no personal parts and does not use insecure TLS. */
     Profile asImported() {
         return new Profile(name, folder, access.trustingNobodyBlindly(), marks, tokens, null, null).toHandOn();
     }
 
-    /** This imported one in place of ours of the same addresses, without taking a safeguard away. */
+    /**
+     * Returns this imported profile as a replacement for the local profile with the same addresses. No safeguard of the
+     * local profile is removed.
+     */
     Profile importedOver(Profile ours) {
         return new Profile(
                 ours.name,
@@ -128,12 +137,18 @@ public record Profile(
                 ours.layout);
     }
 
-    /** This imported one beside ours that has some of its addresses, and for which it may be taken when those are named. */
+    /**
+     * Returns this imported profile restricted by a local profile that shares some of its addresses. The restriction is
+     * needed because either profile may be chosen when a user names those addresses.
+     */
     Profile importedBeside(Profile ours) {
         return new Profile(name, folder, access.importedOver(ours.access), marks, tokens, used, layout);
     }
 
-    /** With what only this console knows of the one before it. */
+    /**
+     * Returns a copy that inherits the time of last use and the layout from an earlier version, if this profile has
+     * none.
+     */
     Profile after(Profile earlier) {
         return new Profile(
                 name,
@@ -145,7 +160,7 @@ public record Profile(
                 layout == null ? earlier.layout : layout);
     }
 
-    /** With the safeguards of all of these, too. */
+    /** Returns a copy that also has the safeguards of all these profiles. */
     Profile asCarefulAs(List<Profile> others) {
         return with(others.stream().map(Profile::marks).reduce(marks, ProfileMarks::asCarefulAs));
     }
@@ -154,12 +169,12 @@ public record Profile(
         return new Profile(name, folder, access, other, tokens, used, layout);
     }
 
-    /** With its tokens elsewhere. */
+    /** Returns a copy with another storage for its tokens. */
     public Profile with(TokenPlace place) {
         return new Profile(name, folder, access, marks, place, used, layout);
     }
 
-    /** Connected to at this time. */
+    /** Returns a copy that was last connected to at this time. */
     public Profile usedAt(Instant now) {
         return new Profile(name, folder, access, marks, tokens, now, layout);
     }

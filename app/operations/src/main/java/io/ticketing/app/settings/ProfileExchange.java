@@ -6,32 +6,35 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Profiles as a file to hand on. It holds no secret, since a profile has none. */
+/** Exports and imports profiles as a file for sharing. The file contains no secrets, because profiles have none. */
 public final class ProfileExchange {
-    /** Of the longest file that is read. */
+    /** The maximum size of a file to import. */
     public static final int MAX_BYTES = 1 << 20;
 
     private ProfileExchange() {}
 
-    /** The file's content. */
+    /** The content of an exported file. */
     record Bundle(int version, @Nullable List<Profile> profiles) {}
 
-    /** What became of reading one. */
+    /** The result of reading an exported file. */
     public sealed interface Read {
-        /** These. */
+        /** The profiles were read successfully. */
         record Found(List<Profile> profiles) implements Read {}
 
-        /** Another file, a damaged one, or one of a newer version; the sentence says which. */
+        /** The file is of another kind, is damaged, or is from a newer version. The problem says which. */
         record Unreadable(Problem problem) implements Read {}
     }
 
-    /** As a file has them. */
+    /** Returns the content of an export file with these profiles. */
     public static byte[] write(List<Profile> profiles) {
         List<Profile> toHandOn = profiles.stream().map(Profile::toHandOn).toList();
         return SettingsJson.write(new Bundle(Settings.VERSION, toHandOn));
     }
 
-    /** Reads them. One that trusts anybody comes in as one that does not: that is for this console's user to choose. */
+    /**
+     * Reads an exported file. Insecure TLS is replaced by verified TLS, because only this console's user may turn
+     * verification off.
+     */
     public static Read read(byte[] bytes) {
         try {
             return new Read.Found(profiles(SettingsJson.parse(bytes)).all().stream()
@@ -42,7 +45,10 @@ public final class ProfileExchange {
         }
     }
 
-    /** All or none: one that is left out unseen may be the one with a mark. */
+    /**
+     * Returns all profiles or throws. A profile that was silently skipped might be the one with a read-only or
+     * production mark.
+     */
     private static Profiles profiles(ObjectNode file) throws SettingsJson.Malformed {
         if (Migrations.isNewer(file)) {
             throw SettingsJson.newer();

@@ -22,20 +22,20 @@ import java.util.regex.Pattern;
 
 /**
  * A link that opens a server in the console:
- * {@code ticketing://HOST:PORT?nodes=HOST:PORT,...&observer=HOST:PORT,...&name=TEXT&tls=system&readonly=yes&key=KEY&at=INSTANT}, or
- * {@code ticketing://NAME} for a saved profile. A link comes from anywhere, so it carries no secret, and cannot have anybody
- * trusted or a safeguard taken away.
+ * {@code ticketing://HOST:PORT?nodes=HOST:PORT,...&observer=HOST:PORT,...&name=TEXT&tls=system&readonly=yes&key=KEY&at=INSTANT},
+ * or {@code ticketing://NAME} for a saved profile. Links are untrusted, so a link carries no secret and can neither
+ * change which certificates are trusted nor remove a safeguard.
  *
- * <p>A URL has room for one host, so a cluster's other nodes stand in {@code nodes}. Links that list all nodes before the question
- * mark are not valid URLs, but are read too.
+ * <p>A URL can have only one host, so the other nodes of a cluster are listed in {@code nodes}. Links that list all
+ * nodes before the question mark are not valid URLs, but are accepted too.
  *
- * @param address client addresses, or the name of a profile
- * @param observer empty for the convention
- * @param name empty for the addresses
- * @param tls as {@link TlsText} has it: off or system
- * @param readOnly whether the console may only look
- * @param key to be selected
- * @param at the moment to go back to; empty for now
+ * @param address the client addresses, or the name of a profile
+ * @param observer the observer addresses, or empty for the default ports
+ * @param name the display name, or empty to use the addresses
+ * @param tls the TLS mode in the format of {@link TlsText}: off or system
+ * @param readOnly whether the console must not send requests to the server
+ * @param key the key to select
+ * @param at the time in the server's history to show; empty for the present
  */
 public record ProfileLink(
         String address,
@@ -45,24 +45,29 @@ public record ProfileLink(
         boolean readOnly,
         Optional<Key> key,
         Optional<Instant> at) {
-    /** What such a link begins with. */
+    /** The prefix of every link. */
     public static final String SCHEME = "ticketing://";
 
     private static final Set<String> KNOWN = Set.of("nodes", "observer", "name", "tls", "readonly", "key", "at");
     private static final int MAX_LENGTH = 2_000;
-    /** What all readers of URLs accept as a host. They disagree about IPv6 zones and about letters outside ASCII. */
+    /**
+     * Matches the hosts that all URL parsers accept. Parsers disagree about IPv6 zones and about letters outside ASCII.
+     */
     private static final Pattern AUTHORITY = Pattern.compile("(?:[\\w.-]+|\\[[\\p{XDigit}:.]+]):\\d+");
 
-    /** What became of reading one. */
+    /** The result of parsing a link. */
     public sealed interface Parsed {
-        /** A link. */
+        /** The text is a valid link. */
         record Link(ProfileLink link) implements Parsed {}
 
-        /** None; the sentence says why. */
+        /** The text is not a valid link. The problem says why. */
         record Bad(Problem problem) implements Parsed {}
     }
 
-    /** The link to a key of this server at a moment. It names addresses, since a colleague's profile may have another name. */
+    /**
+     * Returns the link to a key of this server at a given time. It uses addresses, because a colleague's profile may
+     * have a different name.
+     */
     public static String write(Target target, Optional<Key> key, Instant at) {
         boolean isUsual = target.endpoints().stream()
                 .allMatch(node -> node.observer().host().equals(node.client().host())
@@ -74,7 +79,10 @@ public record ProfileLink(
                 + "at=" + at.truncatedTo(ChronoUnit.MILLIS);
     }
 
-    /** The first node as the host of the URL and the others as a parameter, up to where the next parameter can follow. */
+    /**
+     * Formats the first node as the URL's host and the other nodes as a parameter. The result ends so that another
+     * parameter can be appended.
+     */
     private static String addresses(Target target) {
         List<String> nodes = target.endpoints().stream()
                 .map(node -> node.client().toString())
@@ -100,7 +108,6 @@ public record ProfileLink(
         }
     }
 
-    /** Reads a link. */
     public static Parsed parse(String text) {
         if (!text.startsWith(SCHEME) || text.length() > MAX_LENGTH) {
             return new Parsed.Bad(AppProblem.of("link.shape", MAX_LENGTH));
@@ -115,7 +122,7 @@ public record ProfileLink(
         }
     }
 
-    /** Desktops add one behind the address. */
+    /** Removes the slash that desktops append to the address. */
     private static String withoutSlash(String address) {
         return address.endsWith("/") ? address.substring(0, address.length() - 1) : address;
     }

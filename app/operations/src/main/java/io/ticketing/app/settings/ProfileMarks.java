@@ -4,17 +4,17 @@ import com.fasterxml.jackson.annotation.JsonAlias;
 import io.ticketing.app.state.Safeguards;
 
 /**
- * What tells a saved server from the others.
+ * The marks that make a saved server stand out and protect it.
  *
- * @param colour of its stripe
- * @param production whether people depend on it
- * @param readOnly whether the console may only look
+ * @param colour the colour of the server's stripe
+ * @param production whether it is a production server
+ * @param readOnly whether the console must not send requests to it
  */
 public record ProfileMarks(Colour colour, boolean production, @JsonAlias({"read-only", "read_only"}) boolean readOnly) {
-    /** None. */
+    /** No colour and no safeguards. */
     public static final ProfileMarks NONE = new ProfileMarks(Colour.NONE, false, false);
 
-    /** The colours there are; each theme has its own shade of it. */
+    /** The available colours. Each theme has its own shade of each. */
     public enum Colour {
         NONE,
         RED,
@@ -24,18 +24,18 @@ public record ProfileMarks(Colour colour, boolean production, @JsonAlias({"read-
         PURPLE
     }
 
-    /** What a file leaves out is not marked. */
+    /** Treats a colour that is missing in the file as none. */
     @SuppressWarnings("ConstantValue")
     public ProfileMarks {
         colour = colour == null ? Colour.NONE : colour;
     }
 
-    /** How careful one has to be. */
+    /** Returns the safeguards that these marks require. */
     public Safeguards safeguards() {
         return new Safeguards(production, readOnly);
     }
 
-    /** With the safeguards of both. */
+    /** Returns a copy that has the safeguards of both sets of marks. */
     ProfileMarks asCarefulAs(ProfileMarks other) {
         return new ProfileMarks(colour, production || other.production, readOnly || other.readOnly);
     }

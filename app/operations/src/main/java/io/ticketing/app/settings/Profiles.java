@@ -16,17 +16,20 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The saved servers; of the same client addresses there is one. Immutable. */
+/** The saved servers, with at most one for each list of client addresses. Instances are immutable. */
 public record Profiles(@JsonValue List<Profile> all) {
-    /** More than anybody looks after by hand; what is over it goes, that which was used longest ago first. */
+    /**
+     * The maximum number of profiles, which is more than anyone maintains by hand. Beyond it, the least recently used
+     * profiles are dropped.
+     */
     public static final int MAX = 500;
-    /** None. */
+
     public static final Profiles NONE = new Profiles(List.of());
 
     private static final Comparator<Profile> LAST_USED_FIRST = Comparator.comparing(
             profile -> profile.used() == null ? Instant.MIN : profile.used(), Comparator.reverseOrder());
 
-    /** Those that are whole, and no more than there may be. */
+    /** Drops incomplete profiles and those beyond the limit. */
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public Profiles {
         all = bounded(all.stream().filter(Profiles::isWhole).toList());
@@ -43,7 +46,10 @@ public record Profiles(@JsonValue List<Profile> all) {
                 : whole.stream().sorted(LAST_USED_FIRST).limit(MAX).toList();
     }
 
-    /** The one that has these client addresses: just these, or those of some nodes of a cluster. */
+    /**
+     * Returns the profile that has all of the target's client addresses. The target may name only some nodes of a
+     * cluster.
+     */
     public Optional<Profile> of(Target target) {
         return smallestWith(target.clients(), all);
     }
@@ -54,15 +60,15 @@ public record Profiles(@JsonValue List<Profile> all) {
                 .min(Comparator.comparingInt(profile -> profile.clients().size()));
     }
 
-    /** The one of these client addresses. */
+    /** Returns the profile whose client addresses are exactly this text. */
     public Optional<Profile> at(String client) {
         return all.stream().filter(profile -> profile.client().equals(client)).findFirst();
     }
 
     /**
-     * What is known of client addresses that somebody named, in a command, a link or the form: the saved server of just these, or
-     * else these, reached like a saved one that has them among others. With the safeguards of every saved server that has one of them;
-     * empty if none has.
+     * Returns the saved settings for client addresses that the user gave in a command, a link or the form. That is the
+     * profile with exactly these addresses, or else a new profile with the connection settings of one that shares some
+     * of them. The result has the safeguards of every profile that shares an address. Returns empty if none does.
      */
     public Optional<Profile> known(List<HostPort> named) {
         List<Profile> sharing = sharing(named);
@@ -71,14 +77,14 @@ public record Profiles(@JsonValue List<Profile> all) {
                 .map(profile -> profile.at(named).asCarefulAs(sharing));
     }
 
-    /** Of all saved servers that have one of these client addresses. */
+    /** Returns the combined safeguards of all profiles that have any of these client addresses. */
     public Safeguards safeguardsOf(List<HostPort> addresses) {
         return sharing(addresses).stream()
                 .map(profile -> profile.marks().safeguards())
                 .reduce(Safeguards.USUAL, Safeguards::and);
     }
 
-    /** This one with the safeguards of all that share an address with it. */
+    /** Returns the profile with the safeguards of all profiles that share an address with it. */
     public Profile withAllMarks(Profile profile) {
         return profile.asCarefulAs(sharing(profile.clients()));
     }
@@ -87,20 +93,23 @@ public record Profiles(@JsonValue List<Profile> all) {
         return all.stream().filter(profile -> profile.hasAnyOf(addresses)).toList();
     }
 
-    /** What these addresses lead to: what is {@linkplain #known known} of them, under its saved name, or they themselves. */
+    /**
+     * Returns the target with the {@linkplain #known saved settings} and the saved name for its addresses, or unchanged
+     * if none are saved.
+     */
     public Target leadingTo(Target named) {
         Target target = known(named.clients()).flatMap(Profile::target).orElse(named);
         return of(target).map(saved -> target.named(saved.name())).orElse(target);
     }
 
-    /** The one of this name, whatever the case. */
+    /** Returns the profile with this name, ignoring case. */
     public Optional<Profile> named(String name) {
         return all.stream()
                 .filter(profile -> profile.name().equalsIgnoreCase(name))
                 .findFirst();
     }
 
-    /** Those that were connected to last, the latest first. */
+    /** Returns the most recently used profiles, newest first. */
     public List<Profile> recent(int most) {
         return all.stream()
                 .filter(profile -> profile.used() != null)
@@ -109,7 +118,7 @@ public record Profiles(@JsonValue List<Profile> all) {
                 .toList();
     }
 
-    /** With this one, in place of any of the same addresses. */
+    /** Returns a copy with this profile, which replaces any profile with the same addresses. */
     public Profiles with(Profile profile) {
         Profile next = at(profile.client()).map(profile::after).orElse(profile);
         List<Profile> others = new ArrayList<>(without(profile.client()).all);
@@ -118,9 +127,10 @@ public record Profiles(@JsonValue List<Profile> all) {
     }
 
     /**
-     * What a form says, with what was saved of the same server since the form was filled.
+     * Merges a form's profile with the changes that were saved for the same server since the form was filled in.
      *
-     * @param filled what the form was filled with; null if it was typed, and so cannot have taken a mark away
+     * @param filled the profile that the form was filled from; null if the form was typed from scratch, in which case
+     *     it cannot remove a mark
      */
     public Profile updated(Profile form, @Nullable Profile filled) {
         return at(form.client())
@@ -130,13 +140,16 @@ public record Profiles(@JsonValue List<Profile> all) {
                 .orElse(form);
     }
 
-    /** With this one in place of another, whose addresses may be others; of an empty address in place of none. */
+    /**
+     * Returns a copy in which this profile replaces the one with the client addresses {@code earlier}, which may differ
+     * from its own. If {@code earlier} is empty, the profile is just added.
+     */
     public Profiles replacing(String earlier, Profile profile) {
         Profile next = at(earlier).map(profile::after).orElse(profile);
         return without(earlier).with(next);
     }
 
-    /** Whether {@link #withImported} would keep them all. */
+    /** Returns whether {@link #withImported} would stay within the limit. */
     public boolean hasRoomFor(List<Profile> more) {
         return Stream.concat(all.stream(), more.stream())
                         .map(Profile::client)
@@ -145,7 +158,10 @@ public record Profiles(@JsonValue List<Profile> all) {
                 <= MAX;
     }
 
-    /** With those of a file that somebody handed on. New ones come last, so that a name still leads to our server of that name. */
+    /**
+     * Returns a copy with imported profiles. New profiles are added at the end, so that a name still refers to the
+     * local server with that name.
+     */
     public Profiles withImported(List<Profile> more) {
         Map<String, Profile> next = new LinkedHashMap<>();
         all.forEach(ours -> next.put(ours.client(), ours));
@@ -157,13 +173,13 @@ public record Profiles(@JsonValue List<Profile> all) {
         return new Profiles(List.copyOf(next.values()));
     }
 
-    /** Without the one of these client addresses. */
+    /** Returns a copy without the profile that has these client addresses. */
     public Profiles without(String client) {
         return new Profiles(
                 all.stream().filter(profile -> !profile.client().equals(client)).toList());
     }
 
-    /** With this change to the one of these client addresses, if there is one. */
+    /** Returns a copy with this change applied to the profile that has these client addresses, if there is one. */
     Profiles changed(String client, UnaryOperator<Profile> change) {
         return new Profiles(all.stream()
                 .map(profile -> profile.client().equals(client) ? change.apply(profile) : profile)

@@ -9,18 +9,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the thresholds that the user's settings have for a server. Any thread. */
+/** Looks up the thresholds for a server in the user's settings. This class is thread-safe. */
 public final class SavedThresholds {
     private SavedThresholds() {}
 
-    /** Returns those in the file, or the defaults if there is no file; empty if it cannot be read. Leaves a damaged file where it is. */
+    /**
+     * Returns the thresholds from the file, the defaults if the file does not exist, or empty if it cannot be read. A
+     * damaged file is not moved.
+     */
     public static Optional<List<Threshold>> of(Target target, SettingsFile file) {
         return Files.exists(file.path())
                 ? file.look().map(settings -> of(target, settings.alarms()))
                 : Optional.of(of(target, AlarmSettings.FIRST));
     }
 
-    /** Returns the server's own thresholds if they are in use, or else those for every server. */
+    /** Returns the server's own thresholds if they are in use, and otherwise the global ones. */
     public static List<Threshold> of(Target target, AlarmSettings alarms) {
         return read(alarms.of(target.clientText())
                 .filter(AlarmSettings.Own::inUse)
@@ -28,7 +31,7 @@ public final class SavedThresholds {
                 .orElse(alarms.everywhere()));
     }
 
-    /** Returns the thresholds that are written so. One that cannot be read is left out. */
+    /** Parses thresholds and skips those that are invalid. */
     public static List<Threshold> read(List<String> written) {
         return written.stream()
                 .flatMap(text -> ThresholdReader.read(text) instanceof Reading.Valid(Threshold threshold)

@@ -7,15 +7,15 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * What the console keeps between starts. Immutable; holds no secret.
+ * The settings that the console keeps between starts. Instances are immutable and contain no secrets.
  *
- * @param profiles saved servers
- * @param theme light, dark, or what the system has
- * @param layout how the console is arranged where a profile has no layout of its own
- * @param comfort the language, the size and the motion
- * @param history how many events are kept, and where
- * @param alarms what alarms start at
- * @param names where the names of each server come from
+ * @param profiles the saved servers
+ * @param theme the light, dark or system theme
+ * @param layout the layout for servers whose profile has none of its own
+ * @param comfort the language, the zoom level and the animation setting
+ * @param history how many events are kept in memory and on disk
+ * @param alarms the thresholds that raise alarms
+ * @param names the sources of the names for each server
  */
 public record Settings(
         int version,
@@ -26,9 +26,9 @@ public record Settings(
         EventLimits history,
         AlarmSettings alarms,
         List<NameSource> names) {
-    /** The version of the file that this program writes. What each one changed: {@link Migrations}. */
+    /** The file version that this program writes. {@link Migrations} describes what each version changed. */
     public static final int VERSION = 3;
-    /** Before anything was chosen. */
+    /** The default settings. */
     public static final Settings FIRST = new Settings(
             VERSION,
             Profiles.NONE,
@@ -39,38 +39,38 @@ public record Settings(
             AlarmSettings.FIRST,
             List.of());
 
-    /** What the console speaks. */
+    /** The language of the console. */
     public enum Language {
-        /** That of the system if there is a translation, otherwise English. */
+        /** The system's language if there is a translation for it, and otherwise English. */
         SYSTEM,
         ENGLISH,
         GERMAN
     }
 
-    /** Whether things may move by themselves. */
+    /** Whether the console shows animations. */
     public enum Motion {
-        /** As the system has it. */
+        /** The console follows the system's setting. */
         SYSTEM,
         FULL,
         REDUCED
     }
 
     /**
-     * How the console speaks, and how large and how lively it is.
+     * The language and accessibility settings.
      *
-     * @param language of everything that is shown
-     * @param percent of the usual size, one of {@link #PERCENTS}
-     * @param motion whether things may move by themselves
+     * @param language the language of all displayed text
+     * @param percent the zoom level, which is one of {@link #PERCENTS}
+     * @param motion whether animations are shown
      */
     public record Comfort(Language language, int percent, Motion motion) {
-        /** The size that everything was drawn for. */
+        /** The zoom level that the interface was designed for. */
         public static final int USUAL_PERCENT = 100;
-        /** The sizes there are. */
+        /** The available zoom levels. */
         public static final List<Integer> PERCENTS = List.of(USUAL_PERCENT, 110, 125, 150, 175, 200);
-        /** Before anything was chosen. */
+        /** The default settings. */
         public static final Comfort FIRST = new Comfort(Language.SYSTEM, USUAL_PERCENT, Motion.SYSTEM);
 
-        /** What a file leaves out, or has wrong, is as at the first start. */
+        /** Applies defaults for the values that are missing or invalid in the file. */
         @SuppressWarnings("ConstantValue")
         public Comfort {
             language = language == null ? Language.SYSTEM : language;
@@ -78,70 +78,66 @@ public record Settings(
             motion = motion == null ? Motion.SYSTEM : motion;
         }
 
-        /** In another language. */
         public Comfort with(Language next) {
             return new Comfort(next, percent, motion);
         }
 
-        /** In another size. */
+        /** Returns a copy with another zoom level. */
         public Comfort with(int nextPercent) {
             return new Comfort(language, nextPercent, motion);
         }
 
-        /** With more or less motion. */
         public Comfort with(Motion next) {
             return new Comfort(language, percent, next);
         }
     }
 
     /**
-     * How much is kept of what happens.
+     * The limits on the events that the console keeps.
      *
-     * @param events in memory, one of {@link #EVENTS}
-     * @param mebibytes on disk, one of {@link #MEBIBYTES}; 0 for none
+     * @param events the number of events in memory, which is one of {@link #EVENTS}
+     * @param mebibytes the size of the archive on disk, which is one of {@link #MEBIBYTES}; 0 turns the archive off
      */
     public record EventLimits(int events, int mebibytes) {
-        /** How many events may be chosen; one takes some 300 bytes. */
+        /** The available limits on events in memory. One event takes about 300 bytes. */
         public static final List<Integer> EVENTS = List.of(20_000, 100_000, 500_000);
-        /** How much of the disk may be chosen. */
+        /** The available sizes of the archive on disk. */
         public static final List<Integer> MEBIBYTES = List.of(0, 100, 1_000, 10_000);
 
         private static final int USUAL_EVENTS = 100_000;
         private static final long BYTES_PER_MEBIBYTE = 1024L * 1024;
-        /** Before anything was chosen. */
+        /** The default limits. */
         public static final EventLimits FIRST = new EventLimits(USUAL_EVENTS, 0);
 
-        /** What a file leaves out, or has wrong, is as at the first start. */
+        /** Applies defaults for the values that are missing or invalid in the file. */
         public EventLimits {
             events = EVENTS.contains(events) ? events : USUAL_EVENTS;
             mebibytes = MEBIBYTES.contains(mebibytes) ? mebibytes : 0;
         }
 
-        /** With so many events in memory. */
         public EventLimits withEvents(int next) {
             return new EventLimits(next, mebibytes);
         }
 
-        /** With so much on disk. */
         public EventLimits withMebibytes(int next) {
             return new EventLimits(events, next);
         }
 
-        /** On disk, in all. */
+        /** Returns the total size of the archive on disk, in bytes. */
         public long diskBytes() {
             return mebibytes * BYTES_PER_MEBIBYTE;
         }
     }
 
-    /** The look. */
+    /** The colour theme. */
     public enum Theme {
-        /** Light or dark, as the system is at the moment. */
+        /** The console follows the system's current light or dark mode. */
         SYSTEM,
         LIGHT,
         DARK
     }
 
-    /** What a hand-edited file leaves out is as at the first start. */
+    /** Applies defaults for the values that are missing in a hand-edited file. */
     @SuppressWarnings("ConstantValue")
     public Settings {
         profiles = profiles == null ? Profiles.NONE : profiles;
@@ -155,23 +151,22 @@ public record Settings(
                 : names.stream().filter(Objects::nonNull).toList();
     }
 
-    /** With other saved servers. */
     public Settings with(Profiles next) {
         return new Settings(version, next, theme, layout, comfort, history, alarms, names);
     }
 
-    /** How the console is arranged for this server: as it was left, or as for any other. */
+    /** Returns this server's own layout, or the global layout if it has none. */
     public Layout layoutOf(Target target) {
         Layout own = profiles.of(target).map(Profile::layout).orElse(null);
         return own == null ? layout : own;
     }
 
-    /** With this change to how the console is arranged where nothing else is known. */
+    /** Returns a copy with this change to the global layout. */
     public Settings arranged(UnaryOperator<Layout> change) {
         return new Settings(version, profiles, theme, change.apply(layout), comfort, history, alarms, names);
     }
 
-    /** With this change to how the console is arranged for this server; for any, if it is not saved. */
+    /** Returns a copy with this change to the server's layout, or to the global layout if the server is not saved. */
     public Settings arranged(Target target, UnaryOperator<Layout> change) {
         return profiles.of(target)
                 .map(saved -> profiles.changed(saved.client(), profile -> profile.with(change.apply(layoutOf(target)))))
@@ -179,27 +174,23 @@ public record Settings(
                 .orElseGet(() -> arranged(change));
     }
 
-    /** With another look. */
     public Settings withTheme(Theme next) {
         return new Settings(version, profiles, next, layout, comfort, history, alarms, names);
     }
 
-    /** With another language, size or motion. */
     public Settings withComfort(Comfort next) {
         return new Settings(version, profiles, theme, layout, next, history, alarms, names);
     }
 
-    /** With more or less of what happens kept. */
     public Settings withHistory(EventLimits next) {
         return new Settings(version, profiles, theme, layout, comfort, next, alarms, names);
     }
 
-    /** With other thresholds. */
     public Settings withAlarms(AlarmSettings next) {
         return new Settings(version, profiles, theme, layout, comfort, history, next, names);
     }
 
-    /** Where the names of this server come from; at first from nowhere. */
+    /** Returns the sources of this server's names. By default there is no file and no reverse lookup. */
     public NameSource namesOf(Target target) {
         return names.stream()
                 .filter(source -> source.isOf(target))
@@ -207,7 +198,7 @@ public record Settings(
                 .orElseGet(() -> new NameSource(target.clientText(), target.observerText(), "", false));
     }
 
-    /** With this change to where they come from. */
+    /** Returns a copy with this change to the sources of the server's names. */
     public Settings withNames(Target target, UnaryOperator<NameSource> change) {
         NameSource was = namesOf(target);
         List<NameSource> next = Stream.concat(

@@ -16,52 +16,55 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The settings as one readable file, written as {@link WholeFile} does. Several consoles may share it. A damaged one is set
- * aside, one of a newer version is only read, and neither is overwritten. On any thread.
+ * Stores the settings in one human-readable file, which is written through {@link WholeFile}. Several consoles may
+ * share the file. A damaged file is renamed and a file from a newer version is only read, so neither is overwritten.
+ * The methods may be called from any thread.
  */
 public final class SettingsFile {
     private static final int MAX_BYTES = 16 << 20;
 
     private final Path path;
 
-    /** The file at this path, which need not exist. */
+    /** Creates an instance for this path. The file need not exist. */
     public SettingsFile(Path path) {
         this.path = path;
     }
 
-    /** That of this user; empty for one without a home folder. */
+    /** Returns the current user's settings file, or empty if the user has no home directory. */
     public static Optional<SettingsFile> standard() {
         return UserFolders.ofThisProcess().settings().map(folder -> new SettingsFile(folder.resolve("console.json")));
     }
 
-    /** Where it is. */
     public Path path() {
         return path;
     }
 
-    /** Where what operators do is written down: beside the settings. */
+    /** Returns the path of the audit file, which is next to the settings. */
     public Path auditPath() {
         return path.resolveSibling("audit.jsonl");
     }
 
-    /** Where tokens are kept under a passphrase: beside the settings. */
+    /** Returns the path of the encrypted token file, which is next to the settings. */
     public Path tokensPath() {
         return path.resolveSibling("tokens.sealed");
     }
 
-    /** What became of reading. */
+    /** The result of loading the settings. */
     public sealed interface Loaded {
-        /** The settings to go on with. */
+        /** Returns the settings to use. */
         Settings settings();
 
-        /** Read, or none were there yet. */
+        /** The file was read, or it does not exist yet. */
         record Read(Settings settings) implements Loaded {}
 
-        /** Not to be used as it is; the sentence says what is used instead, and what became of the file. */
+        /**
+         * The file cannot be used as it is. The problem says which settings are used instead and what happened to the
+         * file.
+         */
         record Unreadable(Settings settings, Problem problem) implements Loaded {}
     }
 
-    /** Reads the file. */
+    /** Loads the settings. A damaged file is renamed, and its backup is used if there is one. */
     public Loaded load() {
         if (!Files.exists(path)) {
             return new Loaded.Read(Settings.FIRST);
@@ -79,7 +82,10 @@ public final class SettingsFile {
         }
     }
 
-    /** It stays where it is: the newer console and the command line go on reading it. */
+    /**
+     * Loads only the profiles from a file of a newer version. The file is not moved, because the newer console and the
+     * command line still read it.
+     */
     private Loaded ofNewerVersion(ObjectNode file) {
         try {
             return new Loaded.Unreadable(Settings.FIRST.with(profiles(file)), AppProblem.of("settings.newer", path));
@@ -89,21 +95,22 @@ public final class SettingsFile {
     }
 
     /**
-     * The saved servers as they stand there, whatever else does; none without a file. Nothing is set aside.
+     * Reads only the saved servers, even if other settings are invalid. Returns no servers if the file does not exist.
+     * A damaged file is not moved.
      *
-     * @throws IOException with a sentence, if it is not known which servers are marked
+     * @throws IOException with a message for the user, if the servers' marks cannot be determined
      */
     public Profiles profiles() throws IOException {
         return Files.exists(path) ? profiles(parse(path)) : Profiles.NONE;
     }
 
-    /** The file with the names of this server, if it has one. Leaves damaged settings where they are. */
+    /** Returns the path of this server's names file, if it has one. A damaged settings file is not moved. */
     public Optional<String> namesFileOf(Target target) throws IOException {
         if (!Files.exists(path)) {
             return Optional.empty();
         }
         ObjectNode file = parse(path);
-        // Most users have no names, and their commands need not wait for all settings to be read.
+        // Most users have no names, so spare their commands the time of deserializing all settings.
         return file.path("names").isEmpty()
                 ? Optional.empty()
                 : Optional.of(SettingsJson.read(file, Settings.class)
@@ -123,14 +130,20 @@ public final class SettingsFile {
         return profiles == null ? Profiles.NONE : new Profiles(profiles);
     }
 
-    /** A mark that a newer version keeps elsewhere must not pass for none. */
+    /**
+     * Returns whether the marks are where this version expects them. If a newer version stores them elsewhere, the
+     * server must not appear unmarked.
+     */
     private static boolean hasMarksInPlace(JsonNode profile) {
         return profile.at("/access/client").isString()
                 && profile.at("/marks/production").isBoolean()
                 && profile.at("/marks/readOnly").isBoolean();
     }
 
-    /** The settings as they stand there; empty when there are none that this version could write. Nothing is set aside. */
+    /**
+     * Reads the settings, or returns empty if the file is missing, damaged or from a newer version. A damaged file is
+     * not moved.
+     */
     Optional<Settings> look() {
         try {
             return Optional.of(read(path));
@@ -151,7 +164,7 @@ public final class SettingsFile {
         return SettingsJson.read(parsed, Settings.class);
     }
 
-    /** A place where nothing stands: what was set aside before stays too. */
+    /** Returns an unused path for a damaged file, so that files that were moved earlier are not overwritten. */
     private Path freeAside() {
         Path first = path.resolveSibling(path.getFileName() + ".aside");
         return Stream.iterate(1, number -> number + 1)
@@ -169,7 +182,8 @@ public final class SettingsFile {
         }
 
         Optional<Settings> backup = new SettingsFile(WholeFile.backupOf(path)).look();
-        // At once, so that the command line knows the marks. A failure is told at the next change.
+        // Restore the backup at once, so that the command line sees the marks. A failure is reported at the next
+        // change.
         backup.ifPresent(this::save);
         return backup.map(
                         settings -> new Loaded.Unreadable(settings, AppProblem.of("settings.aside.backup", why, aside)))
@@ -182,7 +196,10 @@ public final class SettingsFile {
         return write(() -> settings);
     }
 
-    /** Likewise, but only what differs between these two: the rest stays as other consoles have saved it. */
+    /**
+     * Like {@link #save}, but writes only the differences between {@code before} and {@code after}. Changes that other
+     * consoles have saved are kept.
+     */
     Optional<Problem> saveChanges(Settings before, Settings after) {
         return write(() -> Files.exists(path) ? Merge.of(before, after, read(path), Settings.class) : after);
     }

@@ -26,7 +26,7 @@ import tools.jackson.databind.deser.DeserializationProblemHandler;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Files of this package as readable JSON, with the version that wrote them. */
+/** Reads and writes this package's files as human-readable JSON with a version number. */
 final class SettingsJson {
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(SerializationFeature.INDENT_OUTPUT)
@@ -43,7 +43,7 @@ final class SettingsJson {
 
     private SettingsJson() {}
 
-    /** Reads a time that is not as we write it like one that is typed anywhere else. */
+    /** Parses a time that is not in the written format in the same way as times that users type elsewhere. */
     private static final class TypedTimes extends DeserializationProblemHandler {
         @Override
         public Object handleWeirdStringValue(DeserializationContext context, Class<?> type, String text, String why) {
@@ -56,14 +56,17 @@ final class SettingsJson {
         return JSON.writeValueAsBytes(file);
     }
 
-    /** Content that cannot be used; the message is a sentence with the place. */
+    /** Thrown for content that cannot be used. The message says where the error is. */
     static final class Malformed extends ProblemException {
         Malformed(Problem problem) {
             super(problem);
         }
     }
 
-    /** A file as people edit it, brought to this version unless it {@linkplain Migrations#isNewer is newer}. */
+    /**
+     * Parses a file leniently, because users edit it by hand, and upgrades it unless it {@linkplain Migrations#isNewer
+     * is newer}.
+     */
     static ObjectNode parse(byte[] bytes) throws Malformed {
         if (!(syntax(bytes) instanceof ObjectNode file)) {
             throw new Malformed(AppProblem.of("json.object"));
@@ -90,12 +93,15 @@ final class SettingsJson {
         return JSON.valueToTree(value);
     }
 
-    /** Of a tree that is made of {@link #tree}s of this type. */
+    /** Converts a tree to a value. The tree must be composed of results of {@link #tree} for the same type. */
     static <T> T value(JsonNode tree, Class<T> type) {
         return JSON.treeToValue(tree, type);
     }
 
-    /** Of a parsed file. A newer one may have colours and the like that are not known here; they count as left out. */
+    /**
+     * Converts a parsed file to a value. In a file from a newer version, unknown enum values such as colours are
+     * treated as missing.
+     */
     static <T> T read(ObjectNode file, Class<T> type) throws Malformed {
         ObjectReader reader = Migrations.isNewer(file)
                 ? JSON.reader().with(EnumFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)

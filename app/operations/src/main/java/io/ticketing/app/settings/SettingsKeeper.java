@@ -13,8 +13,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings in memory, written soon after they change, on a thread of its own. Changed and read by one thread, the
- * JavaFX one in the console. Only changes are written, so that consoles do not undo each other.
+ * Keeps the settings in memory and writes them on a background thread shortly after they change. One thread reads and
+ * changes them; in the console that is the JavaFX thread. Only changes are written, so that consoles do not undo each
+ * other's changes.
  */
 public final class SettingsKeeper implements AutoCloseable {
     private static final long WRITE_AFTER_MILLIS = 500;
@@ -26,15 +27,15 @@ public final class SettingsKeeper implements AutoCloseable {
             Thread.ofPlatform().name("console-settings").daemon().factory());
     private Settings settings;
 
-    /** The settings as they were when all changes had been written. Like them, guarded by this. */
+    /** The settings as of the last successful write. This field and {@code settings} are guarded by {@code this}. */
     private Settings written;
 
     private @Nullable ScheduledFuture<?> write;
 
     /**
-     * Begins with these settings.
+     * Creates an instance with these initial settings.
      *
-     * @param problems told, on the disk's thread, when the file could not be written
+     * @param problems called on the background thread if the file cannot be written
      */
     public SettingsKeeper(SettingsFile file, Settings settings, Consumer<Problem> problems) {
         this.file = file;
@@ -43,19 +44,22 @@ public final class SettingsKeeper implements AutoCloseable {
         this.problems = problems;
     }
 
-    /** The settings now. */
+    /** Returns the current settings. */
     public synchronized Settings now() {
         return settings;
     }
 
-    /** Where the names of a server are kept until the operator chooses a file: beside the settings. */
+    /**
+     * Returns the default names file of a server, which is used until the operator chooses one. It is next to the
+     * settings.
+     */
     public Path ownNamesFile(Target target) {
         return file.path()
                 .resolveSibling("names")
                 .resolve(target.client().toString().replaceAll("[^\\w.-]", "_") + ".yaml");
     }
 
-    /** Changes them. */
+    /** Applies a change and schedules a write. */
     public synchronized void change(UnaryOperator<Settings> change) {
         Settings next = change.apply(settings);
         if (next.equals(settings)) {
@@ -72,7 +76,7 @@ public final class SettingsKeeper implements AutoCloseable {
         return written;
     }
 
-    /** What could not be written is tried again with the next change, and at the end. */
+    /** Writes the pending changes. If that fails, they are retried with the next change and on close. */
     private void save() {
         Settings before;
         Settings after;
@@ -90,11 +94,11 @@ public final class SettingsKeeper implements AutoCloseable {
     }
 
     /**
-     * From now on takes over the servers and thresholds that other consoles save, within a second or so. The look stays each
-     * console's own until it starts again.
+     * Starts to pick up the servers and thresholds that other consoles save, within about a second. Each console keeps
+     * its own appearance until it is restarted.
      *
      * @param owner the thread that changes the settings
-     * @param taken told there, after something was taken over
+     * @param taken run on that thread after a change was picked up
      */
     public void follow(Executor owner, Runnable taken) {
         var _ = disk.scheduleWithFixedDelay(
@@ -109,7 +113,10 @@ public final class SettingsKeeper implements AutoCloseable {
                 .ifPresent(next -> owner.execute(() -> takeOver(known, next, taken)));
     }
 
-    /** Not over a change that was made meanwhile: the next look finds both. */
+    /**
+     * Applies the settings from the file, unless they were changed locally in the meantime. The next poll then sees
+     * both changes.
+     */
     private synchronized void takeOver(Settings known, Settings next, Runnable taken) {
         if (settings.equals(known) && written.equals(known)) {
             settings = next;
@@ -118,7 +125,7 @@ public final class SettingsKeeper implements AutoCloseable {
         }
     }
 
-    /** Writes what is not yet written. */
+    /** Writes any pending changes and stops the background thread. */
     @Override
     public void close() {
         if (write != null && !disk.isShutdown()) {

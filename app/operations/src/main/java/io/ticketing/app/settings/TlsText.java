@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** A choice of TLS as the settings file has it. */
+/** Converts a TLS mode to and from its text in the settings file. */
 public final class TlsText {
     private static final String OFF = "off";
     private static final String SYSTEM_ROOTS = "system";
@@ -16,7 +16,7 @@ public final class TlsText {
 
     private TlsText() {}
 
-    /** To be read by {@link #parse}. */
+    /** Formats a mode so that {@link #parse} can read it. */
     public static String of(ClientTls tls) {
         return switch (tls) {
             case ClientTls.Off _ -> OFF;
@@ -27,8 +27,8 @@ public final class TlsText {
     }
 
     /**
-     * What is meant. What is missing, from a file of before there was TLS, is none; what is not known, from a file edited by hand,
-     * is TLS at its strictest: nobody's connection becomes plain text by a slip.
+     * Parses a mode. A missing value, as in files from before TLS was supported, means no TLS. An unknown value means
+     * TLS with the system's roots, so that a typing mistake never turns encryption off.
      */
     public static ClientTls parse(@Nullable String text) {
         if (text == null) {

@@ -1,17 +1,17 @@
 package io.ticketing.app.settings;
 
-/** Where the tokens of a saved server are when nobody has typed them. */
+/** Where the tokens of a saved server come from. */
 public enum TokenPlace {
-    /** It asks for none, or the environment has them. */
+    /** The server needs no tokens, or they are in the environment. */
     NONE,
-    /** In the head of whoever connects: asked for each time. */
+    /** The user is asked for the tokens each time. */
     ASKED,
-    /** In the system's key ring. */
+    /** The tokens are in the system's keyring. */
     KEY_RING,
-    /** In the console's own file, under a passphrase. */
+    /** The tokens are in the console's own file, encrypted with a passphrase. */
     FILE;
 
-    /** Whether this program can look them up there. */
+    /** Returns whether the tokens are stored where this program can look them up. */
     public boolean isKept() {
         return this == KEY_RING || this == FILE;
     }

@@ -10,24 +10,24 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** Lets several consoles update one file, one after the other. */
+/** A lock file that lets several consoles update one file, one at a time. */
 public final class UpdateLock {
     private static final int LOCK_TRIES = 500;
     private static final long LOCK_PAUSE_MILLIS = 20;
 
     private UpdateLock() {}
 
-    /** Reads a file and writes it again. */
+    /** An action that reads a file and writes it back. */
     @FunctionalInterface
     public interface Update<T> {
         T run() throws IOException;
     }
 
     /**
-     * Runs an update while no other program or thread runs one of this file. Not to be nested. Synchronized, because the system's
-     * lock belongs to the whole process.
+     * Runs an update while no other process or thread updates this file. Calls must not be nested. The method is
+     * synchronized because a file lock belongs to the whole process.
      *
-     * @throws IOException that of the update, or if another program does not finish its own within some 10 s
+     * @throws IOException if the update throws it, or if another process holds the lock for about 10 s
      */
     public static synchronized <T> T locked(Path path, Update<T> update) throws IOException {
         Files.createDirectories(path.toAbsolutePath().getParent());
@@ -47,7 +47,7 @@ public final class UpdateLock {
         try {
             return channel.tryLock() != null;
         } catch (IOException _) {
-            // Some network folders have no locks; never to save there would be worse than to collide once.
+            // Some network file systems do not support locks. A rare collision is better than never being able to save.
             return true;
         }
     }

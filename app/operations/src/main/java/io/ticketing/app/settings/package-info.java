@@ -1,4 +1,4 @@
-/** What is kept between starts: one readable file, written whole or not at all. */
+/** Stores the settings that are kept between starts, in one human-readable file that is replaced atomically. */
 @NullMarked
 package io.ticketing.app.settings;
 

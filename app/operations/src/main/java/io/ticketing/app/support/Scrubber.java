@@ -14,8 +14,9 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Takes secrets out of texts: every one that the environment holds or names a file of, wherever it stands, and whatever follows a
- * name that sounds like a secret. Immutable.
+ * Removes secrets from texts. It removes every occurrence of a secret that is in the environment or in a token file
+ * that the environment names. It also removes any value that follows a name such as "token" or "password". Instances
+ * are immutable.
  */
 final class Scrubber {
     static final String REMOVED = "[removed]";
@@ -30,7 +31,7 @@ final class Scrubber {
         this.secrets = secrets;
     }
 
-    /** Knows the secrets of this environment. */
+    /** Creates a scrubber for the secrets of this environment. */
     static Scrubber of(Map<String, String> environment) {
         Set<String> found = new HashSet<>();
         environment.forEach((name, value) -> {
@@ -40,7 +41,7 @@ final class Scrubber {
         });
         for (SecretName name : SecretName.values()) {
             Optional<SecretFile> file = SecretLookup.fileOf(name, Optional.empty(), environment);
-            // What cannot be read here cannot have come into a log either.
+            // A token file that cannot be read here cannot have leaked into a log either.
             if (SecretLookup.of(name, Map.of(), file) instanceof SecretLookup.Found inFile) {
                 found.add(inFile.secret().reveal());
             }
@@ -51,7 +52,7 @@ final class Scrubber {
         return new Scrubber(longestFirst);
     }
 
-    /** Whether a variable of this name holds a secret itself. */
+    /** Returns whether a variable with this name contains a secret, as opposed to the path of a file with a secret. */
     static boolean isSecret(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
         return !isFileOfSecret(name)

@@ -22,7 +22,10 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/** A zip file with what somebody needs to help: versions, settings, logs, facts. Every text in it goes through the scrubber. */
+/**
+ * Writes a zip file for troubleshooting, with versions, settings, logs and system information. Secrets are removed from
+ * every text in it.
+ */
 public final class SupportBundle {
     private static final int MOST_LOGS = 8;
     private static final int LONGEST_LOG_BYTES = 2 * 1024 * 1024;
@@ -34,11 +37,11 @@ public final class SupportBundle {
     private final InstantSource wall;
 
     /**
-     * What goes into it.
+     * Creates a bundle.
      *
-     * @param environment such as {@link System#getenv()}
-     * @param settings the console's, may be missing
-     * @param logs a folder, may be missing
+     * @param environment the environment variables, such as {@link System#getenv()}
+     * @param settings the console's settings file, which need not exist
+     * @param logs the log directory, which need not exist
      */
     public SupportBundle(
             String version,
@@ -53,7 +56,7 @@ public final class SupportBundle {
         this.wall = wall;
     }
 
-    /** Of this program, with the console's usual settings and log. */
+    /** Creates a bundle for the running program, with the console's default settings file and log directory. */
     public static SupportBundle ofThisProgram() {
         String packaged = SupportBundle.class.getPackage().getImplementationVersion();
         return new SupportBundle(
@@ -65,10 +68,10 @@ public final class SupportBundle {
     }
 
     /**
-     * Writes the file, which must not be there yet.
+     * Writes the bundle to a new file.
      *
-     * @return the names of what is in it
-     * @throws IOException if it is there, or cannot be written
+     * @return the names of the entries in the zip file
+     * @throws IOException if the file already exists or cannot be written
      */
     public List<String> writeTo(Path file) throws IOException {
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
@@ -77,7 +80,10 @@ public final class SupportBundle {
         return replace(file);
     }
 
-    /** The same over a file that may be there, and that stays if this fails. */
+    /**
+     * Writes the bundle, replacing the file if it exists, and returns the names of its entries. If writing fails, the
+     * old file is unchanged.
+     */
     public List<String> replace(Path file) throws IOException {
         Map<String, String> texts = new LinkedHashMap<>();
         Instant now = wall.instant();
@@ -104,7 +110,7 @@ public final class SupportBundle {
         }
     }
 
-    /** The end of a log is what matters. */
+    /** Reads a file, or only its end if it is too large. The end of a log is the most useful part. */
     private static String tail(Path file) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         int start = Math.max(0, bytes.length - LONGEST_LOG_BYTES);

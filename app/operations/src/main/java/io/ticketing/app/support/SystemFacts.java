@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** What can be told of this program, its Java and its machine. */
+/** Describes this program, its JVM and its machine for the support bundle. */
 final class SystemFacts {
     private static final List<String> OURS = List.of("TICKETING_", "cluster_", "socket_", "server_port", "debug_mode");
     private static final List<String> OF_THE_SYSTEM = List.of(
@@ -50,7 +50,7 @@ final class SystemFacts {
                 "collectors " + collectors);
     }
 
-    /** Names of files alone: where they lie tells who the user is. */
+    /** Lists the class path by file name only, because the directories could reveal the user's name. */
     static String libraries() {
         return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(Path::of)
@@ -59,7 +59,7 @@ final class SystemFacts {
                 .collect(Collectors.joining("\n", "", "\n"));
     }
 
-    /** Variables that this program looks at, and no others. */
+    /** Lists only the environment variables that affect this program. */
     static String environment(Map<String, String> environment) {
         return new TreeMap<>(environment)
                 .entrySet().stream()

@@ -1,4 +1,7 @@
-/** Puts together what somebody needs to help, without secrets. Source: {@code docs/troubleshooting.md}, getting help. */
+/**
+ * Collects information for troubleshooting into a support bundle, with secrets removed. See
+ * {@code docs/troubleshooting.md}.
+ */
 @NullMarked
 package io.ticketing.app.support;
 

@@ -3,13 +3,14 @@ package io.ticketing.app.threshold;
 import java.util.Optional;
 
 /**
- * A threshold was passed. Immutable.
+ * A period in which a threshold was exceeded. Instances are immutable.
  *
- * @param number tells it from others, in the order of their starts
- * @param end when it was passed no more; empty while it stands
- * @param worst the highest figure since the start: waiters, nanoseconds, percent, refusals a second or a count, as the
- *     threshold has it; of a node that is down for how many nanoseconds
- * @param isHeardByOthers of a node that is not seen: whether other nodes have heard it all the while, so that it is not down
+ * @param number identifies the alarm; alarms are numbered in the order in which they start
+ * @param end when the threshold was no longer exceeded; empty while the alarm is active
+ * @param worst the highest value since the start, in the threshold's unit: waiters, nanoseconds, percent, refusals per
+ *     second or a count. For a node that is down, it is the downtime in nanoseconds
+ * @param isHeardByOthers for an unreachable node, whether other nodes were in contact with it the whole time, which
+ *     means that it is not down
  */
 public record Alarm(
         long number,
@@ -21,18 +22,18 @@ public record Alarm(
         boolean isHeardByOthers) {
     private static final double NANOS_PER_SECOND = 1e9;
 
-    /** An alarm that is not about a node which others hear. */
+    /** Creates an alarm with {@code isHeardByOthers} set to false. */
     public Alarm(
             long number, Threshold threshold, AlarmSubject about, Moment start, Optional<Moment> end, double worst) {
         this(number, threshold, about, start, end, worst, false);
     }
 
-    /** Whether it goes on. */
+    /** Returns whether the alarm is still active. */
     public boolean stands() {
         return end.isEmpty();
     }
 
-    /** The highest figure as it is written down for programs: times in seconds, others as they are. */
+    /** Returns the highest value for machine-readable output: durations in seconds, and other values unchanged. */
     public double worstInSeconds() {
         return switch (threshold) {
             case Threshold.WaitTime _, Threshold.NodeDown _ -> worst / NANOS_PER_SECOND;

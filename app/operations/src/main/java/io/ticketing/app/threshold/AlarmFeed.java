@@ -5,7 +5,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.function.LongSupplier;
 
-/** Holds thresholds against what a store learns, on a thread of its own, four times a second. */
+/** Checks a store's state and events against thresholds four times a second, on a separate thread. */
 public final class AlarmFeed implements Alarms, AutoCloseable {
     private static final long EVERY_MILLIS = 250;
 
@@ -19,10 +19,10 @@ public final class AlarmFeed implements Alarms, AutoCloseable {
     private volatile List<Threshold> thresholds = List.of();
 
     /**
-     * Begins to follow this store; watches nothing yet.
+     * Subscribes to the store and starts the thread. No thresholds are watched yet.
      *
-     * @param nanoTime the clock of all its instants
-     * @param clock what alarms are dated by
+     * @param nanoTime the monotonic clock that all times are taken from
+     * @param clock the wall clock for the timestamps of alarms
      */
     public AlarmFeed(Store store, LongSupplier nanoTime, InstantSource clock) {
         this.nanoTime = nanoTime;
@@ -65,12 +65,15 @@ public final class AlarmFeed implements Alarms, AutoCloseable {
         monitor.watch(next, now());
     }
 
-    /** Those that are watched. */
+    /** Returns the thresholds that are being watched. */
     public List<Threshold> thresholds() {
         return thresholds;
     }
 
-    /** Goes on with a monitor that has seen every step so far, and a longer past. On the store's thread. */
+    /**
+     * Replaces the monitor with one that has seen every step so far and also older history. Call this method on the
+     * store's thread.
+     */
     public synchronized void continueWith(ThresholdMonitor next) {
         next.watch(thresholds, now());
         next.numberAfter(monitor.lastNumber());

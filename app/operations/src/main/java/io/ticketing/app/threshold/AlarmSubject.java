@@ -3,15 +3,14 @@ package io.ticketing.app.threshold;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 
-/** What an alarm is about. */
+/** The key, node or server that an alarm is about. */
 public sealed interface AlarmSubject {
-    /** A key. */
     record OfKey(Key key) implements AlarmSubject {}
 
     /**
-     * A node, or the only server.
+     * A node of a cluster, or a single server.
      *
-     * @param client where requests to it go
+     * @param client its client address
      */
     record OfNode(HostPort client) implements AlarmSubject {}
 

@@ -12,8 +12,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When alarms start and end. One is raised by the first evaluation at which its threshold is passed. It ends when the threshold was
- * not passed at any evaluation for ten seconds, and then it ended when those began: what comes and goes is one alarm. Bounded.
+ * Decides when alarms start and end. An alarm starts at the first evaluation at which its threshold is exceeded. It
+ * ends once the threshold has not been exceeded for ten seconds, and its end is dated to the start of that period, so a
+ * flapping value causes only one alarm. The number of alarms is limited.
  */
 final class AlarmTracker {
     static final long QUIET_NANOS = 10_000_000_000L;
@@ -25,17 +26,17 @@ final class AlarmTracker {
     private long lastNumber;
     private int more;
 
-    /** Which threshold, and of what. */
+    /** Identifies an alarm by its threshold and its subject. */
     record Cause(Threshold threshold, AlarmSubject about) {}
 
     /**
-     * How far a threshold is passed.
+     * The measured value of an exceeded threshold.
      *
-     * @param isHeardByOthers of a node that is not seen: whether other nodes hear it
+     * @param isHeardByOthers for an unreachable node, whether other nodes are in contact with it
      */
     record Excess(double figure, boolean isHeardByOthers) {}
 
-    /** An alarm that stands. */
+    /** An active alarm. */
     private static final class Standing {
         private Alarm alarm;
         private @Nullable Moment quietSince;
@@ -46,11 +47,11 @@ final class AlarmTracker {
     }
 
     /**
-     * Takes what an evaluation found, and says which alarms started and ended by it.
+     * Applies the results of one evaluation, and returns the alarms that started or ended.
      *
-     * @param passed the thresholds that are passed, with their figures
-     * @param judged which causes could be judged; the alarms of others stand as they are
-     * @param startOf since when a threshold is passed that is found so for the first time
+     * @param passed the exceeded thresholds with their values
+     * @param judged tests whether a cause could be evaluated; the alarms of other causes stay active
+     * @param startOf returns since when a newly exceeded threshold has been exceeded
      */
     List<Alarm> evaluate(
             Map<Cause, Excess> passed, Predicate<Cause> judged, Function<Cause, Moment> startOf, Moment now) {
@@ -88,7 +89,8 @@ final class AlarmTracker {
         if (current.containsKey(cause)) {
             return Optional.empty();
         }
-        // Alarms of keys cannot end while the server is down, and must not keep that from being told.
+        // Only key alarms are limited. They cannot end while the server is down, and must not crowd out the alarm about
+        // that.
         if (current.size() >= MAX_CURRENT && cause.about() instanceof AlarmSubject.OfKey) {
             more++;
             return Optional.empty();
@@ -116,7 +118,7 @@ final class AlarmTracker {
         return over;
     }
 
-    /** Ends those of other thresholds at once: nobody looks at them any more. */
+    /** Ends the alarms of all thresholds that are no longer wanted. */
     void retain(Predicate<Threshold> wanted, Moment now) {
         List<Cause> unwanted = current.keySet().stream()
                 .filter(cause -> !wanted.test(cause.threshold()))
@@ -128,7 +130,10 @@ final class AlarmTracker {
         return lastNumber;
     }
 
-    /** Moves all numbers beyond those that another tracker gave out: who tells of new alarms knows them by rising numbers. */
+    /**
+     * Shifts all alarm numbers past those that another tracker has issued. Code that announces new alarms relies on
+     * increasing numbers.
+     */
     void numberAfter(long taken) {
         lastNumber += taken;
         current.values().forEach(standing -> standing.alarm = standing.alarm.numberedAfter(taken));

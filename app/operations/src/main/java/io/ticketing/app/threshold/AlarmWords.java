@@ -11,13 +11,13 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** Alarms in words. */
+/** Formats alarms and thresholds in the current language. */
 public final class AlarmWords {
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private final Texts texts = Texts.beside(AlarmWords.class);
 
-    /** What it is about, as it may be shown. */
+    /** Returns the alarm's subject in a form that is safe to display. */
     public String about(Alarm alarm, Names names) {
         return switch (alarm.about()) {
             case AlarmSubject.OfKey(Key key) -> names.key(key);
@@ -26,7 +26,7 @@ public final class AlarmWords {
         };
     }
 
-    /** How bad it was at its worst, with its unit. */
+    /** Formats the alarm's worst value with its unit. */
     public String worst(Alarm alarm) {
         return switch (alarm.threshold()) {
             case Threshold.Waiters _ -> texts.text("figure.waiters", count(alarm));
@@ -42,13 +42,13 @@ public final class AlarmWords {
         };
     }
 
-    /** How long it lasted, or has lasted until now. */
+    /** Formats the alarm's duration, or its duration so far if it is active. */
     public String lasted(Alarm alarm, long nowNanos) {
         long until = alarm.end().map(Moment::nanos).orElse(nowNanos);
         return Formats.seconds(until - alarm.start().nanos());
     }
 
-    /** The figure and how high it may be, as a sentence. */
+    /** Returns a sentence that explains what the threshold measures and what its limit is. */
     public String meaning(Threshold threshold) {
         return switch (threshold) {
             case Threshold.Waiters waiters -> texts.text("meaning.waiters", Formats.count(waiters.limit()));
@@ -72,15 +72,15 @@ public final class AlarmWords {
         };
     }
 
-    /** Where a text is no threshold, and what could stand there. */
+    /** Describes where a threshold has a syntax error and what was expected there. */
     public String problem(ThresholdReader.Reading.Unreadable unreadable) {
         return texts.text("expected." + unreadable.expected(), unreadable.character());
     }
 
-    /** A time of day in the machine's zone, with the date unless it is today's. */
+    /** Formats a time of day in the system's time zone, with the date unless it is today. */
     public String when(Moment moment, long nowNanos) {
         LocalDate date = dateOf(moment.wallMillis());
-        // By the clock that nobody sets, so that a wall clock that was set changes no date.
+        // Derive the current date from the monotonic clock, so that a change of the wall clock does not affect it.
         long nowMillis = moment.wallMillis() + (nowNanos - moment.nanos()) / NANOS_PER_MILLI;
         String time = Formats.clockTime(moment.wallMillis());
         return date.equals(dateOf(nowMillis))

@@ -2,11 +2,11 @@ package io.ticketing.app.threshold;
 
 import java.util.List;
 
-/** What views see of alarms. Safe for any thread; returns at once. */
+/** Gives views access to alarms. The methods are thread-safe and return at once. */
 public interface Alarms {
-    /** The alarms as last judged; the same object until they are judged again. */
+    /** Returns the alarms of the latest evaluation. The same instance is returned until the next evaluation. */
     AlarmsSnapshot newest();
 
-    /** Holds these thresholds against what happens from now on; of those that were watched before the alarms go on. */
+    /** Replaces the watched thresholds. The alarms of thresholds that were already watched continue. */
     void watch(List<Threshold> thresholds);
 }

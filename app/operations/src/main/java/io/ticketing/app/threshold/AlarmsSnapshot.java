@@ -3,18 +3,17 @@ package io.ticketing.app.threshold;
 import java.util.List;
 
 /**
- * The alarms at an instant. Immutable.
+ * The alarms at one instant. Instances are immutable.
  *
- * @param current those that stand, in the order of their starts, a bounded number
- * @param ended those that ended, newest first, a bounded number
- * @param more how many more stand than there is room for
- * @param missedEvents how many events were not seen, and so not counted
+ * @param current a limited number of active alarms, in the order in which they started
+ * @param ended a limited number of ended alarms, newest first
+ * @param more the number of active alarms beyond the limit
+ * @param missedEvents the number of events that were missed and therefore not counted
  */
 public record AlarmsSnapshot(List<Alarm> current, List<Alarm> ended, int more, long missedEvents) {
-    /** None. */
     public static final AlarmsSnapshot NONE = new AlarmsSnapshot(List.of(), List.of(), 0, 0);
 
-    /** How many stand. */
+    /** Returns the total number of active alarms. */
     public int standing() {
         return current.size() + more;
     }

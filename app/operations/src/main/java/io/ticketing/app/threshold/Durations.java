@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** How times and numbers of a threshold are written and read. */
+/** Formats and parses the durations and numbers in a threshold. */
 final class Durations {
     private static final List<Unit> LARGEST_FIRST = List.of(
             new Unit("h", 3_600_000_000_000L),
@@ -18,13 +18,13 @@ final class Durations {
 
     private Durations() {}
 
-    /** In the largest unit of which it is a whole number, such as "90s" or "5min". */
+    /** Formats a duration in the largest unit that gives a whole number, such as "90s" or "5min". */
     static String text(long nanos) {
         Unit unit = unitOf(nanos);
         return number(nanos / (double) unit.nanos()) + unit.name();
     }
 
-    /** The same; one of a unit is the unit alone, as in "3/min". */
+    /** Like {@link #text}, but omits the number if it is 1, as in "3/min". */
     static String unitText(long nanos) {
         Unit unit = unitOf(nanos);
         return nanos == unit.nanos() ? unit.name() : text(nanos);
@@ -37,17 +37,20 @@ final class Durations {
                 .orElse(LARGEST_FIRST.get(2));
     }
 
-    /** A unit alone is one of it, as in "3/min"; empty for what is no duration. */
+    /**
+     * Parses a duration, or returns empty if the text is invalid. A unit without a number means one of that unit, as in
+     * "3/min".
+     */
     static Optional<Duration> read(String text) {
         return DurationText.read(text.chars().allMatch(Character::isLetter) ? "1" + text : text);
     }
 
-    /** Of a text that can be {@linkplain #read read}. */
+    /** Returns the nanoseconds of a text that {@link #read} accepts. */
     static long nanos(String text) {
         return read(text).orElseThrow().toNanos();
     }
 
-    /** Without an exponent, and without a fraction where there is none. */
+    /** Formats a number without an exponent or trailing zeros. */
     static String number(double number) {
         return BigDecimal.valueOf(number).stripTrailingZeros().toPlainString();
     }

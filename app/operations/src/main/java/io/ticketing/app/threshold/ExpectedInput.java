@@ -1,6 +1,6 @@
 package io.ticketing.app.threshold;
 
-/** What a threshold could have gone on with, where it cannot be read. */
+/** What the parser expected at the position of a syntax error in a threshold. */
 public enum ExpectedInput {
     NAME("the name of a threshold"),
     ABOVE("\">\""),
@@ -20,7 +20,7 @@ public enum ExpectedInput {
         this.words = words;
     }
 
-    /** In English, within a sentence. */
+    /** Returns an English description for use within a sentence. */
     String words() {
         return words;
     }

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Measures what one threshold is about. One thread at a time. */
+/** Measures the value that one threshold limits. This class is not thread-safe. */
 final class Gauge {
     private static final int SLOTS = 60;
     private static final AlarmSubject SERVER = new AlarmSubject.OfServer();
@@ -22,7 +22,10 @@ final class Gauge {
     private final SlidingWindow<AtomicLong> hits;
     private final SlidingWindow<AtomicLong> answers;
 
-    /** The highest figures since the last measurement, of those that were too high: what comes and goes is seen too. */
+    /**
+     * The peak values above the limit since the last measurement. They ensure that a brief excess between measurements
+     * is detected.
+     */
     private Map<AlarmSubject, Double> peaks = new HashMap<>();
 
     private long measurements;
@@ -33,7 +36,7 @@ final class Gauge {
         this.answers = new SlidingWindow<>(threshold.windowNanos(), SLOTS, AtomicLong::new);
     }
 
-    /** Takes the contended keys that changed, new events, and the instants at which another node took over. */
+    /** Records the contended keys that changed, the new events, and the times of leader changes. */
     void see(List<ObservedKey> keys, List<ObservedEvent> events, List<Long> leaderChanges) {
         switch (threshold) {
             case Threshold.Waiters(int limit) -> keys.forEach(key -> note(key.key(), key.waiters(), limit));
@@ -52,7 +55,9 @@ final class Gauge {
         }
     }
 
-    /** What passes the threshold now, or has passed it since the last time, with its figure. */
+    /**
+     * Returns the subjects that exceed the threshold now or have exceeded it since the last call, with their values.
+     */
     Map<AlarmSubject, Double> measure(ThresholdInputs watched, long nowNanos) {
         measurements++;
         double count = sum(hits, nowNanos);
@@ -79,7 +84,10 @@ final class Gauge {
         return passed;
     }
 
-    /** Since when the state itself shows the threshold to be passed, for what was so before anybody measured. */
+    /**
+     * Returns since when the threshold has been exceeded according to the state, if the state shows it. This dates an
+     * alarm whose cause began before measuring did.
+     */
     OptionalLong passedSince(AlarmSubject about, ThresholdInputs watched) {
         Stream<ObservedKey> found =
                 about instanceof AlarmSubject.OfKey(Key key) ? watched.contended(key).stream() : Stream.empty();

@@ -1,9 +1,9 @@
 package io.ticketing.app.threshold;
 
 /**
- * When something was. How long it took follows from the monotonic clock alone: a wall clock can be set.
+ * A point in time on both clocks. Compute durations from the monotonic clock only, because the wall clock can be set.
  *
- * @param nanos local monotonic instant
- * @param wallMillis by this machine's wall clock, since 1970; only to be shown
+ * @param nanos the time from the local monotonic clock
+ * @param wallMillis this machine's wall time in milliseconds since 1970; only for display
  */
 public record Moment(long nanos, long wallMillis) {}

@@ -2,11 +2,11 @@ package io.ticketing.app.threshold;
 
 import io.ticketing.observer.ObservedEvent;
 
-/** How an acquire is refused. */
+/** The ways in which an acquire can be refused. */
 public enum RefusalKind {
-    /** B: a limit is reached. */
+    /** The B reply: a server limit has been reached. */
     BUSY("busy-rate", ObservedEvent.Kind.BUSY),
-    /** T: the wait ended, or there was none. */
+    /** The T reply: the wait timed out, or the request did not want to wait. */
     TIMED_OUT("timeout-rate", ObservedEvent.Kind.TIMED_OUT);
 
     private final String text;
@@ -25,7 +25,7 @@ public enum RefusalKind {
         return event.kind() == kind;
     }
 
-    /** Whether an event is an answer to an acquire, whatever it says. */
+    /** Returns whether an event is the reply to an acquire, whether it is a grant or a refusal. */
     static boolean isAnswer(ObservedEvent event) {
         return switch (event.kind()) {
             case GRANTED, TIMED_OUT, BUSY -> true;

@@ -1,13 +1,16 @@
 package io.ticketing.app.threshold;
 
 /**
- * Tells when this machine slept. After a sleep what is known of a server is old, and looks as if everybody had waited all the
- * while, until its connection was found to be dead. One thread at a time.
+ * Detects that this machine has been asleep. After a sleep, the server's state is stale and every waiter seems to have
+ * waited the whole time, until the connection is found to be dead. This class is not thread-safe.
  */
 final class SleepDetector {
-    /** Evaluations come four times a second; a busy machine may be late, but not by this much. */
+    /**
+     * A pause between evaluations that indicates a sleep. Evaluations run four times a second; a busy machine may delay
+     * them, but not by this much.
+     */
     static final long SLEPT_NANOS = 5_000_000_000L;
-    /** A connection that is dead has been found out by then. */
+    /** How long evaluation is suspended after a sleep. A dead connection has been detected by then. */
     static final long SETTLED_NANOS = 5_000_000_000L;
 
     private boolean hasChecked;
@@ -15,7 +18,10 @@ final class SleepDetector {
     private long lastNanos;
     private long wokeNanos;
 
-    /** Whether what is known may be judged at this instant, the next one after that of the call before. */
+    /**
+     * Returns whether the known state may be evaluated now. Call this method once for each evaluation, in order of
+     * time.
+     */
     boolean isAwake(long nowNanos) {
         if (hasChecked && nowNanos - lastNanos >= SLEPT_NANOS) {
             isSettling = true;

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** A piece of what a threshold is written as. */
+/** One token in the syntax of a threshold. */
 enum SyntaxPart {
     ABOVE(">", ExpectedInput.ABOVE, _ -> true),
     COUNT("\\d{1,7}", ExpectedInput.COUNT, _ -> true),
@@ -17,7 +17,7 @@ enum SyntaxPart {
     WINDOW(SyntaxPart.DURATION + "|\\p{L}+", ExpectedInput.WINDOW, SyntaxPart::isWindow),
     OVER("(over" + SyntaxPart.DURATION + ")?", ExpectedInput.OVER, SyntaxPart::isOver);
 
-    /** Only how far one reaches; {@link Durations} says whether it is one. */
+    /** Matches only the extent of a duration. {@link Durations} checks whether it is valid. */
     private static final String DURATION = "(\\h*[\\d.,]+\\h*\\p{L}+){1,5}";
 
     private static final long MAX_WAIT_NANOS = Durations.nanos("24h");
@@ -27,7 +27,7 @@ enum SyntaxPart {
     private final Pattern pattern;
     private final ExpectedInput expected;
 
-    @SuppressWarnings("ImmutableEnumChecker") // The checks have no state.
+    @SuppressWarnings("ImmutableEnumChecker") // The predicates are stateless.
     private final Predicate<String> inRange;
 
     SyntaxPart(String pattern, ExpectedInput expected, Predicate<String> inRange) {
@@ -40,7 +40,7 @@ enum SyntaxPart {
         return pattern;
     }
 
-    /** What is expected in its place. */
+    /** Returns what to report as expected if this part is missing or invalid. */
     ExpectedInput expected() {
         return expected;
     }
@@ -49,7 +49,7 @@ enum SyntaxPart {
         return inRange.test(text);
     }
 
-    /** 1,000 is a thousand in one language and one in another. */
+    /** Returns false for a number such as 1,000, which means a thousand in some languages and one in others. */
     private static boolean hasNoThousands(String text) {
         return !text.matches("[1-9]\\d{0,2},\\d{3}");
     }
@@ -71,7 +71,7 @@ enum SyntaxPart {
         return text.isEmpty() || isWindow(overText(text));
     }
 
-    /** The time behind the word. */
+    /** Returns the duration that follows the word "over". */
     static String overText(String text) {
         return text.substring("over".length()).strip();
     }

@@ -1,21 +1,21 @@
 package io.ticketing.app.threshold;
 
-/** A figure and how high it may be. What it is written as, {@link ThresholdReader} reads. Immutable. */
+/** A measured quantity and its limit. {@link ThresholdReader} parses its text form. Instances are immutable. */
 public sealed interface Threshold {
-    /** As it is written, such as {@code waiters>10}. */
+    /** Returns the text form, such as {@code waiters>10}. */
     String text();
 
-    /** The time over which it counts; 0 where it is about one instant. */
+    /** Returns the length of the window over which the value is counted, or 0 if it is measured at one instant. */
     default long windowNanos() {
         return 0;
     }
 
-    /** Whether it can only be judged while keys and events come. */
+    /** Returns whether the threshold can be evaluated only while keys and events are arriving. */
     default boolean needsTheLiveState() {
         return true;
     }
 
-    /** More than this many wait for one key. */
+    /** Exceeded if one key has more than this many waiters. */
     record Waiters(int limit) implements Threshold {
         @Override
         public String text() {
@@ -23,7 +23,7 @@ public sealed interface Threshold {
         }
     }
 
-    /** Somebody waits, or waited, longer than this for one key. */
+    /** Exceeded if a request waits, or has waited, longer than this for a key. */
     record WaitTime(long limitNanos) implements Threshold {
         @Override
         public String text() {
@@ -32,16 +32,16 @@ public sealed interface Threshold {
     }
 
     /**
-     * Of all acquires that were answered within the window, more than this share were refused so. Fewer than {@value
-     * #LEAST_ANSWERS} answers have no share.
+     * Exceeded if more than this share of the acquires that were answered within the window got this kind of refusal.
+     * The share is not computed for fewer than {@value #LEAST_ANSWERS} replies.
      *
-     * @param percent 0 to 100
+     * @param percent the limit, from 0 to 100
      */
     record Share(RefusalKind refusal, double percent, long windowNanos) implements Threshold {
-        /** One refusal of two answers says nothing. */
+        /** The minimum number of replies for a meaningful share. One refusal in two replies means nothing. */
         public static final int LEAST_ANSWERS = 10;
 
-        /** Where nothing else is asked for: a minute. */
+        /** The default window, which is one minute. */
         public static final long USUAL_WINDOW_NANOS = 60_000_000_000L;
 
         @Override
@@ -50,9 +50,9 @@ public sealed interface Threshold {
         }
     }
 
-    /** More refusals a second than this, on average over the window. */
+    /** Exceeded if the average number of refusals per second over the window is higher than this. */
     record Rate(RefusalKind refusal, double perSecond, long windowNanos) implements Threshold {
-        /** Where nothing else is asked for: ten seconds. */
+        /** The default window, which is ten seconds. */
         public static final long USUAL_WINDOW_NANOS = 10_000_000_000L;
 
         @Override
@@ -61,7 +61,7 @@ public sealed interface Threshold {
         }
     }
 
-    /** More leases than this ended within the window without a release. */
+    /** Exceeded if more than this many leases expired within the window. */
     record Expiries(int limit, long windowNanos) implements Threshold {
         @Override
         public String text() {
@@ -69,7 +69,7 @@ public sealed interface Threshold {
         }
     }
 
-    /** Another node took over more often than this within the window. */
+    /** Exceeded if the leader changed more than this many times within the window. */
     record LeaderChanges(int limit, long windowNanos) implements Threshold {
         @Override
         public String text() {
@@ -82,9 +82,15 @@ public sealed interface Threshold {
         }
     }
 
-    /** A server, or a node of a cluster, is not seen: its connection is lost, silent, refused or was never made. */
+    /**
+     * Exceeded if a server or a cluster node is unreachable: its connection is lost, silent or refused, or was never
+     * established.
+     */
     record NodeDown() implements Threshold {
-        /** So long it may be unseen: a connection that is made anew is no node that is down. */
+        /**
+         * How long a node may be unreachable without an alarm, so that a reconnect does not count as a node that is
+         * down.
+         */
         public static final long GRACE_NANOS = 3_000_000_000L;
 
         @Override

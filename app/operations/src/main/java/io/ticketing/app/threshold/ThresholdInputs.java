@@ -13,7 +13,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** What there is to be measured, as last seen: keys that somebody waits for, and nodes that are not seen. */
+/**
+ * Tracks the latest state that thresholds are measured against: the keys that have waiters, and the unreachable nodes.
+ */
 final class ThresholdInputs {
     private final Predicate<Key> passes;
     private final Map<Key, ObservedKey> contended = new HashMap<>();
@@ -27,7 +29,7 @@ final class ThresholdInputs {
         this.passes = passes;
     }
 
-    /** Takes a step, and returns its changes with the waits counted across restarts and failovers. */
+    /** Applies a store step, and returns its changes with waiting times that continue across restarts and failovers. */
     Changes apply(ConsoleState state, Changes step, long nowNanos) {
         isLive = state.link().isLive();
         unseen.accept(state.nodes(), nowNanos);
@@ -52,7 +54,7 @@ final class ThresholdInputs {
         return Optional.ofNullable(contended.get(key));
     }
 
-    /** When another node took over, each time since the last call. */
+    /** Returns the times of the leader changes since the last call. */
     List<Long> newLeaderChanges(ConsoleState state) {
         List<LeaderChange> now = state.nodes().leadership().changes();
         if (now.equals(leaderChanges)) {
@@ -67,7 +69,7 @@ final class ThresholdInputs {
                 .toList();
     }
 
-    /** Whether what is known of keys is of now. */
+    /** Returns whether the state of the keys is up to date. */
     boolean isLive() {
         return isLive;
     }

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Holds what a store learns against thresholds. What happened before the server was chosen does not count; while keys and
- * events do not come, nothing that follows from them starts or ends. Safe for any thread.
+ * Checks a store's state and events against thresholds. Events from before the server was selected are ignored. While
+ * keys and events are not arriving, alarms that depend on them neither start nor end. This class is thread-safe.
  */
 public final class ThresholdMonitor {
     private final Predicate<Key> passes;
@@ -31,23 +31,23 @@ public final class ThresholdMonitor {
     private long missedEvents;
 
     /**
-     * One that looks at nothing yet.
+     * Creates a monitor without any thresholds.
      *
-     * @param passes which keys count
+     * @param passes selects the keys that are considered
      */
     public ThresholdMonitor(Predicate<Key> passes) {
         this.passes = passes;
         this.watched = new ThresholdInputs(passes);
     }
 
-    /** Looks at these thresholds from now on; those that it looked at before go on as they are. */
+    /** Replaces the watched thresholds. Those that were already watched keep their state. */
     public synchronized void watch(List<Threshold> thresholds, Moment now) {
         gauges.keySet().retainAll(thresholds);
         thresholds.forEach(threshold -> gauges.computeIfAbsent(threshold, Gauge::new));
         alarms.retain(gauges::containsKey, now);
     }
 
-    /** Takes a step of a store. */
+    /** Applies one step of a store. */
     public synchronized void accept(ConsoleState state, Changes step, long nowNanos) {
         if (!state.target().equals(target)) {
             target = state.target();
@@ -75,7 +75,7 @@ public final class ThresholdMonitor {
         gauges.replaceAll((threshold, _) -> new Gauge(threshold));
     }
 
-    /** What is missing before the first ones happened before anybody looked. */
+    /** Counts missed events. Those before the first received event predate the observation and are ignored. */
     private void countMissed(Changes changes) {
         missedEvents += hasSeenEvents ? changes.missedEvents() : 0;
         hasSeenEvents = hasSeenEvents || !changes.events().isEmpty();
@@ -85,7 +85,10 @@ public final class ThresholdMonitor {
         return event.atNanos() - sinceNanos >= 0 && event.keys().stream().anyMatch(passes);
     }
 
-    /** Judges, some times a second, and says which alarms started or ended since the last time. */
+    /**
+     * Evaluates the thresholds, and returns the alarms that started or ended since the last call. Call this method
+     * several times a second.
+     */
     public synchronized List<Alarm> evaluate(Moment now) {
         Map<AlarmTracker.Cause, AlarmTracker.Excess> passed = new HashMap<>();
         gauges.forEach((threshold, gauge) -> {
@@ -125,7 +128,7 @@ public final class ThresholdMonitor {
         return watched.isLive() || !threshold.needsTheLiveState();
     }
 
-    /** The alarms as they are. */
+    /** Returns the current alarms. */
     public synchronized AlarmsSnapshot snapshot() {
         return alarms.snapshot(missedEvents);
     }

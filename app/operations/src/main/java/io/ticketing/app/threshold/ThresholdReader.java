@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads what a threshold is written as. Source: {@code docs/thresholds.md}. */
+/** Parses the text form of a threshold. See {@code docs/thresholds.md}. */
 public final class ThresholdReader {
     private static final Pattern NAME = Pattern.compile("[^>\\s]*");
     private static final Pattern REST = Pattern.compile("\\S+");
@@ -18,27 +18,27 @@ public final class ThresholdReader {
         this.text = text;
     }
 
-    /** What became of reading. */
+    /** The result of parsing. */
     public sealed interface Reading {
-        /** A threshold. */
+        /** The text is a valid threshold. */
         record Valid(Threshold threshold) implements Reading {}
 
         /**
-         * None.
+         * The text has a syntax error.
          *
-         * @param sentence names the place and what there is, in English
-         * @param character where it cannot be read, from 1
-         * @param expected what could stand there
+         * @param sentence an English message with the position of the error and examples of valid thresholds
+         * @param character the position of the error, starting at 1
+         * @param expected what was expected at that position
          */
         record Unreadable(String sentence, int character, ExpectedInput expected) implements Reading {}
     }
 
-    /** One of each kind there is, commas between. */
+    /** Returns a comma-separated list with an example of each kind of threshold. */
     public static String examples() {
         return ThresholdSyntax.examples();
     }
 
-    /** Reads it. Blanks between the parts do not matter. */
+    /** Parses a threshold. Spaces between its parts are ignored. */
     public static Reading read(String text) {
         return new ThresholdReader(text).read();
     }

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** How each threshold is written: its name, and what follows it. */
-@SuppressWarnings("ImmutableEnumChecker") // The lists are unmodifiable, and the makers have no state.
+/** The syntax of each kind of threshold: its name and the parts that follow it. */
+@SuppressWarnings("ImmutableEnumChecker") // The lists are unmodifiable, and the functions are stateless.
 enum ThresholdSyntax {
     WAITERS(
             "waiters",
@@ -33,7 +33,7 @@ enum ThresholdSyntax {
             parts -> new Threshold.LeaderChanges(Integer.parseInt(parts.get(1)), Durations.nanos(parts.get(3)))),
     NODE_DOWN("node-down", "node-down", List.of(), _ -> new Threshold.NodeDown());
 
-    /** What several have in common. */
+    /** Sequences of parts that several kinds of threshold share. */
     private static final class Shape {
         static final List<SyntaxPart> RATE =
                 List.of(SyntaxPart.ABOVE, SyntaxPart.NUMBER, SyntaxPart.RATE_UNIT, SyntaxPart.OVER);
@@ -65,13 +65,13 @@ enum ThresholdSyntax {
         return parts;
     }
 
-    /** What could stand at the end, when all parts were read. */
+    /** Returns what is allowed after all parts have been read. */
     ExpectedInput expectedAtEnd(List<String> texts) {
         boolean couldGoOn = parts.contains(SyntaxPart.OVER) && texts.getLast().isEmpty();
         return couldGoOn ? ExpectedInput.OVER_OR_END : ExpectedInput.END;
     }
 
-    /** Of as many texts as there are parts. */
+    /** Creates the threshold from the text of each part. */
     Threshold make(List<String> texts) {
         return maker.apply(texts);
     }

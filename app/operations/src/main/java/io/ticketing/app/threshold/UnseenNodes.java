@@ -13,14 +13,17 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
-/** Which nodes are not seen, and since when, by their client addresses. Instants are of the local monotonic clock. */
+/** Tracks which nodes are unreachable and since when, by client address. Times are from the local monotonic clock. */
 final class UnseenNodes {
     private final Map<HostPort, Long> sinceNanos = new HashMap<>();
 
-    /** The nodes that a leader has missed for longer than the grace, and that nobody has heard since. */
+    /**
+     * The nodes that a leader has had no contact with for longer than the grace period, and that have not been seen
+     * since.
+     */
     private final Set<HostPort> missedByLeader = new HashSet<>();
 
-    /** The nodes of which the history says nothing at the moment. They may be well. */
+    /** The nodes for which the history has no data at this point. They may be healthy. */
     private final Set<HostPort> withoutHistory = new HashSet<>();
 
     private Nodes nodes = Nodes.NONE;
@@ -48,8 +51,8 @@ final class UnseenNodes {
             sinceNanos.merge(client, contact.orElse(nowNanos), Math::min);
             return;
         }
-        // In the history only the other nodes can tell of it. What a leader has told stays true when that leader is
-        // gone.
+        // Without the node's own history, only the other nodes can report on it. A leader's report remains valid after
+        // that leader is gone.
         if (isHeard(node)) {
             missedByLeader.remove(client);
         }
@@ -61,7 +64,7 @@ final class UnseenNodes {
         }
     }
 
-    /** When the leader last heard of this node, which may be long before anybody looked. */
+    /** Returns when the leader last heard from this node, which may be long before observation began. */
     private Optional<Long> lastContact(NodeState node) {
         return nodes.leader().map(NodeState::facts).flatMap(leader -> leader.figures().getFollowersList().stream()
                 .filter(follower -> follower.getSlot() == node.slot())
@@ -70,7 +73,10 @@ final class UnseenNodes {
                         leader.figuresNanos() - TimeUnit.MILLISECONDS.toNanos(follower.getSinceContactMillis())));
     }
 
-    /** A new leader counts from its election for a node that it has never heard, so only a later contact is evidence. */
+    /**
+     * Returns whether other nodes are in contact with this node. A new leader reports its election as the last contact
+     * even if it has never heard from the node, so only a later contact counts.
+     */
     private boolean isHeard(NodeState node) {
         return nodes.leader()
                 .map(leader -> lastContact(node)
@@ -81,7 +87,10 @@ final class UnseenNodes {
                         && none.claimed().equals(node.name()));
     }
 
-    /** Whether the subject is a node that the leader hears, or that the others follow as their leader. */
+    /**
+     * Returns whether the subject is a node that the leader is in contact with, or that the other nodes follow as their
+     * leader.
+     */
     boolean isHeardByOthers(AlarmSubject subject) {
         return subject instanceof AlarmSubject.OfNode(HostPort client)
                 && node(client).filter(this::isHeard).isPresent();
@@ -93,12 +102,15 @@ final class UnseenNodes {
                 .findFirst();
     }
 
-    /** Since when this node is not seen; it must be one that {@link #forEach} visits. */
+    /** Returns since when this node has been unreachable. The node must be one that {@link #forEach} visits. */
     long sinceNanos(HostPort client) {
         return Objects.requireNonNull(sinceNanos.get(client));
     }
 
-    /** Leaves out a node whose keys are being read. Its time runs on, because its connection may be lost each time. */
+    /**
+     * Visits each unreachable node with the time since when it has been unreachable. A node whose keys are being loaded
+     * is skipped, but its time keeps running, because each attempt may lose the connection again.
+     */
     void forEach(BiConsumer<HostPort, Long> visitor) {
         nodes.all().stream()
                 .filter(node -> !node.link().isReading())

@@ -1,4 +1,7 @@
-/** Which figures are too high, since when and until when. Knows no screen and no network; time comes in with each call. */
+/**
+ * Detects which thresholds are exceeded, and from when to when. This package does not depend on the user interface or
+ * the network, and the time is passed in with each call.
+ */
 @NullMarked
 package io.ticketing.app.threshold;
 

@@ -27,11 +27,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads times as people type them and as the product prints them: a day, a time of day with or without a zone, both, or a duration
- * behind a minus for so long ago. Without a day or a year it is the last time that it was so late. Immutable.
+ * Parses times as users type them and as the product prints them. It accepts a date, a time of day with or without a
+ * zone, both together, or a minus sign and a duration for a time that long ago. If the date or the year is missing, the
+ * most recent matching time is used. Instances are immutable.
  *
- * @param zone of times that name none
- * @param nowMillis what is counted back from, in milliseconds since 1970
+ * @param zone the zone for times that do not specify one
+ * @param nowMillis the current time, in milliseconds since 1970
  */
 public record TimeText(ZoneId zone, long nowMillis) {
     private static final Pattern DAY_AND_TIME = Pattern.compile(
@@ -39,20 +40,24 @@ public record TimeText(ZoneId zone, long nowMillis) {
                     + "(?: ?(?<half>[ap])\\.?m\\.?)?(?: ?(?<zone>Z|UTC|GMT|(?:UTC|GMT)?[+-][\\d:]{1,8}))?",
             Pattern.CASE_INSENSITIVE);
 
-    /** Not 02/03/2026, which is in February for some and in March for others. */
+    /**
+     * The accepted date formats. A form such as 02/03/2026 is excluded, because some users read it as February and
+     * others as March.
+     */
     private static final List<String> DAYS = List.of("uuuu-M-d", "uuuu/M/d", "d.M.uuuu", "d.M.uu", "d.M.");
 
     /**
-     * The moment that the text means, in milliseconds since 1970; empty for what is no time. Of two {@linkplain #readings readings}
-     * it is the later one, unless that one is yet to come.
+     * Parses a time into milliseconds since 1970, or returns empty if the text is not a time. If the text has two
+     * {@linkplain #readings readings}, returns the later one unless that is in the future.
      */
     public OptionalLong read(String text) {
         return readings(text).reduce((first, second) -> second <= nowMillis ? second : first);
     }
 
     /**
-     * All moments that the text can mean, earliest first, in milliseconds since 1970. There are two for a day with a time in the hour
-     * that the clock repeats in autumn, unless the text names a zone. There is none for what is no time.
+     * Returns all times that the text can mean, earliest first, in milliseconds since 1970. There are two for a date
+     * and time without a zone in the hour that repeats when daylight saving time ends. There are none if the text is
+     * not a time.
      */
     public LongStream readings(String text) {
         String typed = TypedText.plain(text);
@@ -96,7 +101,10 @@ public record TimeText(ZoneId zone, long nowMillis) {
         return ChronoField.CLOCK_HOUR_OF_AMPM.checkValidIntValue(typed) % 12 + (half.equalsIgnoreCase("p") ? 12 : 0);
     }
 
-    /** Just after midnight 23:50 is of the day before; in the hour that a clock repeats, 02:50 may be of its first round. */
+    /**
+     * Returns the most recent occurrence of a time of day. Just after midnight, 23:50 is on the previous day. In the
+     * hour that repeats when daylight saving time ends, 02:50 may be its first occurrence.
+     */
     private ZonedDateTime latest(LocalTime time, ZoneId where) {
         ZonedDateTime now = Instant.ofEpochMilli(nowMillis).atZone(where);
         ZonedDateTime today = now.with(time);
@@ -116,7 +124,7 @@ public record TimeText(ZoneId zone, long nowMillis) {
                 .orElseThrow(() -> new DateTimeException("no day: " + typed));
     }
 
-    /** As the console's tables have them, with a year and without. */
+    /** Returns the date formats that the console's tables use, with and without a year. */
     private static Stream<DateTimeFormatter> printedDays(Locale locale) {
         return Stream.of(
                         DateTimeFormatterBuilder.getLocalizedDateTimePattern(

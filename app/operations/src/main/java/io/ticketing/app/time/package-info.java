@@ -1,4 +1,4 @@
-/** Times as people type them, for the console and the command line. */
+/** Parses the times that users type in the console and on the command line. */
 @NullMarked
 package io.ticketing.app.time;
 
