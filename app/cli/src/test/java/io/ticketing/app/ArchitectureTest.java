@@ -13,7 +13,7 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import javafx.application.Platform;
 import org.jspecify.annotations.NullMarked;
 
-/** The rules of docs/architecture.md for the console and the command line. */
+/** Checks the rules of docs/architecture.md for the console and the command line. */
 @AnalyzeClasses(packages = "io.ticketing.app", importOptions = MainClasses.class)
 class ArchitectureTest {
 

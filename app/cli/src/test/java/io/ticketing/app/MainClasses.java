@@ -3,7 +3,7 @@ package io.ticketing.app;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
 
-/** Leaves out the tests of all modules, in whichever folder or jar the build has put them. */
+/** Excludes the test classes of all modules, whether the build has put them in a directory or a jar. */
 final class MainClasses implements ImportOption {
     @Override
     public boolean includes(Location location) {

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What holds for the packages of the whole program, which only this module sees together. */
+/** Checks rules for the packages of the whole program. Only this module has them all on its class path. */
 @AnalyzeClasses(packages = "io.ticketing", importOptions = MainClasses.class)
 class PackagesTest {
     @ArchTest

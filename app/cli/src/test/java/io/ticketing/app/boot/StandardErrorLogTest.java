@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 class StandardErrorLogTest {
-    /** In a process of its own, since the tests have another log. */
+    /** Logs in a separate process, because the tests use a different logging configuration. */
     static final class Logging {
         private Logging() {}
 

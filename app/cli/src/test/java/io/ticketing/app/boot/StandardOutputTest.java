@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class StandardOutputTest {
     private final StringWriter errors = new StringWriter();
 
-    /** Prints a line where each write fails for this reason, and returns the exit code. */
+    /** Prints a line to a stream whose writes fail with this message, and returns the exit code. */
     private int codeAfter(int code, String reason) {
         StandardOutput output = new StandardOutput(new OutputStream() {
             @Override

@@ -27,7 +27,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code acquire KEY -- COMMAND} in a process of its own. Its steps go on until the test removes the file "busy". */
+/**
+ * Tests {@code acquire KEY -- COMMAND} in a separate process. The command keeps running until the test deletes the file
+ * "busy".
+ */
 @EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux tells of every process that a command started")
 class AcquireProcessTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -212,7 +215,7 @@ class AcquireProcessTest {
                 .isZero();
     }
 
-    /** Whether the shutdown hook runs. */
+    /** Returns whether the process is running its shutdown hook. */
     private static boolean isEnding(Process process) throws IOException {
         try (Stream<Path> threads = Files.list(Path.of("/proc/" + process.pid() + "/task"))) {
             for (Path thread : threads.toList()) {
@@ -247,7 +250,7 @@ class AcquireProcessTest {
 
     private int acquire() {
         PrintWriter unread = new PrintWriter(new StringWriter());
-        // Without a wait it has two seconds to connect, which a busy machine may miss.
+        // Retry, because an acquire without a wait has only two seconds to connect, which a busy machine may miss.
         return await().until(
                         () -> CommandLines.run(unread, unread, "acquire", "@k", "-s", address, "--lease", "600"),
                         code -> code != ExitCode.NO_CONNECTION.number());

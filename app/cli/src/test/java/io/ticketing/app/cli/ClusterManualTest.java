@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows {@code docs/clusters.md} to the letter, with real processes and with locks held. */
+/** Follows {@code docs/clusters.md} to the letter, with real processes and while locks are held. */
 @Tag("failures")
 final class ClusterManualTest {
     static final String PRACTICE = "A cluster to practise on";
@@ -39,7 +39,7 @@ final class ClusterManualTest {
     void openTheShell() throws IOException, InterruptedException {
         shell = new ManualShell(directory);
         shell.run(ManualShell.blocksUnder(PRACTICE).getFirst());
-        // Locks are to be found afterwards, not waited out.
+        // Skip the wait for the longest lease, because the test checks that the locks survive.
         shell.run("longest_lease=0");
         locks = new HeldLocks(shell.peers());
     }
@@ -96,7 +96,7 @@ final class ClusterManualTest {
         follow("Replacing a dead machine", 0);
         assertThreeMembersWithAllLocks();
 
-        // Its own successor leads, which it has never heard of.
+        // The leader is now this node's replacement, which the old node has never heard of.
         shell.run("cluster_peers=$before start 5227 || true");
         assertEnds(5227, "This node was replaced");
     }
@@ -233,7 +233,10 @@ final class ClusterManualTest {
                 .allMatch(line -> line.matches("slot .*(leader|follower)"));
     }
 
-    /** The node that came last is asked, since it has the locks from the others. */
+    /**
+     * Makes the newest node the leader before checking the locks, because that node must have received them from the
+     * others.
+     */
     private void assertThreeMembersWithAllLocks() throws IOException {
         assertMembersAndLetTheLastLead(3);
         locks.assertAllStillHeld();

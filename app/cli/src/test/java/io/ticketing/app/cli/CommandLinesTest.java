@@ -274,7 +274,10 @@ class CommandLinesTest {
         }
     }
 
-    /** Ports that the system chose could be given to another test's server once they are closed. */
+    /**
+     * Leaves closed ports to connect to. They are not chosen by the system, which could give them to another test's
+     * server.
+     */
     private void leaveClosedPorts() {
         server.close();
         server = Servers.start(new ServerConfig(
@@ -397,7 +400,7 @@ class CommandLinesTest {
             })
     void aWrongCommandLineIsOneLineAndTwo(String line) {
         List<String> arguments = new ArrayList<>(line.isEmpty() ? List.of() : List.of(line.split(" ")));
-        // A tilde stands for the space that a shell would have quoted.
+        // A tilde represents a space that would be quoted in a shell.
         arguments.replaceAll(argument -> argument.replace('~', ' '));
         if (line.startsWith("acquire k") || line.startsWith("keys --filter")) {
             arguments.addAll(server());
@@ -459,14 +462,18 @@ class CommandLinesTest {
         return List.of("--server", address());
     }
 
-    /** Options first, since what follows -- belongs to the command that is run. */
+    /**
+     * Runs the command against the test's server. The options come first, because everything after -- belongs to the
+     * user's command.
+     */
     private int onServer(String command, String... arguments) {
         List<String> all = new ArrayList<>(List.of(command, "--server", address()));
         server.observerAddress().ifPresent(observer -> all.addAll(List.of("--observer", observer.toString())));
         all.addAll(List.of(arguments));
         int said = err.getBuffer().length();
         int code = run(out, all.toArray(String[]::new));
-        // Without a wait an acquire has two seconds to connect, which a busy machine may miss; nothing was sent then.
+        // An acquire without a wait has only two seconds to connect, which a busy machine may miss. Nothing was sent
+        // then, so retry.
         if (command.equals("acquire") && code == ExitCode.NO_CONNECTION.number()) {
             err.getBuffer().setLength(said);
             return run(out, all.toArray(String[]::new));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The examples that open the console. */
+/** Runs the examples that open the console. */
 class ConsoleExamplesTest extends ExampleFixture {
     static Stream<Example> examples() throws IOException {
         return Example.runnable().filter(example -> example.command().equals("console"));
@@ -63,7 +63,10 @@ class ConsoleExamplesTest extends ExampleFixture {
         assertThat(shell.run("unset DISPLAY; ticketing console")).startsWith("ticketing: There is no display here.");
     }
 
-    /** The line that makes the test's certificate the system's only authority for what the script starts. */
+    /**
+     * Returns the shell line that makes the test's certificate the only trusted authority for the processes that the
+     * script starts.
+     */
     private String trustingTheCertificate() throws Exception {
         KeyStore roots = KeyStore.getInstance("JKS");
         roots.load(null, null);

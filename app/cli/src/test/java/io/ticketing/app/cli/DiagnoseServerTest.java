@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The commands that read a running server's history. A lease has to end, so these tests wait for real seconds. */
+/** Tests the commands that read a running server's history. A lease has to expire, so these tests wait in real time. */
 @Tag("slow")
 class DiagnoseServerTest {
     private static TicketingServer start(String historyMemory) {

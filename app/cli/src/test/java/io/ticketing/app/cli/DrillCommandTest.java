@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DrillCommandTest {
-    /** The workers of a drill, like exports, are virtual threads. They never run if watching three nodes takes both carriers. */
+    /**
+     * Guards against starving virtual threads. The workers of a drill, like exports, never run if reading the output of
+     * three nodes blocks both carrier threads.
+     */
     @Test
     @Tag("clusters")
     void aDrillThatKillsANodeEndsOnTwoCoresAndIsKeptForTheConsole(@TempDir Path folder) throws Exception {

@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /**
- * One call of the program that help or manual show.
+ * One example command line from the help or the manual.
  *
- * @param source the command whose help shows it, or the page
- * @param variables what is set before the program's name
- * @param jq the call of jq that its output is piped into; empty if there is none
+ * @param source the command whose help shows the example, or the page of the manual
+ * @param variables the environment variables that are set before the program's name
+ * @param jq the jq command that the output is piped into; empty if there is none
  */
 record Example(String source, String variables, List<String> arguments, String jq) {
     private static final CommandLine PROGRAM = CommandLines.describe();
@@ -28,7 +28,7 @@ record Example(String source, String variables, List<String> arguments, String j
                     + ")+)(?: *\\| *(jq(?: +" + WORD + ")+))?");
     private static final Pattern CODE = Pattern.compile("(?s)```sh\n(.*?)```|```.*?```|`([^`]+)`");
 
-    /** What the manual writes in place of a value. */
+    /** The values to substitute for the manual's placeholders. */
     private static final Map<String, String> VALUES = Map.of(
             "$token",
             "5012",
@@ -41,7 +41,7 @@ record Example(String source, String variables, List<String> arguments, String j
             "$peers",
             "127.0.0.1:5225,127.0.0.1:5226,127.0.0.1:5227");
 
-    /** Those of every help as it is printed, then those of every page. */
+    /** Returns the examples from the help of every command, followed by those from every page. */
     static List<Example> all() throws IOException {
         List<Example> all = new ArrayList<>();
         commands()
@@ -59,7 +59,7 @@ record Example(String source, String variables, List<String> arguments, String j
         return all;
     }
 
-    /** Each call that does something, once. */
+    /** Returns the distinct examples that can be run, without mere mentions and calls of {@code --help}. */
     static Stream<Example> runnable() throws IOException {
         Set<String> seen = new HashSet<>();
         return all().stream()
@@ -107,7 +107,7 @@ record Example(String source, String variables, List<String> arguments, String j
         return arguments.getFirst();
     }
 
-    /** Whether it is only the name of a command that needs more, as a sentence mentions one. */
+    /** Returns whether this only mentions a command by name, without the arguments that the command requires. */
     boolean isMention() {
         return commands()
                 .map(CommandLine::getCommandSpec)
@@ -116,7 +116,7 @@ record Example(String source, String variables, List<String> arguments, String j
                         !spec.requiredArgs().isEmpty() || !spec.subcommands().isEmpty());
     }
 
-    /** Whether it is about a cluster that somebody sets up node by node. */
+    /** Returns whether the example needs a cluster that is set up node by node. */
     boolean needsNodes() {
         return line().matches(".*(ticketing members|--self|cluster_self|--join|--attach).*");
     }

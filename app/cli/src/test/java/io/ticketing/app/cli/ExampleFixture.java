@@ -34,8 +34,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * For tests that run the examples of help and manual as processes. They replace every address, the defaults too, by one of their
- * own on loopback, and cut long times.
+ * The base class of tests that run the examples of the help and the manual as processes. It replaces every address,
+ * including the defaults, with the test's own on loopback, and shortens long durations.
  */
 @Tag("failures")
 abstract class ExampleFixture {
@@ -69,7 +69,7 @@ abstract class ExampleFixture {
                 .isEmpty();
     }
 
-    /** Of the minute that the examples ask about. */
+    /** Writes recordings that cover the minute which the examples refer to. */
     void writeRecordings(Target target) throws IOException {
         for (String name : List.of("monday.rec", "tuesday.rec", "FILE")) {
             AtomicLong nanos = new AtomicLong();

@@ -25,9 +25,11 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
-/** The machines that examples speak of, as servers in this process on ports that lie as by convention. */
+/**
+ * Provides the servers that the examples name. They run in this process, with the default offsets between their ports.
+ */
 final class ExampleNodes implements AutoCloseable {
-    /** Processes that start beside the nodes shall cause no elections on a small machine. */
+    /** The timeouts are long, so that starting other processes on a small machine causes no elections. */
     private static final ClusterTiming TIMING = new ClusterTiming(100, 600, 1_200);
 
     final ClusterPlan plan;
@@ -37,7 +39,7 @@ final class ExampleNodes implements AutoCloseable {
         plan = FreePorts.planOn(WireVersion.V0_3, directory);
     }
 
-    /** The text with these nodes' addresses in the place of the manual's; one that is not known here fails the test. */
+    /** Replaces the manual's addresses in the text with those of these nodes. An unknown address fails the test. */
     String localized(String text) {
         return Pattern.compile("[\\w.]+:\\d{4}\\b")
                 .matcher(text.replace("=0.0.0.0", "=127.0.0.1"))
@@ -55,7 +57,7 @@ final class ExampleNodes implements AutoCloseable {
         };
     }
 
-    /** A server by itself on the ports of this slot. */
+    /** Returns the configuration of a single server on the ports of this slot. */
     ServerConfig single(int slot) {
         return new ServerConfig(
                 List.of(new Listener(plan.wire(), plan.client(slot))),
@@ -64,7 +66,7 @@ final class ExampleNodes implements AutoCloseable {
                 ClientToken.NONE);
     }
 
-    /** Starts the node of this slot, without data. */
+    /** Starts the node at this slot with an empty data directory. */
     void startNode(int slot, Optional<PeerTls> tls, boolean joins) {
         List<ClusterNode> all = plan.slots()
                 .mapToObj(each ->
@@ -91,7 +93,7 @@ final class ExampleNodes implements AutoCloseable {
         running.put(slot, ExampleFixture.start(config));
     }
 
-    /** Until each that runs here knows a leader; a new cluster has none before all three nodes take part. */
+    /** Waits until every running node knows a leader. A new cluster has none until all three nodes have started. */
     void awaitLeader() {
         await().until(() -> running.values().stream().allMatch(server -> CompletableFuture.supplyAsync(
                         () -> server.place().getLeaderSlot() >= 0, server.loop())

@@ -21,8 +21,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The examples that need one server at most; {@link ConsoleExamplesTest}, {@link NodeExamplesTest} and {@link PipeExamplesTest} run
- * the others. Most of their time is waiting, so {@code ./test-failures} runs drills, servers and the rest side by side.
+ * Runs the examples that need at most one server. {@link ConsoleExamplesTest}, {@link NodeExamplesTest} and
+ * {@link PipeExamplesTest} run the others. These tests mostly wait, so {@code ./test --failures} runs drills, servers
+ * and the rest in parallel.
  */
 class ExamplesTest extends ExampleFixture {
     private static final Set<String> CLIENTS =
@@ -91,7 +92,7 @@ class ExamplesTest extends ExampleFixture {
         }
     }
 
-    /** The command that acquires the key ends at once, so the holder counts as gone. */
+    /** Acquires the key that the example names. The acquiring command exits at once, so the holder counts as gone. */
     private void holdItsKey(Target target) throws IOException {
         String key = arguments.get(1).startsWith("--") ? "shard:007" : arguments.get(1);
         String token = new RunningCommand("acquire", key, "--lease", "240", "-s", target.clientText())

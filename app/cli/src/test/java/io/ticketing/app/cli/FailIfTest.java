@@ -26,7 +26,7 @@ class FailIfTest {
                 seconds);
     }
 
-    /** Until it ends, for so long at most. */
+    /** Steps until there is an exit code, or until this much virtual time has passed. */
     private Optional<ExitCode> steps(FailIf judge, double seconds) {
         long end = server.now + Math.round(seconds * SECOND);
         Optional<ExitCode> ended = judge.step(server.state(), server.moment());

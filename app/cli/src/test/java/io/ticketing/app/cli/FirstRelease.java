@@ -8,13 +8,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
 
-/** The program as it was first released, compiled from git against today's libraries, resources and generated observer messages. */
+/** Compiles the first release from git, against the current libraries, resources and generated observer messages. */
 final class FirstRelease {
     private static final String COMMIT = "3d6951a";
 
     private FirstRelease() {}
 
-    /** Builds it in this directory unless that was done; skips the test where the clone lacks the commit. */
+    /**
+     * Builds the release in this directory if necessary, and returns its class path. Skips the test if the clone lacks
+     * the commit.
+     */
     static String classPath(Path directory) throws IOException, InterruptedException {
         Path classes = directory.resolve("classes");
         String today = System.getProperty("java.class.path");

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A client that is gone holds shard:0 to shard:2 with the tokens 1 to 3, and a connected one holds shard:9 with the token 4. */
+/**
+ * Tests releasing many locks. A disconnected client holds shard:0 to shard:2 with the tokens 1 to 3, and a connected
+ * client holds shard:9 with the token 4.
+ */
 class ForceReleaseManyTest {
     @AutoClose
     private final TicketingServer server = Servers.start();

@@ -23,7 +23,10 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Gatherers;
 
-/** A client that takes new keys for an hour each, one after the other, and remembers every grant. Thread-safe. */
+/**
+ * A client that acquires one new key after another, each for an hour, and remembers every grant. This class is
+ * thread-safe.
+ */
 final class HeldLocks implements AutoCloseable {
     private static final int LEASE_SECONDS = 3_600;
 
@@ -50,12 +53,12 @@ final class HeldLocks implements AutoCloseable {
         }
     }
 
-    /** Goes on taking keys in the background, faster than observers are told of them. */
+    /** Keeps acquiring keys in the background, more often than the server updates its observers. */
     void keepTaking() {
         var _ = load.scheduleWithFixedDelay(this::tryOne, 0, 10, TimeUnit.MILLISECONDS);
     }
 
-    /** Takes one more, as soon as that is possible, and returns its token. */
+    /** Acquires one more key as soon as possible, and returns its token. */
     long take() {
         return await().atMost(RunningCommand.PATIENCE)
                 .until(this::tryOne, OptionalLong::isPresent)
@@ -76,7 +79,10 @@ final class HeldLocks implements AutoCloseable {
                 .join();
     }
 
-    /** Tokens have risen, the oldest key goes to nobody else, and each key is released by the token that it was granted with. */
+    /**
+     * Asserts that the tokens have increased, that no other client can get the oldest key, and that each key can be
+     * released with its original token.
+     */
     void assertAllStillHeld() {
         load.close();
         take();

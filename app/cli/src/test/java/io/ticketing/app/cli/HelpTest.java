@@ -20,15 +20,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** Help and manual against the commands as they are. Nothing is carried out here; {@link ExamplesTest} does that. */
+/**
+ * Checks the help and the manual against the real commands. It only parses the examples; {@link ExamplesTest} runs
+ * them.
+ */
 class HelpTest {
     private static final Pattern FLAG = Pattern.compile("(?<![\\w-])--[a-z][a-z0-9-]*");
 
-    /** Of other programs that the manual names. */
+    /** The flags of other programs that the manual mentions. */
     private static final Set<String> FOREIGN_FLAGS =
             Set.of("--no-install-recommends", "--cask", "--now", "--secret", "--health-cmd");
 
-    /** Scripts that tell their flags in their first comment. */
+    /** The scripts that list their flags in their first comment. */
     private static final List<String> SCRIPTS = List.of("package", "test", "bench");
 
     static Stream<String> commands() {

@@ -13,14 +13,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The program as a process in locales that are missing, not UTF-8, or not English. */
+/** Runs the program as a process in locales that are missing, not UTF-8, or not English. */
 class LocalesTest extends ShellWithServer {
 
     private void acquire(String key) {
         new RunningCommand("acquire", key, "--wait", "60", "--lease", "240", "-s", address.toString()).endedWith(0);
     }
 
-    /** Makes a locale in the test's folder; returns the line that chooses it. */
+    /** Compiles a locale in the test's directory, and returns the shell line that selects it. */
     private String locale(String language, String encoding) throws Exception {
         String choice = "export LOCPATH=$PWD LC_ALL=" + language + "." + encoding + "\n";
         String made = shell.run("localedef -i " + language + " -f " + encoding + " ./" + language + "." + encoding

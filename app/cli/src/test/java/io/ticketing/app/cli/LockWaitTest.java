@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** What happens while {@code acquire} writes a warning. The leases run in real time. */
+/** Tests what happens while {@code acquire} writes a warning. The leases run in real time. */
 class LockWaitTest {
     private final CompletableFuture<Boolean> toldToEnd = new CompletableFuture<>();
     private final List<LeaseEstimate> leases = new ArrayList<>();

@@ -15,7 +15,9 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** A bash into which the blocks of {@code docs/clusters.md} are typed. Only their ports are changed, to free ones. */
+/**
+ * A bash session that runs the code blocks of {@code docs/clusters.md}. Only their ports are replaced, with free ones.
+ */
 final class ManualShell implements AutoCloseable {
     static final Path PAGE = Path.of("../../docs/clusters.md");
     private static final Pattern BLOCK = Pattern.compile("(?s)```sh\n(.*?)```");
@@ -30,7 +32,7 @@ final class ManualShell implements AutoCloseable {
     private final Process bash;
     private int commands;
 
-    /** With this build as {@code new/ticketing}, which is on the path. */
+    /** Starts the session, with this build installed as {@code new/ticketing} and on the path. */
     ManualShell(Path directory) throws IOException, InterruptedException {
         this.directory = directory;
         this.shell = new Shell(directory);
@@ -38,12 +40,12 @@ final class ManualShell implements AutoCloseable {
             shell.needs(tool);
         }
         install("new", System.getProperty("java.class.path"));
-        // Processes that start beside the nodes shall cause no elections on a small machine.
+        // Use a long election timeout, so that starting other processes on a small machine causes no elections.
         this.bash = shell.start("export PATH=\"$PWD/new:$PATH\" cluster_election_timeout_ms=1000; exec bash");
         run("trap 'echo \"FAILED with $?: $BASH_COMMAND\"' ERR");
     }
 
-    /** Makes {@code folder/ticketing}. */
+    /** Creates the launcher {@code folder/ticketing} for this class path. */
     void install(String folder, String classPath) throws IOException {
         Files.createDirectory(directory.resolve(folder));
         shell.program(
@@ -65,7 +67,7 @@ final class ManualShell implements AutoCloseable {
         return BLOCK.matcher(section).results().map(block -> block.group(1)).toList();
     }
 
-    /** Every command has to end with 0. Returns what was printed meanwhile. */
+    /** Runs the lines and returns their output. Every command must exit with code 0. */
     String run(String lines) throws IOException {
         String typed =
                 PORT.matcher(lines).replaceAll(port -> String.valueOf(Integer.parseInt(port.group()) + portOffset));
@@ -84,7 +86,7 @@ final class ManualShell implements AutoCloseable {
         return printed().substring(before, printed().indexOf(end));
     }
 
-    /** The addresses that clients are to be given now. */
+    /** Returns the current client addresses of the cluster. */
     List<HostPort> peers() throws IOException {
         run("printf %s $cluster_peers > peers");
         return AddressText.clients(Files.readString(directory.resolve("peers")));
@@ -109,7 +111,7 @@ final class ManualShell implements AutoCloseable {
         List<ProcessHandle> started = bash.descendants().toList();
         bash.destroyForcibly();
         started.forEach(ProcessHandle::destroyForcibly);
-        // An orphan that nobody collects counts as alive, but has no command any more.
+        // An orphan that has not been reaped still counts as alive, but no longer has a command.
         await().atMost(RunningCommand.PATIENCE).until(() -> started.stream()
                 .allMatch(process -> process.info().command().isEmpty()));
     }

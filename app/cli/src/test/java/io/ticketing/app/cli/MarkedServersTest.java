@@ -30,7 +30,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The command line at a server that the console has marked, named by its address alone. */
+/**
+ * Tests commands that name a server only by its address, while the console has marked it as read-only or production.
+ */
 class MarkedServersTest {
     private final TicketingServer server = Servers.start();
     private final SettingsFile settings = SettingsFile.standard().orElseThrow();

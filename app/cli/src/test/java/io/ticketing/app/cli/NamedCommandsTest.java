@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Commands on a machine whose console has names for the server. */
+/** Tests commands on a machine where the console has saved a table of names for the server. */
 class NamedCommandsTest extends ShellWithServer {
     @TempDir
     private Path folder;

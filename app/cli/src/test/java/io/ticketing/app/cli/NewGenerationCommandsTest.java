@@ -61,7 +61,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What {@code members found} and {@code members recover} say, ask and write. */
+/** Tests the output, the prompts and the files of {@code members found} and {@code members recover}. */
 final class NewGenerationCommandsTest {
     private static final KeySet PAIR = KeySet.of(Key.of("a"), Key.of("b"));
     private static final long USED_NANOS = TimeUnit.SECONDS.toNanos(50);
@@ -298,7 +298,7 @@ final class NewGenerationCommandsTest {
         assertThatThrownBy(this::written).hasMessageContaining("no data");
     }
 
-    /** Wire 0.4 does not carry the owner that a request names. */
+    /** Reads the owner from the server's table, because wire 0.4 does not transmit the owner of a request. */
     private static long ownerAt(TicketingServer server, String key) {
         return CompletableFuture.supplyAsync(() -> server.loop().state().view(Key.of(key)), server.loop())
                 .join()

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The examples for a cluster that is set up node by node, but for the procedures that {@link ClusterManualTest} follows. */
+/**
+ * Runs the examples for a cluster that is set up node by node, except the procedures that {@link ClusterManualTest}
+ * follows.
+ */
 class NodeExamplesTest extends ExampleFixture {
     @AutoClose
     private ExampleNodes nodes;
@@ -124,7 +127,7 @@ class NodeExamplesTest extends ExampleFixture {
         assertThat(shell.output()).contains("members add 1 " + nodes.plan.raft(1));
     }
 
-    /** What the operator does at a prompt, given its first group. */
+    /** The operator's reaction to a prompt. It receives the first group of the prompt's pattern. */
     private interface Reaction {
         void to(Process example, String group) throws IOException;
     }

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What commands see of scripted nodes, in virtual time. */
+/** Tests what commands observe of scripted nodes, in virtual time. */
 class ObservedClusterTest {
     private static final Key KEY = Key.of("order:42");
     private static final ObservedKey COPY = Observations.held(KEY, 7, 1, "a:1");

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 class ObservedTableTest {
     private static final int ROUNDS = 2_000;
-    /** Two requests and their two outcomes. */
+    /** Each round has two requests and their two outcomes. */
     private static final long EVENTS = 4L * ROUNDS;
 
     @AutoClose
@@ -92,7 +92,10 @@ class ObservedTableTest {
         }
     }
 
-    /** Seen or told as missed, until there are enough or the time is over; figures go on coming in either case. */
+    /**
+     * Counts received and missed events until there are enough or the time is up. Statistics keep arriving either way,
+     * so the loop cannot wait for silence.
+     */
     private static long eventsOf(ObservedTable observed) throws InterruptedException {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         long events = 0;

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The files that run a server as a service name what there is: commands, flags, variables and paths. */
+/** Checks that the commands, flags, variables and paths in the service files really exist. */
 class PackagingTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final String PROGRAM = "/opt/ticketing/bin/ticketing ";

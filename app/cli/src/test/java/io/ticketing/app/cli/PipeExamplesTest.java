@@ -14,9 +14,9 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The examples that are piped into jq, where there is something for each filter to find. */
+/** Runs the examples that pipe into jq, with data that each filter matches. */
 class PipeExamplesTest extends ExampleFixture {
-    /** With room for one key, so that a second is refused by row A5. */
+    /** The server allows only one key, so it refuses a second one by row A5. */
     @AutoClose
     private final TicketingServer server = start(ServerConfig.sandbox().withLimits(new LockLimits(1, 1, 1, 100, 100)));
 
@@ -55,7 +55,7 @@ class PipeExamplesTest extends ExampleFixture {
                     default -> throw new AssertionError("Say here what this is to find: " + example);
                 };
 
-        // Unbuffered, as on a terminal: watch has no end.
+        // Run jq unbuffered, as on a terminal, because watch never exits.
         Process pipe = shell.start(line() + " | " + example.jq() + " --unbuffered");
         try {
             await().untilAsserted(() -> {

@@ -81,7 +81,7 @@ class ReplayCommandTest {
     @Test
     void aComparisonSaysWhichRecordingIsCut() throws IOException {
         byte[] whole = Files.readAllBytes(folder.resolve("full.rec"));
-        // Three bytes of another block.
+        // Append three bytes, as if another block had been started.
         Files.write(folder.resolve("half.rec"), Arrays.copyOf(whole, whole.length + 3));
 
         assertThat(replay("full.rec --compare half.rec")).isZero();
@@ -137,7 +137,7 @@ class ReplayCommandTest {
         assertThat(err.toString()).contains("--first is a count, or 0 for all, not -1.");
     }
 
-    /** Berlin's clocks go back at 01:00 UTC. The key is named after the minute in which it is held. */
+    /** Berlin's clocks go back at 01:00 UTC. Each key is named after the minute in which it is held. */
     @ParameterizedTest
     @CsvSource({
         "20, 40, minute-30, ''",

@@ -7,7 +7,7 @@ import java.io.StringWriter;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** A command line on a thread of this process, until it ends or is closed. */
+/** Runs a command line on a thread of this process, until it exits or is closed. */
 final class RunningCommand implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -22,7 +22,7 @@ final class RunningCommand implements AutoCloseable {
                 .start(() -> code.complete(CommandLines.run(new PrintWriter(out), new PrintWriter(err), arguments)));
     }
 
-    /** Waits for the end, which has to be this one. */
+    /** Waits for the command to exit, and asserts its exit code. */
     RunningCommand endedWith(int expected) {
         assertThat(code).succeedsWithin(PATIENCE).as("%s%s", out, err).isEqualTo(expected);
         return this;

@@ -42,7 +42,8 @@ class ServeProcessTest {
                                 .join())
                         .isEqualTo(new AcquireOutcome.Granted(1));
             }
-            // SIGTERM by the handle: Process.destroy would close the stream that is still to be read.
+            // Send SIGTERM through the handle, because Process.destroy would close the stream that the test still
+            // reads.
             process.toHandle().destroy();
             assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
             assertThat(process.exitValue()).isZero();

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Command lines are only read here. */
+/** These tests only parse command lines; they run no command. */
 class SettingOptionsTest {
     private static ServerFlags flags(String line) {
         return SettingOptions.given(CommandLines.describe()

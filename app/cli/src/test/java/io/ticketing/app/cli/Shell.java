@@ -13,11 +13,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Runs scripts in a folder of a test, as a user's shell does. */
+/** Runs shell scripts in a test's directory. */
 final class Shell {
     private final Path directory;
 
-    /** With {@code ticketing} on the path: the packages' launcher, in front of the classes under test. */
+    /**
+     * Creates a shell with {@code ticketing} on the path. That is the launcher of the packages, pointed at the classes
+     * under test.
+     */
     Shell(Path directory) throws IOException {
         assumeTrue(System.getProperty("os.name").equals("Linux"), "these scripts are for Linux");
         this.directory = directory;
@@ -32,18 +35,18 @@ final class Shell {
                         .replace("/usr/lib/ticketing/bin/ticketing", "ticketing-without-launcher"));
     }
 
-    /** Puts a script into the folder, and so on the path. */
+    /** Creates an executable script in the directory, which is on the path. */
     void program(String name, String script) throws IOException {
         Path file = Files.writeString(directory.resolve(name), "#!/bin/sh\n" + script + "\n");
         assertThat(file.toFile().setExecutable(true)).isTrue();
     }
 
-    /** Skips the test where this program is not installed. */
+    /** Skips the test if this program is not installed. */
     void needs(String program) throws IOException, InterruptedException {
         assumeTrue(!run("command -v " + program).isEmpty(), program + " is not installed");
     }
 
-    /** Starts a script, in UTF-8 whatever the locale of the tests is. */
+    /** Starts a script. The script is written in UTF-8, whatever the locale of the tests is. */
     Process start(String script) throws IOException {
         Path file = Files.writeString(Files.createTempFile(directory, "script", ".sh"), script);
         ProcessBuilder shell = new ProcessBuilder("/bin/sh", file.toString())
@@ -58,7 +61,7 @@ final class Shell {
         return shell.start();
     }
 
-    /** Runs a script to its end, and returns its output. */
+    /** Runs a script until it exits, and returns its output. */
     String run(String script) throws IOException, InterruptedException {
         Process shell = start(script);
         try {
@@ -72,7 +75,7 @@ final class Shell {
         }
     }
 
-    /** What the last script has printed so far, errors too. */
+    /** Returns what the last script has printed so far, including errors. */
     String output() throws IOException {
         return new String(Files.readAllBytes(directory.resolve("output")), StandardCharsets.UTF_8);
     }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** For tests that type commands into a shell, with a server in this process to aim them at. */
+/** The base class of tests that run shell commands against a server in this process. */
 abstract class ShellWithServer {
     @AutoClose
     private final TicketingServer server = Servers.start();

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What keeps their start cheap; {@code ./bench start} has the times. */
+/** Checks the settings that make the short commands start quickly. {@code ./bench start} measures the times. */
 class ShortCommandsTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath();
 

@@ -16,14 +16,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The program under an interactive shell, on a terminal of its own. */
+/** Runs the program from an interactive shell on a pseudo-terminal. */
 class TerminalTest extends ShellWithServer {
     private static final String ENTER_SCREEN = "\u001b[?1049h";
     private static final String LEAVE_SCREEN = "\u001b[?1049l";
     private static final String SHOW_CURSOR = "\u001b[?25h";
     private static final String YELLOW = "\u001b[33m";
 
-    /** Dash leaves the terminal's modes as a stopped job left them; bash would put them right itself. */
+    /**
+     * Starts dash, which leaves the terminal's modes as a stopped job left them. Bash would restore them and hide a
+     * bug.
+     */
     private Process terminal() throws Exception {
         shell.needs("script");
         shell.needs("dash");
@@ -31,7 +34,7 @@ class TerminalTest extends ShellWithServer {
                 "TERM=xterm-256color exec script -qfc 'stty rows 24 cols 160; PS1=ready: exec dash -i' /dev/null");
     }
 
-    /** Types, waits until all of this has come in answer, and returns the answer. */
+    /** Types the keys, waits until the output contains all expected texts, and returns that output. */
     private String type(Process terminal, String keys, String... expected) throws IOException {
         int before = shell.output().length();
         terminal.getOutputStream().write(keys.getBytes(StandardCharsets.UTF_8));
@@ -46,7 +49,7 @@ class TerminalTest extends ShellWithServer {
     void ctrlZGivesTheTerminalBackAndFgDrawsAgain() throws Exception {
         Process terminal = terminal();
         try {
-            // Without the first line: JLine does not keep the baud rate.
+            // Ignore the first line, because JLine does not preserve the baud rate.
             shell.program("modes", "stty -a | sed 1d | cksum | tr -d ' '");
             type(terminal, "modes=$(modes); ticketing watch" + there + "\n", "q quit");
             for (int round = 0; round < 2; round++) {

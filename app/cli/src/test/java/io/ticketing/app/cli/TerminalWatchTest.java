@@ -73,7 +73,7 @@ class TerminalWatchTest {
         server.close();
     }
 
-    /** Ctrl-C, too, gives the screen and the cursor back. */
+    /** Both q and Ctrl-C must restore the screen and the cursor. */
     @ParameterizedTest
     @ValueSource(chars = {'q', 3})
     void endsWithZeroAndTheScreenAsItWas(char key) throws Exception {

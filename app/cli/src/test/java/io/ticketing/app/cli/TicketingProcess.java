@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The command line in a process of its own, which signals can be sent to. */
+/** Runs the command line in a separate process, so that a test can send signals to it. */
 public final class TicketingProcess {
     private TicketingProcess() {}
 

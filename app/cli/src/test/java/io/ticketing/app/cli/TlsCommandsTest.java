@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The commands that talk to a server, and one that speaks TLS. */
+/** Tests the client commands against a server that uses TLS. */
 class TlsCommandsTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
@@ -50,7 +50,7 @@ class TlsCommandsTest {
         server = Servers.start(ServerConfig.sandbox().withTls(files));
     }
 
-    /** A certificate that is its own authority, as openssl req -x509 makes them. */
+    /** Writes a self-signed certificate like those that {@code openssl req -x509} creates. */
     private TlsFiles write(String name) throws Exception {
         X509Bundle bundle = new CertificateBuilder()
                 .ecp256()

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
-/** A server with both tokens, and commands that have them from files. */
+/** Tests commands that read their tokens from files, against a server that requires both tokens. */
 class TokenFilesTest {
     private static final String CLIENT_SECRET = "the-secret-of-clients";
     private static final String OBSERVER_SECRET = "the-secret-of-observers";
@@ -71,7 +71,7 @@ class TokenFilesTest {
         assertThat(onServer("acquire", "k", "--wait", "60")).isZero();
         assertThat(onServer("force-release", "k", "--yes", "--token", "2")).isZero();
         assertThat(err.toString()).isEmpty();
-        // Last, since on a busy machine it may say that the server is silent.
+        // This runs last, because on a busy machine it may report that the server is silent.
         assertThat(onServer("watch", "--events", "--seconds", "1")).isZero();
         assertNoSecretShows();
     }
@@ -141,7 +141,10 @@ class TokenFilesTest {
         return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
     }
 
-    /** Options first, as {@code acquire} gives what follows its key to the command that it runs. */
+    /**
+     * Runs the command against the test's server. The options come first, because {@code acquire} passes everything
+     * after its key to the user's command.
+     */
     private int onServer(String command, String... arguments) {
         List<String> all = new ArrayList<>(List.of(
                 command,

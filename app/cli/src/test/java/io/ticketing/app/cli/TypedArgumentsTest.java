@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
-/** Arguments as people type them. They are only parsed: no command runs. */
+/** Tests arguments in the forms that people type. They are only parsed; no command runs. */
 class TypedArgumentsTest {
     @ParameterizedTest
     @CsvSource(

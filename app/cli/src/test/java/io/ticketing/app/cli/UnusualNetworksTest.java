@@ -21,7 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Commands as processes, because a process cannot change its own interfaces or its table of host names. */
+/**
+ * Runs commands as separate processes, because a process cannot change its own network interfaces or its hosts file.
+ */
 @Tag("clusters")
 @Timeout(180)
 class UnusualNetworksTest {
@@ -48,7 +50,7 @@ class UnusualNetworksTest {
         }
     }
 
-    /** Nodes reach each other through the same sockets. */
+    /** Nodes connect to each other through the same socket code, so this test also covers them. */
     @Test
     void aRaftPortIsReachedAtTheSecondAddressOfItsHost() throws Exception {
         Path hosts = Files.writeString(folder.resolve("hosts"), "127.0.0.2 locks.test\n127.0.0.1 locks.test\n");

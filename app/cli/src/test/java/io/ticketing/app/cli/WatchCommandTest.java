@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** {@code watch --fail-if} against a server. */
+/** Tests {@code watch --fail-if} against a server. */
 class WatchCommandTest {
     @AutoClose
     private static final TicketingServer SERVER = Servers.start();

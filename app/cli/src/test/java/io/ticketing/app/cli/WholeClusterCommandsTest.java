@@ -36,7 +36,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands that look, against three nodes as real processes. One story, since a cluster takes seconds to start. */
+/**
+ * Tests the observing commands against three real node processes. It is one long test, because a cluster takes seconds
+ * to start.
+ */
 @Tag("clusters")
 class WholeClusterCommandsTest {
     private static final ConditionFactory SOON = await().atMost(RunningCommand.PATIENCE);

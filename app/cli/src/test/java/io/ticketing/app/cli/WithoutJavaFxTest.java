@@ -20,12 +20,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The program on a machine that has no jar of JavaFX. */
+/** Runs the program without JavaFX on the class path. */
 class WithoutJavaFxTest {
     @TempDir
     private Path folder;
 
-    /** Runs each argument as a command line: one process, since starting it is what takes time. */
+    /**
+     * Runs each argument as a command line. One process runs them all, because starting a JVM takes most of the time.
+     */
     public static void main(String[] lines) {
         for (String line : lines) {
             String[] words = line.split(" ");

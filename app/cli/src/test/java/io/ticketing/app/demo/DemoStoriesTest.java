@@ -32,9 +32,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Plays the demo's stories side by side in real time, each watched as the console watches it. The findings are printed. */
+/**
+ * Plays the demo's stories in parallel and in real time, observes each as the console does, and prints the findings.
+ */
 class DemoStoriesTest {
-    /** The slowest story, the leak, needs less than half of this on an idle machine. */
+    /** The timeout for a finding. The slowest story, the leak, needs less than half of it on an idle machine. */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final Deque<AutoCloseable> running = new ArrayDeque<>();
@@ -76,7 +78,7 @@ class DemoStoriesTest {
                     List<Finding> now = standing.get();
                     assertThat(now).as(story.label()).isNotEmpty();
                     assertThat(now.getFirst().kind().id()).as(story.label()).isEqualTo(story.label());
-                    // A default threshold only ever gives a notice.
+                    // A default threshold produces only a notice.
                     assertThat(now.getFirst()
                                     .severity()
                                     .isAtLeast(story == Story.THRESHOLD ? Severity.NOTICE : Severity.WARNING))

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes as real processes. */
+/** Runs the doctor against real node processes. */
 @Tag("clusters")
 class ClusterDoctorTest {
     @TempDir

@@ -9,11 +9,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Loads agents into the nodes that a test has started. */
+/** Loads Java agents into the node processes that a test has started. */
 final class Agents {
     private Agents() {}
 
-    /** Calls {@code agentmain} of this class in that process. */
+    /** Calls {@code agentmain} of the agent class in the given process. */
     static void load(long processId, Class<?> agent, String argument) throws IOException {
         Path jar = Files.createTempFile("agent", ".jar");
         jar.toFile().deleteOnExit();

@@ -34,8 +34,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Three nodes as processes, and workers on them whose every call and return is written down, for tests that do something bad to
- * nodes. At the end all that was written down is checked.
+ * Runs three node processes and a load, for tests that inject faults into nodes. It records every call and return of
+ * the workers, and checks that client history at the end.
  */
 final class ChaosRun implements AutoCloseable {
     static final int LEASE_SECONDS = 2;
@@ -59,10 +59,9 @@ final class ChaosRun implements AutoCloseable {
     private volatile int leader = -1;
     private volatile long lastStartNanos;
 
-    /** How a node's process ended. */
     record End(int exitCode, List<String> lastLines) {}
 
-    /** The node at this slot said that it leads. */
+    /** A report from the node at this slot that it is the leader. */
     record LeaderWord(int slot, long atNanos) {}
 
     private ChaosRun(Path directory, int round, UnaryOperator<ClusterPlan> change)
@@ -80,12 +79,12 @@ final class ChaosRun implements AutoCloseable {
         }
     }
 
-    /** Starts the nodes and the load, and returns when all nodes are there and locks are granted. */
+    /** Starts the nodes and the load, and returns once all nodes have caught up and locks are being granted. */
     static ChaosRun begin(Path directory, int round) throws IOException, InterruptedException {
         return begin(new ChaosRun(directory, round, UnaryOperator.identity()));
     }
 
-    /** The same with links between the nodes, and to their clients, that can be cut. */
+    /** Starts a run as {@link #begin} does, with links between the nodes and to their clients that can be cut. */
     static ChaosRun beginWithCuts(Path directory, int round) throws IOException, InterruptedException {
         return begin(new ChaosRun(directory, round, ClusterPlan::withCuts));
     }
@@ -96,7 +95,7 @@ final class ChaosRun implements AutoCloseable {
         return chaos;
     }
 
-    /** The numbers of the repetitions that {@code -Dticketing.failures.rounds} asks for, 1 unless told otherwise. */
+    /** Returns the round numbers from 1 to {@code -Dticketing.failures.rounds}, which is 1 by default. */
     static Stream<Integer> rounds() {
         return Stream.iterate(1, round -> round + 1).limit(Integer.getInteger("ticketing.failures.rounds", 1));
     }
@@ -111,12 +110,12 @@ final class ChaosRun implements AutoCloseable {
         load.start();
     }
 
-    /** More workers on the same keys, that know this node alone. */
+    /** Adds workers that use the same keys but connect only to this node. */
     void insistOn(int slot) {
         load(List.of(plan.client(slot)), STUBBORN_WORKERS);
     }
 
-    /** A client that asks again by itself while no node answers. */
+    /** Returns a client that retries on its own while no node answers. */
     NettyTicketingClient patientClient() {
         NettyTicketingClient client = NettyTicketingClient.open(optionsTo(plan.clients()));
         clients.add(client);
@@ -127,9 +126,7 @@ final class ChaosRun implements AutoCloseable {
         return ClientOptions.to(nodes.getFirst()).withAddresses(nodes).withIdentity(Optional.of(plan.fingerprint()));
     }
 
-    // ---- nodes
-
-    /** The node that leads in the newest term. */
+    /** Returns the slot of the leader of the newest term. */
     int leader() {
         return leader;
     }
@@ -146,7 +143,7 @@ final class ChaosRun implements AutoCloseable {
         return plan.directory().resolve("node-" + slot);
     }
 
-    /** When nodes said that they lead, {@link System#nanoTime()}, by slot; since the last call. */
+    /** Returns the leadership reports since the previous call. Their times come from {@link System#nanoTime()}. */
     List<LeaderWord> leaderWords() {
         List<LeaderWord> taken = new ArrayList<>();
         for (LeaderWord word = leaderWords.poll(); word != null; word = leaderWords.poll()) {
@@ -155,7 +152,7 @@ final class ChaosRun implements AutoCloseable {
         return taken;
     }
 
-    /** When a node's process last began to serve, {@link System#nanoTime()}. */
+    /** Returns the {@link System#nanoTime()} at which any node most recently began to serve. */
     long lastStartNanos() {
         return lastStartNanos;
     }
@@ -172,12 +169,12 @@ final class ChaosRun implements AutoCloseable {
         cluster.awaitWhole(ObserverToken.NONE, PATIENCE);
     }
 
-    /** Waits until this node's process is gone, however it ends. */
+    /** Waits until this node's process has exited, for any reason. */
     void awaitStopped(int slot) {
         await().atMost(PATIENCE).until(() -> !node(slot).isRunning());
     }
 
-    /** Starts each node whose process ended, as an operating system does with its services, until all nodes are there. */
+    /** Restarts each node that has exited, as a service manager would, until all nodes have caught up. */
     void mend() throws IOException, InterruptedException {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (true) {
@@ -195,7 +192,7 @@ final class ChaosRun implements AutoCloseable {
         }
     }
 
-    /** Waits until these processes have ended; says how the last one did. */
+    /** Waits until these processes have exited, and returns the exit of the last one. */
     End awaitEnd(int... slots) {
         End last = new End(0, List.of());
         for (int slot : slots) {
@@ -205,9 +202,7 @@ final class ChaosRun implements AutoCloseable {
         return last;
     }
 
-    // ---- grants
-
-    /** Waits until locks are granted that were not before: to every worker, on the average, twice. */
+    /** Waits for new grants, on average two for each worker. */
     void awaitGrants() {
         long enough = grants() + 2 * WORKERS;
         await().atMost(PATIENCE).until(() -> grants() >= enough);
@@ -217,7 +212,7 @@ final class ChaosRun implements AutoCloseable {
         return loads.stream().mapToLong(Load::grants).sum();
     }
 
-    /** Ends the load, checks what was written down, and begins anew once no lock of before is held. */
+    /** Stops the load, checks its client history, and starts a new load once no earlier lock is held. */
     void judgeAndGoOn() throws InterruptedException {
         judge();
         loads.clear();
@@ -226,7 +221,7 @@ final class ChaosRun implements AutoCloseable {
         awaitGrants();
     }
 
-    /** Ends the load and checks what was written down. */
+    /** Stops the load and checks its client history. */
     History judge() {
         loads.forEach(Load::close);
         History history = Histories.joined(loads.stream().map(Load::history).toList());

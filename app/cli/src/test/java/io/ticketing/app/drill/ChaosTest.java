@@ -19,8 +19,9 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * One fault after the other, of one node, of two at once, or the power of all, for as long as {@code -Dticketing.chaos.minutes} says. Which
- * and for how long follows from {@code -Dticketing.chaos.seed}. Every minute all calls and returns so far are checked.
+ * Injects one fault after another for {@code -Dticketing.chaos.minutes}: into one node, into two at once, or a power
+ * cut of all. {@code -Dticketing.chaos.seed} determines the faults and their lengths. The client history is checked
+ * every minute.
  */
 @Tag("failures")
 final class ChaosTest {
@@ -31,7 +32,7 @@ final class ChaosTest {
     private static final long LONGEST_FAULT_MILLIS = 8_000;
     private static final long LONGEST_CALM_MILLIS = 3_000;
     private static final long JUDGED_EVERY_NANOS = TimeUnit.MINUTES.toNanos(1);
-    /** In which a majority that is well has a leader. */
+    /** The time within which a healthy majority must have a leader. */
     private static final Duration LEADERLESS = Duration.ofSeconds(5);
 
     private final long seed = Long.getLong("ticketing.chaos.seed", 1);
@@ -46,7 +47,7 @@ final class ChaosTest {
         System.out.println("Chaos of seed " + seed + ", logs in " + directory + ".");
         try (ChaosRun chaos = ChaosRun.beginWithCuts(directory, 1)) {
             long judgedNanos = System.nanoTime();
-            // So that the shortest run has one.
+            // Start with a power cut, so that even the shortest run has one.
             suffer(chaos, POWER_CUT_OF_ALL);
             while (System.nanoTime() < end) {
                 suffer(chaos, next());
@@ -61,7 +62,7 @@ final class ChaosTest {
         }
     }
 
-    /** A fault for each node that has one. */
+    /** Chooses the next faults, keyed by slot. */
     private Map<Integer, NodeFault> next() {
         Map<Integer, NodeFault> faults = new LinkedHashMap<>();
         int kind = random.nextInt(10);
@@ -71,7 +72,7 @@ final class ChaosTest {
         int first = random.nextInt(NODES);
         faults.put(first, anyFault());
         if (kind < 4) {
-            // Data that two of three have lost are lost.
+            // Never empty a second node: data that two of three nodes have lost cannot be recovered.
             NodeFault second = anyFault();
             faults.put((first + 1) % NODES, second == NodeFault.EMPTIED ? NodeFault.KILLED : second);
         }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Short drills on real processes. What they measure is printed; only what must be right is demanded. */
+/** Runs short drills on real processes. It prints the times and asserts only correctness. */
 final class DrillTest {
     @TempDir
     private Path directory;

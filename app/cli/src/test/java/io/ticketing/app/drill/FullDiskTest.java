@@ -11,18 +11,18 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A node whose disk takes no more: the operating system is told that files of its process may not grow, not by one byte, so every
- * write of its log fails. Needs {@code prlimit}, which Linux has, and no rights.
+ * Tests a node whose disk is full. A file size limit on its process makes every write to its log fail. The test needs
+ * Linux's {@code prlimit}, but no special rights.
  */
 @Tag("failures")
 final class FullDiskTest {
-    /** Of a node that had to stop, as {@code docs/command-line.md} has it. */
+    /** The exit code of a node that had to stop. See {@code docs/command-line.md}. */
     private static final int BROKEN = 10;
 
     @TempDir
     private Path directory;
 
-    /** The leader's; in more rounds than one, a follower's too. */
+    /** Fills the leader's disk. With more than one round, it also fills a follower's disk. */
     @ParameterizedTest
     @MethodSource("io.ticketing.app.drill.ChaosRun#rounds")
     void aNodeWhoseDiskIsFullSaysSoAndEndsAndTheOthersGoOn(int round) throws Exception {
@@ -51,7 +51,7 @@ final class FullDiskTest {
             for (int slot = 0; slot < 3; slot++) {
                 fault.begin(chaos, slot);
             }
-            // The length of the problem: several election time-outs.
+            // Let the fault last for several election timeouts.
             TimeUnit.SECONDS.sleep(3);
             chaos.node(leader).resume();
             for (int slot = 0; slot < 3; slot++) {

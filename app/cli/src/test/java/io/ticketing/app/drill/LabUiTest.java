@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxToolkit;
 import org.testfx.util.WaitForAsyncUtils;
 
-/** The real console on real nodes, from the Cluster room. */
+/** Drives the real console's Cluster view against real nodes. */
 @Tag("clusters")
 final class LabUiTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -156,7 +156,10 @@ final class LabUiTest {
         awaitText("#cluster-headline", "leads; 3 of 5");
     }
 
-    /** Whoever leads: on a busy machine a node that comes back may win an election before the console hears it follow. */
+    /**
+     * Waits for all three nodes, with any leader. On a busy machine, a returning node may win an election before the
+     * console sees it as a follower.
+     */
     private void awaitAllThree() {
         awaitText("#cluster-headline", "leads; 3 of 3");
     }
@@ -165,7 +168,7 @@ final class LabUiTest {
         return Character.digit(awaitText("#cluster-headline", " leads;").charAt(1), 10);
     }
 
-    /** The newest, as the next console would read it, once there are so many. */
+    /** Waits until this many results are stored, and returns the newest as another console would read it. */
     private DrillResult awaitResult(int count) {
         DrillResults kept = new DrillResults();
         await().atMost(PATIENCE).until(() -> {

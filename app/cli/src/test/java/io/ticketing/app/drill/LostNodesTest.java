@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** More nodes go at once than a cluster can spare. It serves nobody then, and forgets nothing. */
+/** Tests the loss of a majority. The cluster must then serve no client and forget no lock. */
 @Tag("failures")
 final class LostNodesTest {
     private static final KeySet KEPT = KeySet.of(Key.of("kept"));
@@ -85,7 +85,7 @@ final class LostNodesTest {
         chaos.awaitGrants();
     }
 
-    /** Its lease is far longer than the test, by anyone's clock. */
+    /** Asserts that the kept key is still held. Its lease is far longer than the test on every node's clock. */
     private static void isStillHeld(NettyTicketingClient client, long token) {
         assertThat(client.acquire(new AcquireRequest(KEPT, 0, 200, 8)).join())
                 .isInstanceOf(AcquireOutcome.TimedOut.class);

@@ -7,7 +7,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What can happen to a node for a while. Afterwards it runs, on what it has. */
+/**
+ * The temporary faults that a test can inject into a node. Afterwards the node runs again with whatever data it has
+ * left.
+ */
 enum NodeFault {
     KILLED {
         @Override
@@ -15,12 +18,12 @@ enum NodeFault {
             chaos.node(slot).kill();
         }
     },
-    /** Killed, and what it had not flushed is lost. */
+    /** The node is killed and loses the writes that it had not flushed. */
     POWER_CUT {
         @Override
         void prepare(ChaosRun chaos, int slot) throws IOException {
             UnflushedWrites.track(chaos.processId(slot), chaos.dataOf(slot));
-            // Grants that clients know of, and that the node would forget if it did not flush them.
+            // Wait for acknowledged grants, which the node would forget if it had not flushed them.
             chaos.awaitGrants();
         }
 
@@ -40,7 +43,7 @@ enum NodeFault {
             chaos.node(slot).stop();
         }
     },
-    /** A new disk: the machine is the old one, all its data are gone. */
+    /** The node gets a new disk: it keeps its address but loses all its data. */
     EMPTIED {
         @Override
         void begin(ChaosRun chaos, int slot) throws IOException {
@@ -101,19 +104,19 @@ enum NodeFault {
         }
     };
 
-    /** While all nodes are still well. */
+    /** Prepares the fault while all nodes are still healthy. */
     void prepare(ChaosRun chaos, int slot) throws IOException {}
 
-    /** Returns when it has begun. */
+    /** Injects the fault, and returns once it has begun. */
     abstract void begin(ChaosRun chaos, int slot) throws IOException, InterruptedException;
 
-    /** Ends what a running process suffers from. */
+    /** Undoes the fault in a process that is still running. */
     void undo(ChaosRun chaos, int slot) throws IOException, InterruptedException {}
 
-    /** Between the end of its process and the next start. */
+    /** Runs between the exit of the node's process and its restart. */
     void afterExit(ChaosRun chaos, int slot) throws IOException {}
 
-    /** Whether its process is told to end by this. */
+    /** Returns whether this fault stops or kills the process. */
     final boolean endsProcess() {
         return this == KILLED || this == POWER_CUT || this == STOPPED || this == EMPTIED;
     }

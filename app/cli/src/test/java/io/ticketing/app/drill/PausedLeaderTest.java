@@ -12,8 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A leader that is held still for longer than a lease, with requests on their way to it, and goes on. It does not know yet that
- * another one leads; what it answers then must fit to what that one did meanwhile.
+ * Pauses a leader for longer than a lease while requests are on their way to it, and then resumes it. It does not yet
+ * know that another node leads, and its replies must still be consistent with those of the new leader.
  */
 @Tag("clusters")
 final class PausedLeaderTest {

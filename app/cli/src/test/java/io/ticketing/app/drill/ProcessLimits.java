@@ -7,33 +7,33 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What the operating system lets a process have, changed while it runs. Needs {@code prlimit}, which Linux has, and no rights; where it is
- * missing the test is skipped and says so.
+ * Changes the resource limits of a running process. It needs Linux's {@code prlimit}, but no special rights. Without
+ * {@code prlimit} the test is skipped with that reason.
  */
 final class ProcessLimits {
     private ProcessLimits() {}
 
-    /** Its files may not grow, not by one byte, as on a full disk. */
+    /** Prevents the process's files from growing, as on a full disk. */
     static void fillDisk(long processId) throws IOException, InterruptedException {
         set(processId, "--fsize=1:");
     }
 
-    /** Its files may grow again. */
+    /** Lets the process's files grow again. */
     static void makeRoomOnDisk(long processId) throws IOException, InterruptedException {
         set(processId, "--fsize=unlimited:");
     }
 
-    /** It gets no more file handles than it has. */
+    /** Prevents the process from opening more file handles. */
     static void takeFreeHandles(long processId) throws IOException, InterruptedException {
         set(processId, "--nofile=3:");
     }
 
-    /** It gets as many as it may ask for. */
+    /** Lets the process open file handles again. */
     static void giveHandles(long processId) throws IOException, InterruptedException {
         set(processId, "--nofile=4096:");
     }
 
-    /** Does nothing to a process that has ended. */
+    /** Sets a limit. It does nothing if the process has exited. */
     private static void set(long processId, String limit) throws IOException, InterruptedException {
         Process limiting;
         try {

@@ -26,8 +26,9 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A single server with a data directory suffers one fault after the other, under load on both wires, with the minutes and the seed of
- * {@link ChaosTest}. Its tokens are consecutive, so a lost grant shows as a token that comes twice.
+ * Injects one fault after another into a single server with a data directory, under load on both wires. It uses the
+ * same properties for minutes and seed as {@link ChaosTest}. Tokens are consecutive, so a lost grant shows up as a
+ * duplicate token.
  */
 @Tag("failures")
 final class SingleServerChaosTest {
@@ -67,7 +68,7 @@ final class SingleServerChaosTest {
                         NettyTicketingClient.open(ClientOptions.to(wire04).withoutRetry());
                 Locks witness = Locks.connect(wire03.toString())) {
             for (int round = 0; System.nanoTime() < end; round++) {
-                // Each round has keys of its own, so that its history can be checked alone.
+                // Each round has its own keys, so that its client history can be checked separately.
                 for (NettyTicketingClient client : List.of(client03, client04)) {
                     loads.add(new Load(WORK, client, random, round + "-", _ -> {}));
                     loads.getLast().start();
@@ -92,13 +93,13 @@ final class SingleServerChaosTest {
             UnflushedWrites.track(server().pid(), data());
             awaitGrants();
         }
-        // Closing it throws if the server has forgotten it.
+        // Closing this lock throws if the server has forgotten it.
         try (HeldLock _ = witness.acquire("witness", PATIENCE, Duration.ofHours(1))) {
-            // Either just after that grant was acknowledged, or in the middle of a later flush.
+            // Inject the fault either just after that grant was acknowledged, or in the middle of a later flush.
             TimeUnit.MILLISECONDS.sleep(random.nextBoolean() ? 0 : random.nextInt(100));
             inflict(fault, millis);
             awaitGrants();
-            // After a long outage the witness connects again later than the workers.
+            // After a long outage, the witness reconnects later than the workers.
             Optional<HeldLock> second = await().atMost(PATIENCE)
                     .ignoreException(LockException.class)
                     .until(() -> witness.tryAcquire("witness", Duration.ZERO, Duration.ofHours(1)), _ -> true);
@@ -135,7 +136,10 @@ final class SingleServerChaosTest {
                 .isZero();
     }
 
-    /** Meanwhile it starts a server that has ended, as systemd does unless the exit code is 2. */
+    /**
+     * Waits for new grants. Meanwhile it restarts the server if it has exited, as systemd does unless the exit code is
+     * 2.
+     */
     private void awaitGrants() {
         long enough = grants() + 20L * WORKERS;
         await().atMost(PATIENCE).until(() -> {

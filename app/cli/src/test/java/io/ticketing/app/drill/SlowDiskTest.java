@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Disks that take long to write. A node answers for an entry when that is on its disk; so the slower the disks, the later the
- * answers, but they are right.
+ * Tests slow disks. A node acknowledges an entry only when it is on disk, so slow disks must delay the replies but
+ * never make them wrong.
  */
 @Tag("failures")
 final class SlowDiskTest {

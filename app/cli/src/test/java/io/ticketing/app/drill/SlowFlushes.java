@@ -8,18 +8,18 @@ import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a running process wait before every flush of a file, as a slow disk does. */
+/** A Java agent that makes a running process wait before every file flush, to simulate a slow disk. */
 public final class SlowFlushes {
     private static @Nullable FileChannelHook slow;
 
     private SlowFlushes() {}
 
-    /** From now on each flush of this process takes so much longer; 0 for not at all. */
+    /** Delays each later flush of this process by {@code millis}; 0 removes the delay. */
     static void set(long processId, long millis) throws IOException {
         Agents.load(processId, SlowFlushes.class, Long.toString(millis));
     }
 
-    /** Called by Java in the process that is to be slow. */
+    /** Installs the delay. The JVM calls it in the target process. */
     public static synchronized void agentmain(String millis, Instrumentation process)
             throws ClassNotFoundException, UnmodifiableClassException {
         if (slow != null) {

@@ -30,12 +30,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes back what a killed process had written and not flushed, as a power cut does. Before each write through a {@link
- * FileChannel}, which {@link Files} and Ratis use, the process notes what stood there; a flush forgets the notes of its file.
- * Changes of names, truncations and all that was written before {@link #track} count as on the disk.
+ * Simulates a power cut by undoing the writes that a killed process had not flushed. Before each write through a
+ * {@link FileChannel}, which {@link Files} and Ratis use, the process saves the old bytes in an undo log; a flush
+ * clears the log of its file. Renames, truncations and all writes before {@link #track} count as durable.
  */
 public final class UnflushedWrites {
-    /** So that a cut under load nearly always meets a flush that is under way. */
+    /** Each flush is slowed down, so that a power cut under load nearly always hits a flush in progress. */
     private static final long FLUSH_MILLIS = 20;
 
     private static final long AT_THE_CHANNELS_POSITION = -1;
@@ -48,13 +48,13 @@ public final class UnflushedWrites {
         this.data = data;
     }
 
-    /** From now on this process notes its writes under this directory. Once for a process. */
+    /** Starts to track the process's writes under this directory. Call it once for each process. */
     static void track(long processId, Path data) throws IOException {
         Files.createDirectories(notesOf(data));
         Agents.load(processId, UnflushedWrites.class, data.toAbsolutePath().toString());
     }
 
-    /** Once the process has ended; says how many writes were lost. */
+    /** Undoes the unflushed writes and returns their number. Call it after the process has exited. */
     static int lose(Path data) throws IOException {
         List<Path> links;
         try (Stream<Path> notes = Files.list(notesOf(data))) {
@@ -73,7 +73,7 @@ public final class UnflushedWrites {
 
     private static int undo(Path link) throws IOException {
         String notes = Files.readString(undoOf(link));
-        // A line without its end is of a write that never began.
+        // An incomplete last line belongs to a write that never began.
         List<String> writes =
                 notes.substring(0, notes.lastIndexOf('\n') + 1).lines().toList();
         try (RandomAccessFile file = new RandomAccessFile(link.toFile(), "rw")) {
@@ -96,14 +96,14 @@ public final class UnflushedWrites {
         return link.resolveSibling(link.getFileName() + UNDO);
     }
 
-    /** Called by Java in the process that is tracked. */
+    /** Installs the hooks. The JVM calls it in the tracked process. */
     public static void agentmain(String data, Instrumentation process)
             throws ReflectiveOperationException, UnmodifiableClassException {
         UnflushedWrites writes = new UnflushedWrites(Path.of(data));
         MethodType flush = MethodType.methodType(void.class, FileChannel.class, String.class);
         MethodHandle beforeWrite = MethodHandles.lookup()
                 .bind(writes, "beforeWrite", flush.appendParameterTypes(ByteBuffer.class, long.class));
-        // Flushes first: none may be missed once writes are noted.
+        // Hook the flushes first, so that none is missed once writes are tracked.
         hook(process, FileChannelHook.FORCE, MethodHandles.lookup().bind(writes, "beforeFlush", flush), _ -> {});
         hook(process, "write(Ljava/nio/ByteBuffer;)I", beforeWrite, code -> code.aload(1)
                 .loadConstant(AT_THE_CHANNELS_POSITION));
@@ -111,7 +111,7 @@ public final class UnflushedWrites {
                 .lload(2));
     }
 
-    /** The JDK's classes cannot see this one, so they find what to call among the system properties. */
+    /** Hooks a method. JDK classes cannot load this class, so the hook finds its callback in the system properties. */
     private static void hook(
             Instrumentation process, String method, MethodHandle callback, Consumer<CodeBuilder> moreArguments)
             throws ClassNotFoundException, UnmodifiableClassException {
@@ -134,7 +134,10 @@ public final class UnflushedWrites {
         });
     }
 
-    /** Writes without a channel, or it would call itself. */
+    /**
+     * Saves the bytes that a write will replace. It must not write through a channel, because that would call it
+     * recursively.
+     */
     synchronized void beforeWrite(FileChannel channel, @Nullable String path, ByteBuffer bytes, long position)
             throws IOException {
         Path link = linkOf(channel, path);
@@ -160,7 +163,10 @@ public final class UnflushedWrites {
         }
     }
 
-    /** A hard link to the channel's file, which leads there after a move too; none for what is not tracked. */
+    /**
+     * Returns a hard link to the channel's file, which stays valid if the file is moved. Returns null for an untracked
+     * file.
+     */
     private synchronized @Nullable Path linkOf(FileChannel channel, @Nullable String path) throws IOException {
         if (!links.containsKey(channel) && path != null) {
             Path file = Path.of(path).toAbsolutePath();

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.testfx.framework.junit5.Start;
 
-/** Intents against a real server over TCP, with other clients beside the console. */
+/** Tests intents against a real server over TCP, with other clients besides the console. */
 class IntentRunnerTest {
     private static final Key KEY = Key.of("order:2026-1042");
 
@@ -247,7 +247,7 @@ class IntentRunnerTest {
         }
     }
 
-    /** A machine on which no server can start. */
+    /** A sandbox whose server always fails to start. */
     private static final class NoRoom implements Sandbox {
         @Override
         public Start start(boolean withLoad) {

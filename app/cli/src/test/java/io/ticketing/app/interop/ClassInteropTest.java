@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the Learn room gives learners to paste and to read is run as it stands. */
+/** Runs, unchanged, the code that the Learn view gives learners to paste and to read. */
 @Tag("clients")
 class ClassInteropTest {
     private static final int LEARNERS = 30;
@@ -62,7 +62,7 @@ class ClassInteropTest {
         await().untilAsserted(() -> assertThat(inLine()).containsExactlyInAnyOrderElementsOf(learners.keySet()));
         List<String> order = inLine();
 
-        // What a window of 1280 by 800 leaves for the stage.
+        // This is the space that a window of 1280 by 800 leaves for the stage.
         Sketch sketch = new Sketch(1_190, 505, 11);
         StageDrawing.draw(sketch, stage());
         List<Mark> marks = sketch.done().marks();
@@ -90,7 +90,7 @@ class ClassInteropTest {
         await().until(() -> stage().bystanders().size() == LEARNERS);
     }
 
-    /** All have started before the first lease begins. */
+    /** Lets all learners join. Every process has started before the first lease begins. */
     private Map<String, Process> join() throws IOException {
         Map<String, Process> learners = new LinkedHashMap<>();
         for (int i = 1; i <= LEARNERS; i++) {

@@ -17,9 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The published clients run against three processes of which one after the other is killed, the leader first. No two may ever
- * hold a key, tokens must rise, and no request may fail that its client can still bring to a good end: waits are far longer
- * than an election. What was under way to a node that died cannot always be: its reply is gone. That is printed.
+ * Runs the published clients against three nodes that are killed one after another, starting with the leader. Two
+ * clients must never hold the same key, and tokens must increase. Waits are far longer than an election, so no request
+ * may fail that its client can retry. A request whose reply was lost with a node cannot always be retried; such
+ * failures are only printed.
  */
 @Tag("clients")
 final class DyingNodesInteropTest {
@@ -45,8 +46,8 @@ final class DyingNodesInteropTest {
         String said = whileNodesDie(
                 plan, PythonClient.PYTHON, PythonClient.CONTEND, plan.addressList(), "--seconds", SECONDS);
 
-        // It asks again by itself. A release that was carried out before its reply was lost is not current the next
-        // time.
+        // The client retries on its own. If a release succeeded but its reply was lost, the retry is answered "not
+        // current".
         assertThat(said).contains("granted", "; 0 faults").doesNotContain("acquire ", "release not_connected");
     }
 

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The published crate 0.4.0 closes a connection on which a reply is late. Its clock is the real one, so the machine must not stall. */
+/**
+ * Tests waits that time out, because the published crate 0.4.0 closes a connection on which a reply is late. The crate
+ * uses the real clock, so the machine must not stall.
+ */
 @Tag("failures")
 final class EndingWaitsInteropTest {
     @BeforeAll

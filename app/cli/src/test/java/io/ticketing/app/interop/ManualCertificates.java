@@ -8,11 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 
-/** The certificates that the commands of {@code docs/tls.md} make. */
+/** Creates certificates by running the commands in {@code docs/tls.md}. */
 public final class ManualCertificates {
     private ManualCertificates() {}
 
-    /** Runs them all in this directory, with loopback for the node's address; returns the certificate for a single server. */
+    /**
+     * Runs the commands in this directory, with loopback as the node's address, and returns the certificate for a
+     * single server.
+     */
     public static TlsFiles makeIn(Path directory) throws IOException, InterruptedException {
         Run.needs(Run.of(60, "sh", "-c", "openssl version | grep '^OpenSSL [3-9]'"), "OpenSSL 3");
         String commands = Files.readString(Path.of("../..", "docs", "tls.md"))

@@ -13,9 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Kills nodes of a cluster and starts them again, the leader first and after that any. Never two at once: the next one dies
- * only when all are there and caught up, since a cluster of three without two has no majority, and clients of it learn
- * nothing but that.
+ * Kills and restarts the nodes of a cluster, first the leader and then any node. It kills the next node only after all
+ * have caught up, because without a majority the clients would exercise nothing but an outage.
  */
 final class NodeKiller implements AutoCloseable {
     private static final long PAUSE_SECONDS = 2;
@@ -37,7 +36,7 @@ final class NodeKiller implements AutoCloseable {
                 cluster.plan().observers(), ObserverToken.NONE, cluster.plan().tls(), (slot, _, _) -> leader.set(slot));
     }
 
-    /** On a cluster that has been started. */
+    /** Starts to kill nodes of a running cluster. */
     static NodeKiller start(LocalCluster cluster, Random random) {
         NodeKiller killer = new NodeKiller(cluster, random);
         Thread.ofVirtual().name("node-killer").start(killer.killing);
@@ -63,18 +62,20 @@ final class NodeKiller implements AutoCloseable {
         return kills.get();
     }
 
-    /** How many of them hit the node that led. */
+    /** Returns how many kills hit the leader. */
     int leaderKills() {
         return leaderKills.get();
     }
 
-    /** Kills no more; fails if it could not go on before, since then less was tried than it seems. */
+    /**
+     * Stops killing nodes. Throws if the killing had failed earlier, because the test then covered less than it seems.
+     */
     void end() throws InterruptedException, ExecutionException {
         killing.cancel(true);
         try {
             killing.get();
         } catch (CancellationException asAsked) {
-            // The only way in which it ends well.
+            // Cancellation is the only normal way for the task to end.
         }
     }
 

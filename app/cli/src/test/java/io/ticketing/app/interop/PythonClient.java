@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The published PyPI client 0.3.0, in a virtual environment of its own. */
+/** Runs the published PyPI client 0.3.0 in its own virtual environment. */
 final class PythonClient {
     private static final Path SCRIPTS = Path.of("../..", "resources", "demo", "python");
     private static final Path VENV = Path.of("target", "python-client").toAbsolutePath();
@@ -15,7 +15,7 @@ final class PythonClient {
 
     private PythonClient() {}
 
-    /** Installs it where it is not yet; where that cannot be the test is skipped, except in CI. */
+    /** Installs the client if necessary. If that fails, the test is skipped, or fails in CI. */
     static void install() throws InterruptedException, IOException {
         if (Files.exists(VENV.resolve("installed"))) {
             return;

@@ -9,7 +9,7 @@ import io.ticketing.server.TicketingServer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The published PyPI client runs against our server unchanged. Where Python is missing it is skipped, except in CI. */
+/** Runs the unmodified published PyPI client against our server. Without Python the test is skipped, or fails in CI. */
 class PythonClientInteropTest {
     private static final int OPERATIONS = 40_000;
 

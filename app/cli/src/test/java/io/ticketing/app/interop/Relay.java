@@ -14,12 +14,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** Stands between clients and a server on loopback, and lets the test pass their bytes on. */
+/** A TCP proxy on loopback that lets a test control how the bytes between clients and a server are forwarded. */
 final class Relay implements AutoCloseable {
     private final ServerSocket listening = new ServerSocket(0, 512, InetAddress.getLoopbackAddress());
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-    /** Carries one direction of a connection to its end. */
+    /** Forwards one direction of a connection until it is closed. */
     interface Direction {
         void carry(InputStream from, OutputStream to) throws IOException;
     }
@@ -35,7 +35,7 @@ final class Relay implements AutoCloseable {
         });
     }
 
-    /** Each byte arrives so much later, however many are under way. */
+    /** Delays every byte by this latency, without limiting the throughput. */
     static Direction delayed(long millis) {
         return (from, to) -> {
             try (ScheduledExecutorService later = Executors.newSingleThreadScheduledExecutor(
@@ -56,7 +56,7 @@ final class Relay implements AutoCloseable {
             to.setTcpNoDelay(true);
             direction.carry(from.getInputStream(), to.getOutputStream());
         } catch (IOException closed) {
-            // Either side has hung up, and now both know.
+            // One side has disconnected, and both sockets are now closed.
         }
     }
 

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** A program of others that was run to its end. */
+/** The exit code and output of an external program. */
 public record Run(int exitCode, String output) {
-    /** Runs it, for this long at most; one that cannot be started or does not end has a code below 0. */
+    /** Runs a command with a timeout. The exit code is negative if the command cannot be started or times out. */
     public static Run of(long seconds, String... command) throws InterruptedException, IOException {
         return of(seconds, Map.of(), command);
     }
 
-    /** The same with these variables in its environment. */
+    /** Runs a command with a timeout and with these additional environment variables. */
     public static Run of(long seconds, Map<String, String> environment, String... command)
             throws InterruptedException, IOException {
         Path output = Files.createTempFile("interop", ".txt");
@@ -38,7 +38,7 @@ public record Run(int exitCode, String output) {
         }
     }
 
-    /** Skips the test with the reason printed where a run failed that it needs; in CI that is a failure. */
+    /** Skips the test and prints the reason if this prerequisite failed. In CI the test fails instead. */
     static void needs(Run run, String what) {
         if (run.exitCode() == 0) {
             return;

@@ -3,23 +3,23 @@ package io.ticketing.app.interop;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A small program on the published crates 0.4.0 and 0.3.0. */
+/** Builds a small program that uses the published crates 0.4.0 and 0.3.0. */
 public final class RustClient {
     private static final Path PROJECT = Path.of("../..", "resources", "demo", "rust");
     private static final Path TARGET = Path.of("target", "rust-client").toAbsolutePath();
 
-    /** Where it is once it is built. */
+    /** The path of the built executable. */
     public static final String PROGRAM =
             TARGET.resolve("release").resolve("contend").toString();
 
     private RustClient() {}
 
-    /** Builds it; where that cannot be the test is skipped, except in CI. */
+    /** Builds the program. If that fails, the test is skipped, or fails in CI. */
     static void build() throws InterruptedException, IOException {
         Run.needs(tryBuild(), "cargo and the crate ticketing 0.4.0");
     }
 
-    /** Builds it. */
+    /** Runs the build and returns its result, without skipping the test on failure. */
     public static Run tryBuild() throws InterruptedException, IOException {
         return Run.of(
                 400,

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The published crate 0.4.0 runs against our server unchanged. Where cargo is missing it is skipped, except in CI. */
+/** Runs the unmodified published crate 0.4.0 against our server. Without cargo the test is skipped, or fails in CI. */
 @Tag("clients")
 class RustClientInteropTest {
     private TicketingServer server;

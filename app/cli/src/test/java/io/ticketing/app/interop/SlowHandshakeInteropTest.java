@@ -18,10 +18,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The published crate 0.4.0 never comes back after what it takes for a refusal. */
+/**
+ * Tests slow handshakes, because the published crate 0.4.0 never reconnects after anything that it takes for a refusal.
+ */
 @Tag("failures")
 final class SlowHandshakeInteropTest {
-    /** So many it opens to a single server. */
+    /** The number of connections that the crate opens to a single server. */
     private static final int CONNECTIONS = 2;
 
     @ParameterizedTest
@@ -41,7 +43,10 @@ final class SlowHandshakeInteropTest {
         }
     }
 
-    /** What a client finds in its socket when its machine goes on after a pause. */
+    /**
+     * Returns what the server sends to a silent peer. A client finds these bytes in its socket after its machine was
+     * paused.
+     */
     private static byte[] saidToASilentPeer(HostPort server) throws IOException {
         try (Socket socket = new Socket(server.host(), server.port())) {
             socket.setSoTimeout(60_000);
@@ -49,7 +54,7 @@ final class SlowHandshakeInteropTest {
         }
     }
 
-    /** The first connections get these bytes and their end; later ones get the server's. */
+    /** Sends these bytes to the first connections and closes them. Later connections get the server's real replies. */
     private static Relay.Direction atFirst(byte[] bytes) {
         AtomicInteger connections = new AtomicInteger();
         return (from, to) ->

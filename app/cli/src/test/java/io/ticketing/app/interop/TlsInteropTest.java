@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each published client speaks TLS with the certificates that the manual makes. */
+/** Checks that each published client works over TLS with the certificates that the manual creates. */
 final class TlsInteropTest {
     @TempDir
     private Path directory;

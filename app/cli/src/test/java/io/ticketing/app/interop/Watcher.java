@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What an observer sees of a run: its grants, and the keys as they stand. */
+/** Observes a run, counting its grants and tracking the current keys. */
 final class Watcher implements AutoCloseable {
     private final AtomicLong grants = new AtomicLong();
     private final AtomicLong missed = new AtomicLong();

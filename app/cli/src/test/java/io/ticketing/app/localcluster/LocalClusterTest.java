@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes as real processes. */
+/** Tests a local cluster with real node processes. */
 final class LocalClusterTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -92,7 +92,8 @@ final class LocalClusterTest {
             cluster.start();
             cluster.awaitWhole(ObserverToken.NONE, PATIENCE);
             await().atMost(PATIENCE).until(() -> leader.get() >= 0);
-            // With such time-outs from the start there would be no first leader.
+            // Restart the followers one by one, because with these timeouts from the start no first leader would be
+            // elected.
             List<Integer> usual = new ArrayList<>(List.of(0, 1, 2));
             while (usual.size() > 1) {
                 int follower = usual.getFirst() == leader.get() ? usual.removeLast() : usual.removeFirst();
@@ -189,7 +190,8 @@ final class LocalClusterTest {
                 .withAddresses(plan.clients(wire))
                 .withIdentity(wire == WireVersion.V0_4 ? Optional.of(plan.fingerprint()) : Optional.empty());
         try (TicketingClient client = NettyTicketingClient.open(options)) {
-            // A leader that stalls is voted out. What it had been asked is then unknown, and may hold its key.
+            // A leader that stalls is replaced. The outcome of its open request is then unknown, and that request may
+            // hold its key.
             AtomicInteger tries = new AtomicInteger();
             AcquireOutcome outcome = await().atMost(PATIENCE)
                     .until(

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A machine that cannot pause a process, as Windows and small containers. */
+/** Simulates a system that cannot pause a process, such as Windows or a minimal container. */
 final class NoPausesTest {
     private static final String SAID = "Nodes cannot be paused here.";
 

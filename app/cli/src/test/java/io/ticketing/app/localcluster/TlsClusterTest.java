@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes as real processes that show each other a certificate, and one of them with damaged data. */
+/** Tests real node processes that authenticate each other with certificates, including one node with damaged data. */
 @Tag("clusters")
 final class TlsClusterTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -76,7 +76,7 @@ final class TlsClusterTest {
 
         Ended node = run(plan.arguments(0));
         assertThat(node.exitCode).isEqualTo(2);
-        // Its certificate is its own authority and ends tomorrow, which it is warned of.
+        // The node warns about its certificate, which is self-signed and expires tomorrow.
         assertThat(node.words.lines())
                 .filteredOn(line -> !line.matches(".* WARN .*CN=node.*"))
                 .singleElement()

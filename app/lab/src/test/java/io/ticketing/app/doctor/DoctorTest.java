@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class DoctorTest {
     private static final String TOKEN = "a token of more than sixteen bytes";
 
-    /** Where the doctor has to wait a silence out. */
+    /** The timeout for tests in which the doctor waits for a server that never answers. */
     private static final Duration SHORT_PATIENCE = Duration.ofSeconds(2);
 
     @TempDir
@@ -168,7 +168,7 @@ class DoctorTest {
         int port = TestPorts.next().port();
         assertThat(step(examine("[::1]:" + port, Optional.empty()), "address"))
                 .isEqualTo(new CheckResult("address", CheckStatus.PASSED, "host ::1, port " + port, ""));
-        // Only read: who listens on the usual port is no matter for a test.
+        // Only parse the address, because the test must not depend on what listens on the default port.
         DiagnosisBuilder read = new DiagnosisBuilder("::1");
         AddressReading.read("::1", read);
         CheckResult bare = step(read.findings(), "address");
@@ -196,7 +196,8 @@ class DoctorTest {
         HttpServer web = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         web.start();
         open.add(() -> web.stop(0));
-        // Its first answer loads its classes, which on a busy machine takes longer than the doctor waits.
+        // Warm up the web server. Its first reply loads classes, which on a busy machine takes longer than the doctor's
+        // timeout.
         try (Socket first =
                 new Socket(InetAddress.getLoopbackAddress(), web.getAddress().getPort())) {
             first.getOutputStream().write("GET / HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII));

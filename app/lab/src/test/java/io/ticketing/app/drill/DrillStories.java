@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/** Drills that are made up, for tests of what shows them. */
+/** Provides made-up drill results for tests of the code that displays them. */
 public final class DrillStories {
     /** When the fault began, in tenths of a second. */
     public static final int FAULT_TENTH = 30;
@@ -29,28 +29,28 @@ public final class DrillStories {
         return served ? 40 + tenth * 7 % 23 : 0;
     }
 
-    /** A kill on the lab with an outage of this length, as it is kept. */
+    /** Returns the stored record of a leader kill on the local cluster, with an outage of this length. */
     public static DrillRecord kept(long wallMillis, long faultNanos, int outageMillis) {
         return kept(wallMillis, result(List.of(), "", faultNanos, outageMillis));
     }
 
-    /** Any result as it is kept. */
+    /** Wraps any result in a stored record. */
     public static DrillRecord kept(long wallMillis, DrillResult result) {
         return new DrillRecord(
                 wallMillis, "0.1.0", DrillRecord.Setup.of(LocalLab.NAME, 3, SteadyLoad.PLAN), false, result);
     }
 
-    /** A kill after which nothing was wrong. */
+    /** Returns the result of a leader kill without violations. */
     public static DrillResult sound() {
         return result(List.of(), "");
     }
 
-    /** One that went on for longer than can be checked. */
+    /** Returns the result of a drill that had too many operations to check them all. */
     public static DrillResult unchecked() {
         return result(List.of(), "31415 later operations were not kept, so nothing can be said of them.");
     }
 
-    /** One after which a key was held twice. */
+    /** Returns the result of a drill in which a key had two holders. */
     public static DrillResult wrong() {
         Operation first = held(1, "worker 3", 1_000_000, 4_000_000, 811);
         Operation second = held(2, "worker 7", 5_000_000, 9_000_000, 812);

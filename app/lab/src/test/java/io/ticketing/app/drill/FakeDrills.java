@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Drills that go as a test lets them. Used by one thread at a time. */
+/** A fake whose drills are controlled by the test. Use it from one thread at a time. */
 public final class FakeDrills implements Drills {
-    /** What was ordered. */
+    /** The drills that were requested. */
     public final List<DrillOrder> orders = new ArrayList<>();
 
     private DrillListener listener = new DrillListener() {
@@ -20,14 +20,14 @@ public final class FakeDrills implements Drills {
         public void ended(DrillEnd end) {}
     };
 
-    /** Without a cluster at first. */
+    /** The fake lab, which initially has no cluster. */
     public final FakeLab lab = new FakeLab();
 
     private final DrillResults results = new DrillResults();
     private int signs;
     private int stops;
 
-    /** Nothing was ordered yet. */
+    /** Creates a fake without any requested drills. */
     public FakeDrills() {}
 
     @Override
@@ -46,17 +46,17 @@ public final class FakeDrills implements Drills {
         return results;
     }
 
-    /** Who listens to the drill that was ordered last. */
+    /** Returns the listener of the most recent drill. */
     public DrillListener listener() {
         return listener;
     }
 
-    /** How often it was signed. */
+    /** Returns how often {@link #sign} was called. */
     public int signs() {
         return signs;
     }
 
-    /** How often it was stopped. */
+    /** Returns how often {@link #stop} was called. */
     public int stops() {
         return stops;
     }

@@ -13,11 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What was written down in tests, and whether it can be. */
+/** Merges and checks client histories in tests. */
 final class Histories {
     private Histories() {}
 
-    /** Of several recorders with one clock; each operation gets a number of its own. */
+    /** Merges the histories of recorders that share one clock, giving each operation a unique id. */
     static History joined(List<History> parts) {
         List<Operation> all = new ArrayList<>();
         for (History part : parts) {
@@ -34,7 +34,7 @@ final class Histories {
         return new History(all, parts.stream().mapToLong(History::missed).sum());
     }
 
-    /** Fails with the shortest history that shows what is wrong. */
+    /** Asserts that the history has no violation. The failure message shows the shortest history that proves one. */
     static void assertSound(History history) {
         switch (HistoryChecker.STRICT.check(history)) {
             case Verdict.Broken(List<Violation> violations) ->

@@ -11,7 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A history of clients is refused, or gets a verdict and is the same after saving. */
+/**
+ * Checks that any client history file is either rejected, or gets a verdict and is unchanged by saving and reloading.
+ */
 class HistoryFileFuzzTest extends FuzzTarget {
     private static final String GRANT =
             """

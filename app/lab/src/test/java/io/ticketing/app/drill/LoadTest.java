@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Test;
 class LoadTest {
     private static final DrillPlan ONE_WORKER = DrillPlan.of(Fault.SIGKILL, 1, 8, 1);
 
-    /** Loses the reply to the first acquire of a key with this prefix, and refuses two more. All else waits for the test's end. */
+    /**
+     * Loses the reply to the first acquire of a key with this prefix, and refuses the next two. All other requests wait
+     * until the test ends.
+     */
     private static final class LosesAReply implements TicketingClient {
         private final String prefix;
         private final AtomicInteger attempts = new AtomicInteger();

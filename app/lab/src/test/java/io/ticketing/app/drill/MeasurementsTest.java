@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
-/** Figures of histories that are made up, in virtual time. */
+/** Tests the measurements of made-up client histories, in virtual time. */
 final class MeasurementsTest {
     private static final long MILLI = 1_000_000L;
     private static final long LEASE_NANOS = 3_000 * MILLI;
@@ -302,7 +302,10 @@ final class MeasurementsTest {
                 .contains("\"runsWithLockedKeys\" : 1", "\"runsJudgedForLockedKeys\" : 2", "\"lockedKeys\" : null");
     }
 
-    /** The cluster serves again at 1,200 ms. From then on a worker waits for "a", and for a long time nobody asks for "idle". */
+    /**
+     * Builds a run in which the cluster serves again at 1,200 ms. From then on a worker waits for "a", while "idle" is
+     * not requested for a long time.
+     */
     private DrillResult runInWhichAKeyIsGrantedAgainAt(long millis) {
         operations.clear();
         held("a", 900);
@@ -345,7 +348,7 @@ final class MeasurementsTest {
         return counts;
     }
 
-    /** Granted at this instant and given back at once. */
+    /** Adds a grant at this instant, followed at once by its release. */
     private void held(String key, long atMillis) {
         token++;
         acquire(key, atMillis, new Outcome.Granted(token));

@@ -24,7 +24,7 @@ class QueueProbeTest {
     private final OneKey server = new OneKey();
     private final QueueProbe probe = new QueueProbe(server, Duration.ZERO, new Random(1));
 
-    /** One key: the last who asked comes in first, so that the order changes. */
+    /** A fake for one key that serves the last waiter first, so that the order changes. */
     private static final class OneKey implements TicketingClient {
         private final Deque<CompletableFuture<AcquireOutcome>> waiting = new ArrayDeque<>();
         private long token;

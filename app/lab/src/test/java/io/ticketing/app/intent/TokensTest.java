@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A server that asks its clients for one secret and its observers for another. */
+/** Tests a server that requires one token from clients and another from observers. */
 class TokensTest {
     private static final Tokens RIGHT =
             new Tokens(ClientToken.of("client-secret"), ObserverToken.of("observer-secret"));

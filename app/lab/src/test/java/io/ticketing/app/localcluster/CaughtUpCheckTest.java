@@ -6,7 +6,7 @@ import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
 import org.junit.jupiter.api.Test;
 
-/** What nodes say of themselves, made up. */
+/** Tests the check with made-up status reports of nodes. */
 final class CaughtUpCheckTest {
     private final CaughtUpCheck check = new CaughtUpCheck(3);
 

@@ -9,24 +9,24 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** Finds room for a whole cluster among the {@link TestPorts}. */
+/** Finds free ports for a whole cluster among the {@link TestPorts}. */
 public final class FreePorts {
     private static final int STEP = 20;
     private static final int STEPS = (TestPorts.COUNT - ClusterPlan.HIGHEST_OFFSET) / STEP;
 
     private FreePorts() {}
 
-    /** A plan for three nodes whose ports are free now. */
+    /** Returns a plan for three nodes whose ports are currently free. */
     public static ClusterPlan planOn(WireVersion wire, Path directory) {
         return planOn(List.of(wire), directory);
     }
 
-    /** The same, made into another plan. */
+    /** Returns a plan on free ports, modified by {@code change}. */
     public static ClusterPlan planOn(WireVersion wire, Path directory, UnaryOperator<ClusterPlan> change) {
         return planOn(List.of(wire), directory, change);
     }
 
-    /** The same with these wires. */
+    /** Returns a plan on free ports for these wires. */
     public static ClusterPlan planOn(List<WireVersion> wires, Path directory) {
         return planOn(wires, directory, UnaryOperator.identity());
     }
@@ -43,7 +43,10 @@ public final class FreePorts {
         throw new IllegalStateException("No free ports from " + TestPorts.first() + " on.");
     }
 
-    /** What to add to these ports, the lowest first, so that all are free on loopback now. */
+    /**
+     * Returns an offset that moves all these ports to ones that are currently free on loopback. The lowest port must
+     * come first.
+     */
     public static int offsetFor(List<Integer> ports) {
         return IntStream.range(0, STEPS)
                 .map(i -> firstPortAt(i) - ports.getFirst())

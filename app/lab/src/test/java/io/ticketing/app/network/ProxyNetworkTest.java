@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 final class ProxyNetworkTest {
     private static final HostPort ANY = new HostPort("127.0.0.1", 0);
     private static final int PATIENCE_MILLIS = 60_000;
-    /** What was not held back is there long before. */
+    /** How long to wait before concluding that nothing arrives. Forwarded data arrives much sooner. */
     private static final int SILENCE_MILLIS = 150;
 
     private final ProxyNetwork network = new ProxyNetwork();
@@ -105,7 +105,7 @@ final class ProxyNetworkTest {
     }
 
     @Test
-    @SuppressWarnings("try") // Closing early is what is tested.
+    @SuppressWarnings("try") // The test closes a socket early on purpose.
     void anEndThatGoesDuringACutLeavesTheOtherHalfOpen() throws IOException {
         try (Socket near = dial();
                 Socket far = answer()) {
@@ -122,7 +122,7 @@ final class ProxyNetworkTest {
     }
 
     @Test
-    @SuppressWarnings("try") // Closing early is what is tested.
+    @SuppressWarnings("try") // The test closes a socket early on purpose.
     void anEndThatGoesTakesTheOtherAlong() throws IOException {
         try (Socket near = dial();
                 Socket far = answer()) {
@@ -187,7 +187,7 @@ final class ProxyNetworkTest {
         }
     }
 
-    /** So that the connection is made before anything is cut. */
+    /** Exchanges data, so that the connection is established before anything is cut. */
     private static void greet(Socket near, Socket far) throws IOException {
         send(near, "a");
         assertThat(hear(far, 1)).isEqualTo("a");
@@ -215,11 +215,11 @@ final class ProxyNetworkTest {
         socket.setSoTimeout(PATIENCE_MILLIS);
     }
 
-    /** By a close or a reset. */
+    /** Asserts that the peer has closed or reset the connection. */
     private static void assertEnded(Socket socket) throws IOException {
         try {
             while (socket.getInputStream().read() >= 0) {
-                // what it says before it ends
+                // Discard the data that arrives before the end.
             }
         } catch (SocketException reset) {
             assertThat(reset).isNotInstanceOf(SocketTimeoutException.class);

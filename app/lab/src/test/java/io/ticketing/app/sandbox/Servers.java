@@ -12,11 +12,11 @@ import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.loop.Clocks;
 import java.security.SecureRandom;
 
-/** Real servers for tests, which close them. A start that fails is told with its reason. */
+/** Starts real servers for tests, which must close them. A failed start throws with its reason. */
 public final class Servers {
     private Servers() {}
 
-    /** On free ports of loopback. */
+    /** Starts a server on free loopback ports. */
     public static TicketingServer start() {
         return start(ServerConfig.sandbox());
     }
@@ -32,12 +32,14 @@ public final class Servers {
         };
     }
 
-    /** A connected client of its first port. */
+    /** Returns a client that is connected to the server's first port. */
     public static NettyTicketingClient client(TicketingServer server) {
         return client(server.addresses().getFirst().address());
     }
 
-    /** Connected, since a request without a wait gives a connection only two seconds to come about. */
+    /**
+     * Returns a client once it is connected, because a request without a wait allows only two seconds for connecting.
+     */
     public static NettyTicketingClient client(HostPort address) {
         NettyTicketingClient client = NettyTicketingClient.open(ClientOptions.to(address));
         await().until(() -> client.connection() instanceof ConnectionState.Connected);

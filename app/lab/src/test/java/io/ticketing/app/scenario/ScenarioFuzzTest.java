@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A scenario has a bounded number of steps and can be played, or its problems are told. */
+/** Checks that any input either is a playable scenario with a bounded number of steps, or has its problems reported. */
 class ScenarioFuzzTest extends FuzzTarget {
     @Override
     protected List<byte[]> examples() throws IOException {

@@ -15,8 +15,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * An observer port without sockets or threads. It reads a lock loop with the server's own feed, mirror, ring and translators, and
- * turns the result into signals with the client's own reader. It serves one observer, on the loop's thread.
+ * An observer port without sockets or threads. It reads a lock loop with the server's own feed, mirror, ring and
+ * translators, and decodes the result into signals with the client's own reader. It serves one observer, on the loop's
+ * thread.
  */
 public final class ObserverTap {
     private final ConnectionNames names = new ConnectionNames();
@@ -31,7 +32,7 @@ public final class ObserverTap {
     private final FiguresSource figures;
     private long nextEvent = 1;
 
-    /** Begins to watch the loop that the figures are read from. */
+    /** Starts to watch the loop that this source reads its statistics from. */
     public ObserverTap(FiguresSource figures) {
         this.figures = figures;
         LockService loop = figures.loop();
@@ -42,7 +43,7 @@ public final class ObserverTap {
         loop.watch(feed);
     }
 
-    /** The node's figures at the reader's instant. */
+    /** Returns the node's statistics at the reader's instant. */
     public ObserverSignal figures(FrameReader reader) {
         return new ObserverSignal.Figures(
                 figures.read()
@@ -52,7 +53,7 @@ public final class ObserverTap {
                 reader.arrivedNanos());
     }
 
-    /** All keys. Deltas follow from here. */
+    /** Returns all keys. Later deltas are relative to this snapshot. */
     public ObserverSignal snapshot(FrameReader reader) {
         feed.activate(KeyScope.ALL);
         read();
@@ -61,7 +62,10 @@ public final class ObserverTap {
                 mirror.rows().map(row -> observed(row, reader)).toList(), mirror.keysInAll(), reader.arrivedNanos());
     }
 
-    /** The keys that changed since the last snapshot or delta. A key that came and went in between is left out. */
+    /**
+     * Returns the keys that changed since the last snapshot or delta. A key that appeared and disappeared in between is
+     * left out.
+     */
     public ObserverSignal.Delta delta(FrameReader reader) {
         read();
         List<ObservedKey> rows = new ArrayList<>();
@@ -78,7 +82,7 @@ public final class ObserverTap {
         return new ObserverSignal.Delta(rows, gone, mirror.keysInAll(), mirror.changes(), reader.arrivedNanos());
     }
 
-    /** The events since the last call, if there are any. */
+    /** Returns the events since the last call, if there are any. */
     public Optional<ObserverSignal> events(FrameReader reader) {
         long missed = Math.max(0, ring.oldest() - nextEvent);
         List<ObservedEvent> read = new ArrayList<>();

@@ -3,7 +3,10 @@ package io.ticketing.app.diagnosis.generator;
 import io.ticketing.protocol.WireVersion;
 import java.util.List;
 
-/** Healthy applications beside a story: short holds on so many keys that two workers seldom meet. */
+/**
+ * Healthy applications that run alongside a story. They hold locks briefly, on so many keys that two workers seldom
+ * contend.
+ */
 final class Background {
     private Background() {}
 

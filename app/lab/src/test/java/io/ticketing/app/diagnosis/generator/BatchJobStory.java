@@ -3,7 +3,10 @@ package io.ticketing.app.diagnosis.generator;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** A job holds keys for a minute or two, perhaps keys that are usually held briefly, and nobody wants them meanwhile. */
+/**
+ * A job holds keys for a minute or two while no other client wants them. They may be keys that are usually held
+ * briefly.
+ */
 final class BatchJobStory implements Story {
     @Override
     public void play(World world, Dice dice) {

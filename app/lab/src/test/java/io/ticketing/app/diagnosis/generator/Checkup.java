@@ -18,11 +18,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 
-/** The warnings and critical findings that stood at each second of a run, the most important first. */
+/** The warnings and critical findings that were active at each second of a run, the most important first. */
 record Checkup(List<Look> looks) {
     record Look(long atNanos, List<Finding> standing) {}
 
-    /** Feeds the signals to a store, as a console's sessions do. */
+    /** Diagnoses a run by feeding its signals to a store, as the console's sessions do. */
     static Checkup of(Run run) {
         AtomicLong now = new AtomicLong(run.signals().getFirst().atNanos());
         Store store = Store.ofCaller(now::get);
@@ -39,7 +39,7 @@ record Checkup(List<Look> looks) {
         });
     }
 
-    /** Plays a recording of a run up to an instant. */
+    /** Diagnoses a recording of a run up to this instant. */
     static Checkup of(Recording recording, long endNanos) {
         StoreSeeker seeker = new StoreSeeker(recording, endNanos);
         Insight insight = new Insight();
@@ -63,7 +63,7 @@ record Checkup(List<Look> looks) {
         return new Checkup(looks);
     }
 
-    /** Every kind that stood at some time. */
+    /** Returns every kind of finding that was active at any time. */
     Set<String> kinds() {
         return looks.stream()
                 .flatMap(look -> look.standing().stream())

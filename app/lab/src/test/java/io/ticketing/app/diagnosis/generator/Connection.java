@@ -14,12 +14,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-/** One connection of a client. Each request gets either its reply or the word that none will come. */
+/** One connection of a simulated client. Each request gets either its reply or a notice that no reply will come. */
 final class Connection implements ReplySink {
-    /** The published client of wire 0.4 counts a wait from before it sends, so the server ends it this much early. */
+    /**
+     * The server ends a wait this much early, because the published client of wire 0.4 starts its timer before it
+     * sends.
+     */
     private static final long WAIT_MARGIN_NANOS = VirtualTime.SECOND / 4;
 
-    /** A connection that has lost a reply breaks so much later. */
+    /** The delay between losing a reply and breaking the connection. */
     static final double BREAK_SECONDS = 0.05;
 
     private final Service service;
@@ -93,7 +96,7 @@ final class Connection implements ReplySink {
         });
     }
 
-    /** Closes it from either end. Replies that are on their way still arrive. */
+    /** Closes the connection. Replies that are already in transit still arrive. */
     void close() {
         if (isOpen) {
             isOpen = false;
@@ -114,7 +117,10 @@ final class Connection implements ReplySink {
         }
     }
 
-    /** A client of wire 0.3 closes the connection after "moved" or "no leader". One of wire 0.4 keeps it. */
+    /**
+     * Handles "moved" and "no leader". A client of wire 0.3 then closes the connection, and a client of wire 0.4 keeps
+     * it.
+     */
     @Override
     public void notServed(Requester requester, boolean isAcquire, NotServed why) {
         if (isWire03()) {

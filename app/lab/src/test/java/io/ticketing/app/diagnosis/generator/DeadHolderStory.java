@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
-/** A worker crashes with one key or hundreds, all with long leases, and other workers want to take its work over. */
+/**
+ * A worker crashes while it holds one key or hundreds, all with long leases, and other workers want to take over its
+ * work.
+ */
 final class DeadHolderStory implements Story {
     @Override
     public List<String> kinds() {

@@ -12,11 +12,11 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** With {@code REWRITE=1} it generates the recording that the demo ships. */
+/** Checks the recording that ships with the demo. With {@code REWRITE=1} it regenerates that recording. */
 class DemoRecordingTest {
     private static final Path SOURCE = Path.of("src/main/resources/io/ticketing/app/demo/replicas-differ.rec");
 
-    /** Three nodes with a light load, of which one differs from the tenth second on. */
+    /** Three nodes run under a light load, and one node's state differs from the tenth second on. */
     private static final class Shipped implements Story {
         @Override
         public List<String> kinds() {

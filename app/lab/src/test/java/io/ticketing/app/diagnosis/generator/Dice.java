@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.DoubleSupplier;
 
-/** The random choices of a run. Ranges include both ends. */
+/** Makes the random choices of a run. Ranges include both ends. */
 final class Dice {
     private final SplittableRandom random;
 
@@ -28,18 +28,18 @@ final class Dice {
         return least + random.nextDouble() * (most - least);
     }
 
-    /** Each order of magnitude in the range is equally likely. */
+    /** Returns a log-uniform value, so that each order of magnitude in the range is equally likely. */
     double scale(double least, double most) {
         return Math.exp(between(Math.log(least), Math.log(most)));
     }
 
-    /** Durations of work: most are near the typical one, and none is beyond 2.5 times of it. */
+    /** Returns random work durations. Most are near the typical one, and none is more than 2.5 times as long. */
     DoubleSupplier around(double typical) {
         double spread = between(0.05, 0.4);
         return () -> typical * Math.clamp(Math.exp(spread * random.nextGaussian()), 0.4, 2.5);
     }
 
-    /** Pauses between arrivals that are independent of each other. */
+    /** Returns exponentially distributed pauses, as between independent arrivals. */
     DoubleSupplier arrivals(double meanSeconds) {
         return () -> meanSeconds * random.nextExponential();
     }

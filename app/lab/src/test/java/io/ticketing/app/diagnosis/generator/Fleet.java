@@ -11,7 +11,7 @@ enum Fleet {
     ONE_HOST,
     /** A pre-forking pool: the workers inherit their parent's owner numbers. */
     FORKED_ON_ONE_HOST,
-    /** The same owner numbers on several machines, as after a start from one memory image. */
+    /** Workers on several machines use the same owner numbers, as after a start from one memory image. */
     FORKED_ON_SEVERAL_HOSTS,
     THREADS;
 
@@ -21,7 +21,7 @@ enum Fleet {
             ANY.stream().filter(fleet -> fleet != THREADS).toList();
     static final List<Fleet> FORKED = List.of(FORKED_ON_ONE_HOST, FORKED_ON_SEVERAL_HOSTS);
 
-    /** The program of each worker. Threads all have the same one. */
+    /** Returns the program of each worker. Threads share one program. */
     List<Program> start(World world, Dice dice, int workers) {
         return start(world, dice, workers, world.setup().wire());
     }

@@ -17,7 +17,7 @@ final class ForkedWorkersStory implements Story {
         double period = workers.size() * hold * dice.between(3, 6);
         Job job = new Job(world.names().among(dice.count(1, 3)), 30, 30, dice.around(hold), () -> 0);
         world.note("hold %.2f s, all at once every %.1f s", hold, period);
-        // A common timer keeps their counters in step.
+        // A shared timer keeps the workers' owner counters in step.
         world.every(() -> period, () -> workers.forEach(worker -> worker.once(job, () -> {})));
     }
 }

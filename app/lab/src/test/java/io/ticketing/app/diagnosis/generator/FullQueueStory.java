@@ -4,7 +4,7 @@ import io.ticketing.server.config.LockLimits;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** More tasks want one key than its queue has places, so the rest are answered B. */
+/** More tasks want one key than its queue can hold, so the rest get the reply B. */
 final class FullQueueStory implements Story {
     @Override
     public List<String> kinds() {

@@ -4,7 +4,9 @@ import io.ticketing.server.config.LockLimits;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Tasks that each hold a key for a few seconds, and release it, need more keys at once than the server admits. */
+/**
+ * Tasks each hold a key for a few seconds and release it. Together they need more keys at once than the server allows.
+ */
 final class FullTableStory implements Story {
     @Override
     public List<String> kinds() {

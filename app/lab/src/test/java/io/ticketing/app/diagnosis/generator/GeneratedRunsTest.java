@@ -15,7 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Examines the diagnosis on generated incidents and healthy look-alikes. docs/testing.md says how to choose stories and seeds. */
+/**
+ * Tests the diagnosis on generated incidents and on healthy loads that look similar. docs/testing.md explains how to
+ * choose stories and seeds.
+ */
 class GeneratedRunsTest {
     @TempDir
     Path folder;
@@ -55,7 +58,10 @@ class GeneratedRunsTest {
         assertThat(card.falseAlarms()).isEmpty();
     }
 
-    /** A recording has the very signals, so each second must agree. The history is coarser, so only the kinds must. */
+    /**
+     * Compares the live diagnosis with those of a recording and of a server's history. A recording has the same
+     * signals, so every second must agree. The history is coarser, so only the kinds must agree.
+     */
     private void compareSources(Story story, long seed) throws IOException {
         Run run = World.play(story, seed, Sampling.LIVE);
         String which = story.name() + ", seed " + seed + " (" + run.notes() + ")";
@@ -73,7 +79,10 @@ class GeneratedRunsTest {
         assertThat(ofTheServer(sampled)).as("from the history: " + which).isEqualTo(ofTheServer(live));
     }
 
-    /** A server's history knows nothing of whether an observer could reach it. */
+    /**
+     * Returns the kinds without "unreachable", because a server's history does not record whether an observer could
+     * reach it.
+     */
     private static List<String> ofTheServer(Checkup checkup) {
         return checkup.kinds().stream()
                 .filter(kind -> !kind.equals("unreachable"))

@@ -2,7 +2,7 @@ package io.ticketing.app.diagnosis.generator;
 
 import io.ticketing.protocol.HostPort;
 
-/** A machine with clients. Like Linux, it takes source ports in small random steps. */
+/** A simulated machine with clients. Like Linux, it allocates source ports in small random steps. */
 final class Host {
     private static final int FIRST_PORT = 32_768;
     private static final int PORTS = 28_232;

@@ -2,7 +2,7 @@ package io.ticketing.app.diagnosis.generator;
 
 import java.util.List;
 
-/** So many workers come back to one key at once that each waits for seconds, although every turn is short. */
+/** So many workers contend for one key that each waits for seconds, although every hold is short. */
 final class HotKeyStory implements Story {
     @Override
     public List<String> kinds() {

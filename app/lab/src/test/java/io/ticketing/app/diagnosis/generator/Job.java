@@ -6,6 +6,6 @@ import java.util.function.Supplier;
 /**
  * A round of work that a thread repeats: acquire, hold, release, pause. Durations are in seconds.
  *
- * @param pause follows each round, whether the key was granted or not
+ * @param pause the pause after each round, whether or not the key was granted
  */
 record Job(Supplier<String> keys, int waitSeconds, int leaseSeconds, DoubleSupplier hold, DoubleSupplier pause) {}

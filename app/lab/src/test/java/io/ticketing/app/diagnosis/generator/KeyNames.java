@@ -48,12 +48,12 @@ final class KeyNames {
         this.dice = dice;
     }
 
-    /** A key without an id, such as {@code report:export}. */
+    /** Returns a key without an id, such as {@code report:export}. */
     String single() {
         return topic() + dice.oneOf(SEPARATORS) + dice.oneOf(PARTS);
     }
 
-    /** A family of keys, with a different key for each number from 0 on. */
+    /** Returns a family of keys, with a different key for each number from 0 on. */
     IntFunction<String> pattern() {
         String separator = dice.oneOf(SEPARATORS);
         String prefix = topic() + separator + (dice.chance(0.3) ? dice.oneOf(PARTS) + separator : "");
@@ -62,18 +62,18 @@ final class KeyNames {
         return number -> prefix + ids.apply(number) + suffix;
     }
 
-    /** One key, with or without an id. */
+    /** Returns one key, with or without an id. */
     String any() {
         return dice.chance(0.5) ? single() : pattern().apply(dice.count(0, 5_000));
     }
 
-    /** Draws from so many keys of a new pattern. */
+    /** Returns a supplier that picks at random among {@code count} keys of a new pattern. */
     Supplier<String> among(int count) {
         IntFunction<String> pattern = pattern();
         return () -> pattern.apply(dice.count(0, count - 1));
     }
 
-    /** Keys of a new pattern, each of them once. */
+    /** Returns a supplier of keys of a new pattern that never repeats a key. */
     Supplier<String> fresh() {
         IntFunction<String> pattern = pattern();
         AtomicInteger next = new AtomicInteger();

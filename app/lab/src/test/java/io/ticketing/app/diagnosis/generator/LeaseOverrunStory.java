@@ -6,14 +6,17 @@ import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
-/** Some runs of a job take longer than its lease. The trouble can be seen from the first release that comes too late. */
+/** Some runs of a job take longer than its lease. The problem is detectable from the first late release. */
 final class LeaseOverrunStory implements Story {
     @Override
     public List<String> kinds() {
         return List.of("lease-overrun");
     }
 
-    /** Until the late release comes, a slow run that others wait for cannot be told from one that hangs. */
+    /**
+     * Allows "hanging-holder" first, because a slow run with waiters looks like a hanging one until its late release
+     * arrives.
+     */
     @Override
     public List<String> forerunners() {
         return List.of("hanging-holder");
@@ -28,7 +31,7 @@ final class LeaseOverrunStory implements Story {
         Supplier<String> keys = isShared ? () -> key : world.names().fresh();
         double slowShare = dice.between(0.2, 0.6);
         AtomicBoolean isSlow = new AtomicBoolean();
-        // A single server still accepts a late release until its next sweep, unless somebody has taken the key.
+        // A single server still accepts a late release until its next sweep, unless another client has taken the key.
         DoubleSupplier hold = () -> isSlow.get() && dice.chance(slowShare)
                 ? lease * dice.between(1.2, 2) + (isShared ? 0 : 4)
                 : lease * dice.between(0.1, 0.5);

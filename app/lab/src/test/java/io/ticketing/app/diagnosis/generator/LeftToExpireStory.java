@@ -3,7 +3,10 @@ package io.ticketing.app.diagnosis.generator;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Keys serve as "at most once in so many seconds". Nobody releases them, and whoever is refused drops a duplicate. */
+/**
+ * Keys are used to do something at most once in a given time. They are never released, and a client that is refused
+ * drops its duplicate.
+ */
 final class LeftToExpireStory implements Story {
     @Override
     public void play(World world, Dice dice) {

@@ -2,7 +2,7 @@ package io.ticketing.app.diagnosis.generator;
 
 import java.util.stream.IntStream;
 
-/** A job takes hundreds or thousands of keys within seconds, works for long, and releases them. */
+/** A job acquires hundreds or thousands of keys within seconds, works for a long time, and releases them. */
 final class ManyKeysOnceStory implements Story {
     @Override
     public void play(World world, Dice dice) {

@@ -2,7 +2,7 @@ package io.ticketing.app.diagnosis.generator;
 
 import java.util.List;
 
-/** A cluster loses its majority, with or without its leader among the dead. */
+/** A cluster loses its majority. The leader may or may not be among the failed nodes. */
 final class NoLeaderStory implements Story {
     @Override
     public List<String> kinds() {

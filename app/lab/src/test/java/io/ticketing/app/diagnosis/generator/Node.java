@@ -3,19 +3,19 @@ package io.ticketing.app.diagnosis.generator;
 import io.ticketing.protocol.HostPort;
 import org.jspecify.annotations.Nullable;
 
-/** A server or a node of a cluster, through all its restarts. */
+/** A single server or a cluster node. The object stays the same across restarts. */
 final class Node {
     final int slot;
     final HostPort address;
 
-    /** Null while it is down. */
+    /** The running process, or null while the node is down. */
     @Nullable
     ServerProcess process;
 
     Route route = Route.OPEN;
     boolean hasDamagedReplica;
     long killedNanos;
-    /** How far its log went when it was killed. */
+    /** The node's last log index when it was killed. */
     long lastIndex;
 
     /** What happens to the console's packets on their way to the node. Clients are not affected. */

@@ -2,7 +2,7 @@ package io.ticketing.app.diagnosis.generator;
 
 import java.util.List;
 
-/** A node dies and stays down, and the others go on serving. */
+/** A node crashes and stays down while the others keep serving. */
 final class NodeDownStory implements Story {
     @Override
     public List<String> kinds() {

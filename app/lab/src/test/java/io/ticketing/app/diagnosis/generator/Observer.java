@@ -16,8 +16,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the signals that a console's sessions would report. Like the console, it asks every node for figures, and asks for keys and
- * events only the node that its store takes for the source.
+ * Collects the signals that a console's sessions would report. Like the console, it requests statistics from every
+ * node, but keys and events only from the node that its store has chosen as the source.
  */
 final class Observer {
     private static final long SILENT_NANOS = 2 * VirtualTime.SECOND;
@@ -35,7 +35,11 @@ final class Observer {
     private final List<RecordedSignal> signals = new ArrayList<>();
     private long arrivedNanos;
 
-    /** @param delays its own dice, so that the sampling does not change what the clients do */
+    /**
+     * Creates an observer.
+     *
+     * @param delays a separate source of randomness, so that the sampling does not change what the clients do
+     */
     Observer(Service service, VirtualTime time, Sampling sampling, Dice delays) {
         this.service = service;
         this.time = time;
@@ -82,7 +86,7 @@ final class Observer {
         private long figuresDueNanos;
         private long heartbeatDueNanos;
         private boolean isSilent;
-        /** The store's number for the reading of keys that this session serves, or -1. */
+        /** The store's number for the read of all keys that this session serves, or -1. */
         private int reading = -1;
 
         Session(Node node) {
@@ -141,7 +145,7 @@ final class Observer {
             connected = null;
             isSilent = false;
             reading = -1;
-            // A history goes on as soon as its server is back. Only a console backs off.
+            // A server's history continues as soon as the server is back. Only a console backs off.
             nextTryNanos = arrivedNanos + (sampling == Sampling.LIVE ? backoffNanos : 0);
             backoffNanos = Math.min(2 * backoffNanos, 32 * FIRST_BACKOFF_NANOS);
             report(new ObserverSignal.Lost(node.observer(), problem, nextTryNanos));

@@ -6,7 +6,10 @@ import io.ticketing.server.lock.Effect;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** A leader fails, or a connection breaks, between a grant and its reply. The client asks again, and waits behind the grant that it never heard of. */
+/**
+ * A leader fails, or a connection breaks, between a grant and its reply. The client retries and waits behind its own
+ * grant, which it never received.
+ */
 final class OrphanedGrantStory implements Story {
     private final WireVersion wire;
 
@@ -19,7 +22,7 @@ final class OrphanedGrantStory implements Story {
         return "orphaned-grant-" + wire.label();
     }
 
-    /** Wire 0.4 has no owner that would show a retry, so there the grant may as well belong to a holder that hangs. */
+    /** Also accepts "hanging-holder" on wire 0.4, which has no owner that would reveal a retry. */
     @Override
     public List<String> kinds() {
         return wire == WireVersion.V0_3 ? List.of("orphaned-grant") : List.of("orphaned-grant", "hanging-holder");

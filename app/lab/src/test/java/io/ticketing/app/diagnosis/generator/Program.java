@@ -29,15 +29,15 @@ final class Program {
     private double backoffSeconds = 0.1;
     private boolean hasExited;
 
-    /** The client libraries differ in what an observer sees of them. */
+    /** The client libraries, which look different to an observer. */
     enum Library {
-        /** Opens two connections to a single server, and uses them in turn. */
+        /** A published client opens two connections to a single server and alternates between them. */
         PUBLISHED,
-        /** Opens one connection, and sends keep-alive releases while it waits. */
+        /** Our Java client opens one connection and sends keep-alive releases while it waits. */
         OURS
     }
 
-    /** Forked workers have equal identities, except perhaps for the host. */
+    /** The traits that identify a program. Forked workers share all of them, except perhaps the host. */
     record Identity(Host host, WireVersion wire, Library library, long ownerBase) {}
 
     Program(Service service, VirtualTime time, Dice dice, Identity identity) {
@@ -51,7 +51,7 @@ final class Program {
         }
     }
 
-    /** Does this later, unless the program has exited by then. */
+    /** Runs the action after a delay, unless the program has exited by then. */
     void after(double seconds, Runnable action) {
         time.after(seconds, () -> {
             if (!hasExited) {
@@ -60,7 +60,7 @@ final class Program {
         });
     }
 
-    /** Starts a thread that repeats the job for ever. It begins with a pause. */
+    /** Starts a thread that repeats the job forever, beginning with a pause. */
     void repeat(Job job) {
         repeatWhile(() -> true, job);
     }
@@ -73,7 +73,7 @@ final class Program {
         });
     }
 
-    /** One round of the job, without its pause. */
+    /** Runs one round of the job, without its pause. */
     void once(Job job, Runnable done) {
         acquire(
                 job.keys().get(),
@@ -83,7 +83,7 @@ final class Program {
                 done);
     }
 
-    /** Asks again after each time-out, until the key is granted. */
+    /** Retries after each timeout until the key is granted. */
     void insist(String key, int waitSeconds, int leaseSeconds, Consumer<Ticket> granted) {
         acquire(
                 key,
@@ -145,7 +145,7 @@ final class Program {
         releaseAndCheck(ticket, _ -> done.run());
     }
 
-    /** Releases, and tells whether the grant was still current. */
+    /** Releases the lock and reports whether the grant was still current. */
     void releaseAndCheck(Ticket ticket, Consumer<Boolean> wasCurrent) {
         Runnable retry = () -> after(dice.between(0.01, 0.2), () -> releaseAndCheck(ticket, wasCurrent));
         Consumer<Effect.Reply> answered = reply -> after(0, () -> wasCurrent.accept(reply instanceof Effect.Released));
@@ -166,7 +166,9 @@ final class Program {
         after(KEEP_ALIVE_SECONDS, this::keepAlive);
     }
 
-    /** Connections to followers carry no requests, so they are left out. */
+    /**
+     * Picks a connection to the serving node. Connections to followers carry no requests, so they are not simulated.
+     */
     private Optional<Connection> pick() {
         return service.serving().flatMap(server -> {
             connections.removeIf(connection -> !connection.leadsTo(server));

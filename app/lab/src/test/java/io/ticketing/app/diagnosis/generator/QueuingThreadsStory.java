@@ -2,7 +2,7 @@ package io.ticketing.app.diagnosis.generator;
 
 import java.util.List;
 
-/** Threads of one program share a few keys, so the program often waits for a moment for a key that it holds itself. */
+/** The threads of one program share a few keys, so the program often waits briefly for a key that it holds itself. */
 final class QueuingThreadsStory implements Story {
     @Override
     public void play(World world, Dice dice) {

@@ -2,7 +2,7 @@ package io.ticketing.app.diagnosis.generator;
 
 import java.util.List;
 
-/** One node reports other checksums than the rest for the same places in the log. */
+/** One node reports different checksums than the others for the same log indexes. */
 final class ReplicasDifferStory implements Story {
     @Override
     public List<String> kinds() {

@@ -3,7 +3,7 @@ package io.ticketing.app.diagnosis.generator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** A single server without a data directory restarts while jobs hold locks. Their releases are answered N later. */
+/** A single server without a data directory restarts while jobs hold locks. Their later releases get the reply N. */
 final class RestartStory implements Story {
     @Override
     public List<String> kinds() {

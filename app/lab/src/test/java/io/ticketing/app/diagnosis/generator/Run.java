@@ -12,10 +12,10 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * What an observer saw of one story, and what really happened.
  *
- * @param notes the random choices that shaped it, for people
- * @param calmUntilNanos until when everything was healthy
- * @param troubleNanos when the incident could first be recognised; empty for a healthy story
- * @param nodeLostNanos when a failover killed a node for good
+ * @param notes a readable list of the random choices that shaped the run
+ * @param calmUntilNanos the instant until which everything was healthy
+ * @param troubleNanos when the incident first became detectable; empty for a healthy story
+ * @param nodeLostNanos when a failover killed a node permanently
  */
 record Run(
         Story story,
@@ -28,7 +28,7 @@ record Run(
         OptionalLong nodeLostNanos,
         long endNanos) {
 
-    /** Writes a new file, as {@code ticketing record} would have. */
+    /** Writes the run to a new file, as {@code ticketing record} would. */
     void record(Path file) throws IOException {
         AtomicLong now = new AtomicLong(signals.getFirst().atNanos());
         try (Recorder recorder = Recorder.create(file, Long.MAX_VALUE, now::get, () -> VirtualTime.wallAt(now.get()))) {

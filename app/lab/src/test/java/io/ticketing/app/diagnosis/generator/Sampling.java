@@ -2,9 +2,9 @@ package io.ticketing.app.diagnosis.generator;
 
 /** How often an observer learns what has changed. */
 enum Sampling {
-    /** As a console that is connected: figures, then keys, then events, each after a varying delay in the network. */
+    /** Samples as a connected console does: statistics, then keys, then events, each after a varying network delay. */
     LIVE(0.04),
-    /** As a server writes its history: events, then figures, then keys. */
+    /** Samples as a server's history does: events, then statistics, then keys. */
     HISTORY(0.5);
 
     final double everySeconds;

@@ -3,7 +3,10 @@ package io.ticketing.app.diagnosis.generator;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** All instances of a scheduler try the key of a job at each tick. One wins, perhaps always the same one, and the others skip. */
+/**
+ * All instances of a scheduler try to acquire a job's key at each tick. One wins, perhaps always the same one, and the
+ * others skip the job.
+ */
 final class SchedulerStory implements Story {
     @Override
     public void play(World world, Dice dice) {

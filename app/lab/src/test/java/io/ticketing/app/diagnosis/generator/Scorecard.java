@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** The verdicts on many runs. */
+/** The verdicts of many runs. */
 record Scorecard(List<Verdict> verdicts) {
-    /** Plays and examines each story with each seed. */
+    /** Plays and judges each story with each seed. */
     static Scorecard of(List<Story> stories, List<Long> seeds, Sampling sampling) {
         return new Scorecard(stories.stream()
                 .flatMap(story -> seeds.stream()
@@ -17,7 +17,9 @@ record Scorecard(List<Verdict> verdicts) {
                 .toList());
     }
 
-    /** The share of incidents with the right first finding, 0 to 1; 1 if none was played. */
+    /**
+     * Returns the share of incidents whose first finding was correct, from 0 to 1. It is 1 if no incident was played.
+     */
     double shareOfIncidentsFound() {
         return verdicts.stream()
                 .filter(verdict -> !verdict.story().isHealthy())
@@ -33,7 +35,7 @@ record Scorecard(List<Verdict> verdicts) {
                 .toList();
     }
 
-    /** Each miss with its findings, and then a line for each story. */
+    /** Returns a report that lists each wrong diagnosis with its findings, followed by a line for each story. */
     String report() {
         StringBuilder report = new StringBuilder();
         verdicts.forEach(verdict -> verdict.fault()

@@ -3,7 +3,9 @@ package io.ticketing.app.diagnosis.generator;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** A program takes a lock for reentrant: it asks for a key that it holds, and waits for itself. */
+/**
+ * A program wrongly assumes that locks are reentrant. It acquires a key that it already holds, and waits for itself.
+ */
 final class SelfDeadlockStory implements Story {
     @Override
     public List<String> kinds() {

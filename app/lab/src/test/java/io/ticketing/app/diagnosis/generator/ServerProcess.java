@@ -12,7 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** One life of a server or a node, from its start until it is killed. */
+/** One process of a server or a node, from its start until it is killed. */
 final class ServerProcess {
     private final String id;
     private final TableLoop loop;
@@ -44,12 +44,12 @@ final class ServerProcess {
         return tap;
     }
 
-    /** The owner that observers see for a request of wire 0.4, as {@code Requests04} makes it. */
+    /** Returns the owner that observers see for a request of wire 0.4, computed as in {@code Requests04}. */
     long ownerOf(ConnectionInfo connection, long requestId) {
         return ((ownerOffset + connection.number()) << Integer.SIZE) | requestId;
     }
 
-    /** Whether it takes one more connection. A refusal is counted. */
+    /** Returns whether the server accepts one more connection, and counts a refusal. */
     boolean admits() {
         boolean hasRoom = frontEnd.openCount() < mostConnections;
         if (!hasRoom) {

@@ -20,7 +20,10 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A single server or a cluster, with the faults that a story can cause. It elects nobody by itself. */
+/**
+ * A simulated single server or cluster, with the faults that a story can cause. It holds no elections; the story
+ * chooses the leader.
+ */
 final class Service {
     private final Setup setup;
     private final VirtualTime time;
@@ -50,14 +53,14 @@ final class Service {
         return Objects.requireNonNull(leader, "Nobody leads.");
     }
 
-    /** The running nodes that do not lead. */
+    /** Returns the running nodes other than the leader. */
     List<Node> followers() {
         return nodes.stream()
                 .filter(node -> node.process != null && !node.equals(leader))
                 .toList();
     }
 
-    /** The process that grants locks now. */
+    /** Returns the process that currently grants locks. */
     Optional<ServerProcess> serving() {
         return Optional.ofNullable(leader).map(node -> node.process);
     }
@@ -102,7 +105,7 @@ final class Service {
         logIndex++;
         claimNanos = time.nowNanos();
         boolean forgets = nodes.size() == 1 && !setup.keepsLocks();
-        // A server without a disk takes its first token from the clock, so that tokens still rise.
+        // A server without a data directory derives its first token from the clock, so that tokens still increase.
         long floor = VirtualTime.wallAt(time.nowNanos()).toEpochMilli() * 1_000;
         serving().orElseThrow().loop().serve(forgets ? new TableLoop.Replicated(List.of(), floor) : replicated);
     }
@@ -117,7 +120,7 @@ final class Service {
         });
     }
 
-    /** From now on, the replies that pass this test do not reach their clients. */
+    /** Drops all later replies that match the predicate before they reach their clients. */
     void loseReplies(Predicate<Effect.Reply> which) {
         losesReply = which;
     }

@@ -5,11 +5,11 @@ import io.ticketing.server.config.LockLimits;
 import java.util.List;
 
 /**
- * The service that a story is played on.
+ * The configuration of the service that a story runs on.
  *
  * @param nodes 1 for a single server, otherwise 3 or 5
- * @param wire what the story's clients speak; the background load speaks both
- * @param keepsLocks whether a single server has its locks on disk
+ * @param wire the wire of the story's clients; the background load uses both
+ * @param keepsLocks whether a single server stores its locks on disk
  * @param hasBackground whether other, healthy programs use the service
  * @param hasFailover whether the leader changes during the run, or a single server restarts with its locks
  */

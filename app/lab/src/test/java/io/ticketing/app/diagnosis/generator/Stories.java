@@ -4,7 +4,7 @@ import io.ticketing.protocol.WireVersion;
 import java.util.Arrays;
 import java.util.List;
 
-/** All stories of the generator. */
+/** Lists all stories of the generator. */
 final class Stories {
     private static final List<Story> ALL = List.of(
             new HangingHolderStory(),
@@ -39,7 +39,7 @@ final class Stories {
 
     private Stories() {}
 
-    /** All of them, or those that {@code -Dticketing.story=NAME,NAME} names. */
+    /** Returns the stories named in {@code -Dticketing.story=NAME,NAME}, or all of them by default. */
     static List<Story> chosen() {
         String names = System.getProperty("ticketing.story");
         return names == null

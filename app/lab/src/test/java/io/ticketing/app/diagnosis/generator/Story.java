@@ -4,38 +4,42 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Something that clients or nodes do, with numbers drawn anew for each seed. The ranges come from how real systems behave, and not from
- * the rules of the diagnosis: an operator who saw the data would name an incident by its kind, and would call a healthy story healthy.
+ * A behaviour of clients or nodes, with random parameters for each seed. The ranges are based on how real systems
+ * behave, not on the rules of the diagnosis. An operator who saw the data should identify an incident as its kind, and
+ * a healthy story as healthy.
  */
 interface Story {
-    /** The kinds that are right as the first finding. A healthy story has none. */
+    /** Returns the kinds that are correct as the first finding. A healthy story has none. */
     default List<String> kinds() {
         return List.of();
     }
 
-    /** Other kinds that are true of the incident too, and may stand first until the right one does. */
+    /** Returns other kinds that also apply to the incident, and may be listed first until the correct one appears. */
     default List<String> forerunners() {
         return List.of();
     }
 
-    /** How soon after its start the trouble has to be found. */
+    /** Returns how soon after its start the incident must be found. */
     default int secondsToFind() {
         return 30;
     }
 
-    /** Changes a random setup where the story needs a particular one. */
+    /** Adjusts the random setup if the story needs a particular one. */
     default Setup adjust(Setup drawn, Dice dice) {
         return drawn;
     }
 
-    /** Starts the clients and schedules what happens. An incident calls {@link World#troubleBegins} when it can first be seen. */
+    /**
+     * Starts the clients and schedules the events. An incident calls {@link World#troubleBegins} when it first becomes
+     * detectable.
+     */
     void play(World world, Dice dice);
 
     default boolean isHealthy() {
         return kinds().isEmpty();
     }
 
-    /** {@code HotKeyStory} is called {@code hot-key}. */
+    /** Returns the story's name, such as {@code hot-key} for {@code HotKeyStory}. */
     default String name() {
         return getClass()
                 .getSimpleName()

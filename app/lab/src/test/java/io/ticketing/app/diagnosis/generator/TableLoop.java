@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The lock loop of one server process, around the real table. It leaves out the log: a decision counts at once, and a new term begins
- * with the holders that it is given.
+ * The lock loop of one simulated server process, around the real lock table. It has no Raft log: a decision takes
+ * effect at once, and a new term begins with the holders that it is given.
  */
 final class TableLoop extends LockService {
     private final LockLimits limits;
@@ -28,7 +28,7 @@ final class TableLoop extends LockService {
     private LockTable table;
     private boolean isServing;
 
-    /** What outlives a term. */
+    /** The state that survives a change of leader. */
     record Replicated(List<InitialHolder> holders, long highestToken) {
         static final Replicated NOTHING = new Replicated(List.of(), 0);
     }
@@ -42,14 +42,14 @@ final class TableLoop extends LockService {
         sweep();
     }
 
-    /** Begins a term. Its holders have no connections, and nobody waits. */
+    /** Begins a term. The inherited holders have no connections, and there are no waiters. */
     void serve(Replicated state) {
         replace(state);
         isServing = true;
         flush();
     }
 
-    /** Ends the term, and tells the waiters to ask again. */
+    /** Ends the term and tells the waiters to retry. */
     @Override
     public void stop() {
         isServing = false;

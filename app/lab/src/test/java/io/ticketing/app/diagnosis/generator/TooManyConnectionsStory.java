@@ -3,14 +3,17 @@ package io.ticketing.app.diagnosis.generator;
 import io.ticketing.server.config.LockLimits;
 import java.util.List;
 
-/** An application is scaled out until the server turns its connections away. */
+/** An application is scaled out until the server refuses its connections. */
 final class TooManyConnectionsStory implements Story {
     @Override
     public List<String> kinds() {
         return List.of("capacity");
     }
 
-    /** After a failover the newcomers could take the place of a holder, whose late release would be a second incident. */
+    /**
+     * Avoids a failover, after which the new workers could take a holder's connection slot. The holder's late release
+     * would be a second incident.
+     */
     @Override
     public Setup adjust(Setup drawn, Dice dice) {
         LockLimits usual = drawn.limits();

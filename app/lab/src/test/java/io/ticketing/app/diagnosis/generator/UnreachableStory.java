@@ -2,7 +2,7 @@ package io.ticketing.app.diagnosis.generator;
 
 import java.util.List;
 
-/** The console loses its way to the server or to the leader, which goes on serving its clients. */
+/** The console loses its connection to the server or the leader, which keeps serving its clients. */
 final class UnreachableStory implements Story {
     @Override
     public List<String> kinds() {

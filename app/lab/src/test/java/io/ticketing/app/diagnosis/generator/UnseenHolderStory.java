@@ -1,6 +1,9 @@
 package io.ticketing.app.diagnosis.generator;
 
-/** Two workers take turns of several seconds across a failover. The new leader hears nothing of the holder until it releases. */
+/**
+ * Two workers take turns of several seconds across a failover. The new leader gets no request from the holder until its
+ * release.
+ */
 final class UnseenHolderStory implements Story {
     @Override
     public Setup adjust(Setup drawn, Dice dice) {

@@ -11,11 +11,12 @@ import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 
 /**
- * Whether the diagnosis of a run was right. It is right if nothing is warned of before the trouble, the story's kind comes to stand
- * first in time, and no other kind takes the first place. A node that a failover killed for good may be reported at any time after that.
+ * The judgement of one run's diagnosis. A diagnosis is correct if there is no warning before the incident, the story's
+ * kind becomes the first finding in time, and no other kind replaces it. A node that a failover killed permanently may
+ * be reported at any later time.
  *
- * @param foundAfterSeconds how long after the trouble's start the right finding first led the list
- * @param fault what was wrong, for people; empty if the diagnosis was right
+ * @param foundAfterSeconds the time from the start of the incident until the correct finding was first in the list
+ * @param fault a description of the mistake; empty if the diagnosis was correct
  */
 record Verdict(Story story, long seed, OptionalDouble foundAfterSeconds, Optional<String> fault) {
     static Verdict of(Run run, Checkup checkup) {

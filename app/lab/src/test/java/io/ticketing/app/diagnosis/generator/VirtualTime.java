@@ -6,7 +6,9 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.function.LongSupplier;
 
-/** The one clock and the one thread of a run. Tasks run in the order of their instants, and no real time passes between them. */
+/**
+ * The only clock and the only thread of a run. Tasks run in the order of their instants, without waiting in real time.
+ */
 final class VirtualTime implements LoopThread {
     static final long SECOND = 1_000_000_000L;
     static final long START_NANOS = 1_000 * SECOND;
@@ -24,7 +26,7 @@ final class VirtualTime implements LoopThread {
         return (long) (seconds * SECOND);
     }
 
-    /** How long a run had lasted at this instant. */
+    /** Returns the seconds from the start of the run to this instant. */
     static double secondsAt(long nanos) {
         return (double) (nanos - START_NANOS) / SECOND;
     }
@@ -53,7 +55,7 @@ final class VirtualTime implements LoopThread {
         return () -> tasks.remove(task);
     }
 
-    /** Runs tasks up to an instant, which the tasks may move. */
+    /** Runs the tasks up to the end instant, which the tasks may change. */
     void runUntil(LongSupplier endNanos) {
         while (!tasks.isEmpty() && tasks.element().atNanos() <= endNanos.getAsLong()) {
             Task next = tasks.remove();

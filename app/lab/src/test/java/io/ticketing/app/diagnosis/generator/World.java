@@ -7,9 +7,9 @@ import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.function.DoubleSupplier;
 
-/** Everything that a story plays with: the service, its clients' machines, key names and time. */
+/** The environment of a story: the service, the clients' machines, the key names and the clock. */
 final class World {
-    /** A failover before the trouble is over by then, and stories with a trouble begin it later. */
+    /** The earliest start of an incident. Any failover before the incident is over by then. */
     private static final double SETTLED_SECONDS = 20;
 
     private static final double LONGEST_SECONDS = 400;
@@ -106,7 +106,7 @@ final class World {
         }
     }
 
-    /** Runs the action after a random time of ordinary work. */
+    /** Runs the action after a random period of normal work. */
     void afterWarmUp(Runnable action) {
         after(dice.between(SETTLED_SECONDS, 60), action);
     }
@@ -124,7 +124,7 @@ final class World {
         }
     }
 
-    /** Marks when things begin to go wrong, for an incident that can be recognised only later. */
+    /** Marks when things begin to go wrong, for an incident that becomes detectable only later. */
     void calmEnds() {
         calmUntilNanos = Math.min(calmUntilNanos, time.nowNanos());
     }
@@ -133,7 +133,7 @@ final class World {
         return troubleNanos.isPresent();
     }
 
-    /** Keeps a choice of the story for the report of a miss. Fractions are rounded. */
+    /** Records a random choice of the story, for the report of a wrong diagnosis. Fractions are rounded. */
     @SuppressWarnings("AnnotateFormatMethod") // The tests do not depend on Error Prone's annotations.
     void note(String format, Object... values) {
         notes.add(String.format(Locale.ROOT, format, values));
@@ -147,7 +147,7 @@ final class World {
         time.after(seconds, action);
     }
 
-    /** Runs the action again and again, with a pause before each time. */
+    /** Runs the action repeatedly, with a pause before each run. */
     void every(DoubleSupplier pauseSeconds, Runnable action) {
         after(pauseSeconds.getAsDouble(), () -> {
             action.run();
@@ -176,12 +176,12 @@ final class World {
         return new Program(service, time, dice, identity);
     }
 
-    /** A program on a machine of its own. */
+    /** Starts a program on its own machine. */
     Program program() {
         return Fleet.OWN_HOSTS.start(this, dice, 1).getFirst();
     }
 
-    /** So many workers of one application, in one of the layouts. */
+    /** Starts this many workers of one application, in a layout chosen at random from the list. */
     List<Program> workers(int count, List<Fleet> layouts) {
         Fleet fleet = dice.oneOf(layouts);
         note("%d workers as %s", count, fleet);

@@ -1,4 +1,7 @@
-/** Plays incidents and their healthy look-alikes on the real lock table in virtual time, and examines the diagnosis on them. */
+/**
+ * Simulates incidents, and healthy loads that look similar, on the real lock table in virtual time, and tests the
+ * diagnosis on them.
+ */
 @NullMarked
 package io.ticketing.app.diagnosis.generator;
 
