@@ -24,7 +24,7 @@ import javafx.collections.ObservableList;
  * thresholds are saved in the settings. Use this class only on the JavaFX thread.
  */
 public final class ThresholdsForm {
-    /** More of them than anybody can keep in mind. */
+    /** The maximum number of thresholds, which is more than a person can keep track of. */
     static final int MAX = 30;
 
     private final Alarms alarms;

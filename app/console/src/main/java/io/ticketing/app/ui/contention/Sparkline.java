@@ -28,7 +28,7 @@ final class Sparkline extends StackPane {
         setMaxHeight(HEIGHT);
     }
 
-    /** Draws only what is new, in new colours or in another height. */
+    /** Redraws the chart only if its values or its color have changed. */
     void show(List<Integer> next) {
         Paint colour = colours.of(Ink.WAITING);
         if (!next.equals(values) || !colour.equals(drawnWith)) {

@@ -25,12 +25,18 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** Shows one finding with its advice, evidence, contacts and buttons. Its controls stay the same while the finding changes. */
+/**
+ * Shows one finding with its advice, chart, contacts and buttons. The same controls are reused while the finding
+ * changes.
+ */
 final class FindingCard extends HBox {
-    /** The chart takes this share of the card's width. */
+    /** The fraction of the card's width that the chart takes. */
     private static final double CHART_SHARE = 0.28;
 
-    /** A recording shows a finding at this distance from its end, whatever the rounding of clocks. */
+    /**
+     * Going back to an ended finding stops this long before its end, so that the finding is still visible despite clock
+     * rounding.
+     */
     private static final long BEFORE_END_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Texts texts = Texts.beside(FindingCard.class);
@@ -66,7 +72,7 @@ final class FindingCard extends HBox {
         VBox words = new VBox(text, advice, contact, actions);
         words.getStyleClass().add("finding-words");
         words.setMinWidth(0);
-        // A row takes the height that a part needs at its preferred width, so that must not be less than the real one.
+        // An HBox uses each child's height at its preferred width, so that width must not be less than the actual one.
         words.prefWidthProperty().bind(widthProperty());
         setHgrow(words, Priority.ALWAYS);
         VBox.setVgrow(canvas, Priority.ALWAYS);
@@ -79,7 +85,7 @@ final class FindingCard extends HBox {
         getChildren().addAll(words, chart);
     }
 
-    /** A button without a text takes no place. */
+    /** Creates a button that takes no space while it has no text. */
     private static Button button(String id, Runnable action) {
         Button button = Buttons.of(id, "", action);
         button.visibleProperty().bind(button.textProperty().isNotEmpty());

@@ -5,7 +5,7 @@ import io.ticketing.app.diagnosis.FindingWords;
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.table.Columns;
 
-/** The fields of exported findings. */
+/** The columns for exporting findings. */
 final class FindingColumns extends Columns<Finding> {
     FindingColumns(FindingWords words) {
         field("kind", finding -> new Cell.Text(finding.kind().id()));

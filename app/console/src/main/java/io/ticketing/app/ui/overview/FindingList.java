@@ -16,7 +16,7 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
 import javafx.scene.layout.VBox;
 
-/** Shows findings as cards that are updated in place. Of many findings it shows the first ones, and more on request. */
+/** Shows findings as cards that are updated in place. It shows the first page of findings, and more on request. */
 final class FindingList extends VBox {
     private static final int PAGE = 10;
 
@@ -32,7 +32,11 @@ final class FindingList extends VBox {
     private int limit = PAGE;
     private Runnable showAgain = () -> {};
 
-    /** @param heading stands above the cards */
+    /**
+     * Creates the list.
+     *
+     * @param heading the nodes to show above the cards
+     */
     FindingList(String id, Destinations destinations, LongSupplier paceNanos, Node... heading) {
         this.destinations = destinations;
         this.paceNanos = paceNanos;

@@ -13,8 +13,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Decides which findings to announce, and when. Warnings and critical findings that begin together are announced together, at most twice a
- * minute. A finding is announced again only if it has become worse, or was away for ten minutes. Has no clock.
+ * Decides which findings to announce, and when. Warnings and critical findings that start together are announced
+ * together, at most twice per minute. A finding is announced again only if it has become worse or was absent for ten
+ * minutes. The caller supplies the time.
  */
 final class FindingNotices {
     private static final long GATHER_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -27,7 +28,7 @@ final class FindingNotices {
 
     private record Told(Severity severity, long seenNanos) {}
 
-    /** Returns the findings to announce at this instant, in their order; mostly there are none. */
+    /** Returns the findings to announce now, in their given order. The list is usually empty. */
     List<Finding> due(List<Finding> standing, long nowNanos) {
         told.values().removeIf(known -> nowNanos - known.seenNanos() >= AGAIN_NANOS);
         List<Finding> news = new ArrayList<>();
@@ -61,7 +62,10 @@ final class FindingNotices {
         identities(finding).forEach(identity -> told.put(identity, new Told(severity, nowNanos)));
     }
 
-    /** The number changes once the history has been read, and the subject changes with the worst key of a finding. */
+    /**
+     * Returns two identities of a finding, because neither is stable. Its number changes once the history has been
+     * read, and its subject changes with its worst key.
+     */
     private static Stream<Object> identities(Finding finding) {
         return Stream.of(
                 List.of(finding.kind(), finding.subject()),

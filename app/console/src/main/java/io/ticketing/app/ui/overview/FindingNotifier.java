@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 
-/** Makes warnings and critical findings known whatever view is open, with a badge and with notices. On the JavaFX thread. */
+/**
+ * Reports warnings and critical findings with a badge and with notices, whichever view is open. Use it only on the
+ * JavaFX thread.
+ */
 public final class FindingNotifier {
     private final Texts texts = Texts.beside(FindingNotifier.class);
     private final OverviewViewModel model;
@@ -27,11 +30,11 @@ public final class FindingNotifier {
     private @Nullable Situation shown;
 
     /**
-     * Follows the findings of this model.
+     * Creates a notifier for the model's findings.
      *
-     * @param isQuiet whether notices are turned off
+     * @param isQuiet returns whether notices are turned off
      * @param tell shows a notice
-     * @param open leads to the findings
+     * @param open opens the view of the findings
      */
     public FindingNotifier(OverviewViewModel model, BooleanSupplier isQuiet, Consumer<String> tell, Runnable open) {
         this.model = model;
@@ -42,13 +45,13 @@ public final class FindingNotifier {
         model.target().addListener((_, _, _) -> notices = new FindingNotices());
     }
 
-    /** Returns the badge with their number, which takes no place while there are none. */
+    /** Returns the badge that shows the number of urgent findings. It is hidden while there are none. */
     public Node badge() {
         return badge;
     }
 
-    /** Shows and announces what is new. */
-    @SuppressWarnings("ReferenceEquality") // An unchanged situation is the same object, and a large one.
+    /** Updates the badge and announces new findings. */
+    @SuppressWarnings("ReferenceEquality") // The situation is large, and is the same object while unchanged.
     public void tick(long nowNanos) {
         model.refresh();
         Situation situation = model.situation();

@@ -12,8 +12,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows findings from one diagnosis to the next, and keeps them from changing places while somebody reads. The time that two findings
- * have lost may overtake each other every second. Has no clock.
+ * Tracks findings from one diagnosis to the next, and keeps their order stable while the user reads. Without this, two
+ * findings that are ranked by lost time could swap positions every second. The caller supplies the time.
  */
 final class FindingOrder {
     static final long SETTLED_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -23,14 +23,18 @@ final class FindingOrder {
     private long sortedNanos;
     private boolean isSortDue;
 
-    /** @param id stays the same as long as the finding is listed */
+    /**
+     * A finding with a stable id.
+     *
+     * @param id stays the same for as long as the finding is listed
+     */
     record Entry(long id, Finding finding) {}
 
     /**
-     * Returns these findings in the order to show them in.
+     * Returns the findings in display order.
      *
-     * @param findings in their proper order
-     * @param isTouched whether somebody is pointing at the list, so that new findings go to its end for now
+     * @param findings the findings in order of importance
+     * @param isTouched whether the user is pointing at the list, in which case new findings go to the end for now
      */
     List<Entry> arrange(List<Finding> findings, boolean isTouched, long nowNanos) {
         List<Entry> proper = identify(findings);
@@ -56,7 +60,10 @@ final class FindingOrder {
                 || entries.get(place).finding().severity() != entry.finding().severity();
     }
 
-    /** Numbers change once the history has been read, and the subject changes with the worst key of a finding. */
+    /**
+     * Matches the findings with the previous entries. It tries several criteria, because a finding's number changes
+     * once the history has been read, and its subject changes with its worst key.
+     */
     private List<Entry> identify(List<Finding> findings) {
         List<Entry> unclaimed = new ArrayList<>(entries);
         Map<Integer, Long> ids = new HashMap<>();

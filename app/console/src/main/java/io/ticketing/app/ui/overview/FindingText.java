@@ -13,7 +13,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 
-/** Shows the heading and the sentences of a finding, on a card or on the wall. */
+/** Shows the heading and the summary of a finding, on a card or on the wall display. */
 final class FindingText extends VBox {
     private static final PseudoClass FADED = PseudoClass.getPseudoClass("faded");
 
@@ -31,7 +31,7 @@ final class FindingText extends VBox {
         getChildren().addAll(heading, summary);
     }
 
-    /** Shows a finding, and gives the card around this text the finding's colour. */
+    /** Shows a finding, and gives the surrounding card the finding's color. */
     void show(Finding finding, Situation situation, Node card) {
         FindingWords words = situation.words();
         Tones.mark(card, finding.severity());

@@ -14,7 +14,7 @@ import javafx.scene.layout.FlowPane;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/** Each node with its role, or the only server; each leads to its node. */
+/** Lists each node with its role, or the single server. Each entry is a link to its node. */
 final class NodesLine extends FlowPane {
     private final Texts texts = Texts.beside(NodesLine.class);
     private final Destinations destinations;
@@ -41,7 +41,10 @@ final class NodesLine extends FlowPane {
         }
     }
 
-    /** The past knows a single server by its observer port alone. */
+    /**
+     * Returns the node's name. A single server is named by the target's client address, because its history contains
+     * only its observer port.
+     */
     private static String name(NodeState node, ConsoleState state) {
         return state.target()
                 .filter(_ -> state.nodes().all().size() == 1 && !state.nodes().isCluster())

@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
-/** The first view of a server: it lists the findings, with the charts of the last hour beside or below them. */
+/** The first view of a server. It lists the findings, with the charts of the last hour next to or below them. */
 public final class OverviewView extends BorderPane implements View {
-    /** In a view of this size, in ems, the charts fit beside the findings. */
+    /** The minimum width and height of the view, in ems, at which the charts fit next to the findings. */
     private static final double WIDE_EMS = 88;
 
     private static final double HIGH_EMS = 48;
@@ -51,10 +51,10 @@ public final class OverviewView extends BorderPane implements View {
     private @Nullable Situation shown;
 
     /**
-     * Shows what the model knows.
+     * Creates the view.
      *
-     * @param dress gives the wall's scene the console's look, in so many percent of its size
-     * @param paceNanos the clock of the window, which goes on while a recording stands still
+     * @param dress applies the console's theme to the wall display's scene, scaled by the given percentage
+     * @param paceNanos the window's real clock, which keeps running while a recording is paused
      */
     public OverviewView(
             OverviewViewModel model,
@@ -119,7 +119,7 @@ public final class OverviewView extends BorderPane implements View {
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // An unchanged situation is the same object, and a large one.
+    @SuppressWarnings("ReferenceEquality") // The situation is large, and is the same object while unchanged.
     public void tick(long nowNanos) {
         model.refresh();
         Situation situation = model.situation();
@@ -137,7 +137,7 @@ public final class OverviewView extends BorderPane implements View {
         alarms.tick(nowNanos);
     }
 
-    /** The tools go above the nodes where there is no room beside them. */
+    /** Moves the buttons above the nodes if they do not fit next to them. */
     private void placeTools() {
         double width = tools.getChildren().stream()
                 .mapToDouble(tool -> Math.ceil(tool.prefWidth(-1) + tools.getHgap()))
@@ -150,7 +150,10 @@ public final class OverviewView extends BorderPane implements View {
         }
     }
 
-    /** The charts fill the view while there is no finding. They then move aside, or below the findings that stand. */
+    /**
+     * Positions the charts. They fill the view while there are no findings, and otherwise move next to or below the
+     * active findings.
+     */
     private void placeCharts() {
         double em = alarmsSwitch.getFont().getSize();
         boolean hasFindings = standing.isVisible() || ended.isVisible();

@@ -17,7 +17,10 @@ import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.value.ObservableValue;
 
-/** Keeps the situation that the overview, the wall, the notices and the incident page share. On the JavaFX thread. */
+/**
+ * Holds the situation that the overview, the wall display, the notices and the incident page share. Use it only on the
+ * JavaFX thread.
+ */
 public final class OverviewViewModel {
     private final Insights insights;
     private final Alarms alarms;
@@ -30,7 +33,7 @@ public final class OverviewViewModel {
     private Locale language = Locale.getDefault();
     private long refreshedNanos;
 
-    /** Knows no server yet; {@code now} is the moment that is shown. */
+    /** Creates the model without a server. {@code now} supplies the displayed time. */
     public OverviewViewModel(
             Insights insights, Alarms alarms, Supplier<OwnFaults> faults, Supplier<Instants> now, Names names) {
         this.insights = insights;
@@ -41,12 +44,12 @@ public final class OverviewViewModel {
         this.situation = read();
     }
 
-    /** Returns the same object until something has changed. */
+    /** Returns the current situation, which is the same object until something changes. */
     public Situation situation() {
         return situation;
     }
 
-    /** Returns the server that is shown. */
+    /** Returns the displayed server. */
     public ObservableValue<Optional<Target>> target() {
         return target.getReadOnlyProperty();
     }
@@ -57,7 +60,7 @@ public final class OverviewViewModel {
         refresh();
     }
 
-    /** Takes a new situation if its sources have changed. It is cheap otherwise. */
+    /** Builds a new situation if its sources have changed. Otherwise the call is cheap. */
     public void refresh() {
         long nowNanos = now.get().nowNanos();
         boolean standsStill = nowNanos == refreshedNanos;
@@ -67,22 +70,28 @@ public final class OverviewViewModel {
         }
     }
 
-    /** The parts of a moment in the past arrive one by one, and no next second comes that would put it right. */
-    @SuppressWarnings("ReferenceEquality") // An unchanged value is the same object, and a large one.
+    /**
+     * Returns whether the situation matches the newest data exactly. The data for a paused moment arrives in parts, and
+     * no later update would correct a partial situation.
+     */
+    @SuppressWarnings("ReferenceEquality") // The values are large, and are the same objects while unchanged.
     private boolean isExactlyOf(long nowNanos) {
         return situation.now().nowNanos() == nowNanos
                 && situation.state() == state
                 && situation.insight().activity() == insights.newest().activity();
     }
 
-    /** Takes the situation of this very moment. */
+    /** Builds a new situation unconditionally. */
     public void update() {
         language = Locale.getDefault();
         situation = read();
     }
 
-    /** Figures and findings are worked out once a second, which is also as often as anybody can read a sentence. */
-    @SuppressWarnings("ReferenceEquality") // An unchanged diagnosis is the same object, and a large one.
+    /**
+     * Returns whether the situation is recent enough. Statistics and findings are computed once per second, which is as
+     * fast as anyone can read them.
+     */
+    @SuppressWarnings("ReferenceEquality") // The diagnosis is large, and is the same object while unchanged.
     private boolean isCurrent() {
         InsightSnapshot insight = insights.newest();
         return language.equals(Locale.getDefault())

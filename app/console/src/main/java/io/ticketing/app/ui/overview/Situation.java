@@ -23,10 +23,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * All that the overview shows of one moment. Immutable, but for the names.
+ * Everything that the overview shows for one moment. It is immutable, except for the names.
  *
- * @param diagnosis the findings, together with the alarms that none of them explains
- * @param faults what this console does to the server on purpose
+ * @param diagnosis the findings, together with the alarms that no finding explains
+ * @param faults the faults that this console deliberately causes in the server
  */
 public record Situation(
         ConsoleState state,
@@ -38,7 +38,7 @@ public record Situation(
         Names names) {
     private static final long UNAMBIGUOUS_NANOS = TimeUnit.HOURS.toNanos(12);
 
-    /** Returns the clock time of a local monotonic instant, with its date if it is long ago. */
+    /** Formats a local monotonic time as a clock time, and includes the date if it is long ago. */
     public String time(long nanos) {
         long millis = now.wallMillisAt(nanos);
         return now.nowNanos() - nanos < UNAMBIGUOUS_NANOS
@@ -46,41 +46,49 @@ public record Situation(
                 : Formats.dateTime(Instant.ofEpochMilli(millis));
     }
 
-    /** Returns the alarms that stand, then those that ended. */
+    /** Returns the active alarms, followed by the ended ones. */
     public List<Alarm> allAlarms() {
         return Stream.concat(alarms.current().stream(), alarms.ended().stream()).toList();
     }
 
-    /** Returns the findings that stand. Those that are known of now come before those that are only as last seen. */
+    /**
+     * Returns the active findings. Those confirmed by current data come before those based only on the last
+     * observation.
+     */
     public List<Finding> standing() {
         return diagnosis.standing().stream()
                 .sorted(Comparator.comparing(this::isLastSeen))
                 .toList();
     }
 
-    /** Returns the findings that stand, then those that ended. */
+    /** Returns the active findings, followed by the ended ones. */
     public List<Finding> allFindings() {
         return Stream.concat(standing().stream(), diagnosis.ended().stream()).toList();
     }
 
-    /** Returns the wording of findings for this moment. */
+    /** Returns a formatter for findings at this moment. */
     public FindingWords words() {
         return new FindingWords(names, now);
     }
 
-    /** Returns whether the keys are seen now. The diagnosis learns of a lost connection a moment after the state does. */
+    /**
+     * Returns whether the keys are being observed. It checks the link too, because the diagnosis learns of a lost
+     * connection slightly later than the state does.
+     */
     boolean seesKeys() {
         return diagnosis.scope().sight() == Scope.Sight.LIVE && state.link().isLive();
     }
 
-    /** Returns whether a finding stood when the keys were last seen, so that nobody knows whether it still does. */
+    /**
+     * Returns whether a finding was active when the keys were last observed, so that it is unknown whether it still is.
+     */
     boolean isLastSeen(Finding finding) {
         boolean isAboutNodes = finding.nextStep() instanceof NextStep.ShowNodes
                 || finding.nextStep() instanceof NextStep.CheckConnection;
         return finding.stands() && !isAboutNodes && !seesKeys();
     }
 
-    /** Returns since when a finding stands, and says so if it is over or only as last seen. */
+    /** Formats when a finding started, with a note if it has ended or is based only on the last observation. */
     public String when(Finding finding) {
         Texts texts = Texts.beside(Situation.class);
         String when = words().when(finding);
@@ -92,7 +100,10 @@ public record Situation(
                 : when;
     }
 
-    /** Returns the finding's advice; it is empty where it speaks of releasing a grant whose trouble is over. */
+    /**
+     * Returns the finding's advice, or an empty string if the finding has ended and the advice would be to release a
+     * grant.
+     */
     public String advice(Finding finding) {
         boolean advisesRelease = Set.of(FindingKind.HANGING_HOLDER, FindingKind.DEAD_HOLDER, FindingKind.ORPHANED_GRANT)
                 .contains(finding.kind());

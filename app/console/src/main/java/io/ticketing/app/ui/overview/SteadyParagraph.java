@@ -7,14 +7,17 @@ import javafx.scene.control.Label;
 import javafx.scene.text.Font;
 
 /**
- * A paragraph whose figures change every second. Once it has needed another line it keeps that line, so that what stands below it does not
- * jump up and down.
+ * A paragraph whose numbers change every second. Once it has needed an extra line, it keeps that line, so that the
+ * content below it does not jump up and down.
  */
 final class SteadyParagraph extends Label {
-    /** A text that is shorter by more characters than this has lost a sentence, not just a few digits. */
+    /**
+     * The paragraph may shrink if its text gets shorter by more than this many characters, which means that it lost a
+     * sentence and not just a few digits.
+     */
     private static final int SLACK_CHARACTERS = 24;
 
-    /** The first part of "311 ms" must not end a line. */
+    /** Matches the space in a duration such as "311 ms", where a line must not break. */
     private static final Pattern SPACE_BEFORE_UNIT = Pattern.compile("(?<=\\d) (?=(ms|s|min|h)\\b)");
 
     private Tallest tallest = new Tallest(0, getFont(), 0, 0);

@@ -7,16 +7,20 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/** Lays tiles out in rows of equal height. The tiles of a row share its width, and a narrow place gets more rows. */
+/** Lays out tiles in rows of equal height. The tiles of a row share its width, and a narrow pane gets more rows. */
 final class Tiles extends VBox {
-    /** Tells the size of the text. */
+    /** This label exists only to measure the text size. */
     private final Label letter = new Label();
 
     private final List<? extends Region> tiles;
     private final double leastEms;
     private int columns;
 
-    /** @param leastEms how wide a tile has to be, unless it is alone in its row */
+    /**
+     * Creates the layout.
+     *
+     * @param leastEms the minimum width of a tile that is not alone in its row
+     */
     Tiles(double leastEms, List<? extends Region> tiles) {
         this.tiles = tiles;
         this.leastEms = leastEms;
@@ -31,7 +35,10 @@ final class Tiles extends VBox {
         arrange(1);
     }
 
-    /** Is called at a tick, since a change in the middle of a layout would not reach the parents. */
+    /**
+     * Adjusts the number of columns. Call it on a tick, because a change during a layout pass would not reach the
+     * parents.
+     */
     void fit(int maxColumns) {
         int fitting = getWidth() > 0
                 ? (int) (getWidth() / (leastEms * letter.getFont().getSize()))

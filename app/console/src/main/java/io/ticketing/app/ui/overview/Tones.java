@@ -10,7 +10,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignI;
 
-/** Gives each severity and each tone a shape of its own, and a pseudo-class for its colour. */
+/** Maps each severity and each verdict tone to its own icon, and to a pseudo-class that sets its color. */
 final class Tones {
     private Tones() {}
 
@@ -31,7 +31,7 @@ final class Tones {
         };
     }
 
-    /** Sets the pseudo-class that is named like this constant, and clears those of the other constants. */
+    /** Sets the pseudo-class that is named after the constant, and clears those of the enum's other constants. */
     static <E extends Enum<E>> void mark(Node node, E constant) {
         for (E each : constant.getDeclaringClass().getEnumConstants()) {
             node.pseudoClassStateChanged(

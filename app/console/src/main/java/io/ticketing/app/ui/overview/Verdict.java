@@ -14,27 +14,26 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How the server stands as a whole, in the language of the moment. Immutable.
+ * The overall assessment of the server, in the current language. This record is immutable.
  *
  * @param headline a few words
- * @param scope whole sentences on what was looked at, and on what could not be
- * @param fault whole sentences on what this console does to the server; empty if it does nothing
+ * @param scope sentences on what was examined and what could not be
+ * @param fault sentences on the faults that this console causes in the server; empty if there are none
  */
 public record Verdict(Tone tone, String headline, String scope, String fault) {
     private static final long SHORTEST_LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Texts texts = Texts.beside(Verdict.class);
 
-    /** How a verdict looks. */
+    /** The level of a verdict, which determines its icon and color. */
     public enum Tone {
         CRITICAL,
         WARNING,
-        /** The console cannot tell how things stand. */
+        /** The console cannot determine the server's condition. */
         UNKNOWN,
-        /** Everything is seen, and nothing needs action. */
+        /** Everything is being observed, and nothing needs action. */
         CALM
     }
 
-    /** Judges a situation. */
     public static Verdict of(Situation situation) {
         Tone tone = tone(situation);
         return new Verdict(tone, headline(tone, situation), scope(situation), fault(situation.faults()));

@@ -25,9 +25,12 @@ import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 
-/** Shows the findings and the charts on a whole screen, to be read from across a room. A window of its own, so the console stays usable on another screen. */
+/**
+ * The wall display, which shows the findings and the charts full screen so that they can be read from across a room. It
+ * has its own window, so the console stays usable on another screen.
+ */
 final class Wall extends VBox {
-    /** It is laid out as if the screen had so many pixels, whatever it has. */
+    /** The display is laid out for a screen of this size in pixels, and scaled to the actual screen. */
     private static final double WIDTH = 1_024;
 
     private static final double HEIGHT = 576;
@@ -59,12 +62,12 @@ final class Wall extends VBox {
         getChildren().addAll(bar, headline, findings, charts);
     }
 
-    @SuppressWarnings("ReferenceEquality") // An unchanged situation is the same object, and a large one.
+    @SuppressWarnings("ReferenceEquality") // The situation is large, and is the same object while unchanged.
     private void refresh(Situation now) {
         if (now != shown) {
             shown = now;
             nodes.show(now.state());
-            // A clock that moves tells that the picture is not frozen.
+            // A running clock shows that the display is not frozen.
             clock.setText(now.state().target().map(Target::name).orElse("") + "   "
                     + Formats.clockTime(now.now().nowWallMillis()));
             headline.show(Verdict.of(now));
@@ -78,11 +81,11 @@ final class Wall extends VBox {
                         : COLUMNS_OF_LARGE_CHARTS);
     }
 
-    /** Opens it on the screen of the console; see {@link OverviewView} for {@code dress}. */
+    /** Opens the wall display on the console's screen. See {@link OverviewView} for {@code dress}. */
     static void show(Window console, OverviewViewModel model, Destinations destinations, ObjIntConsumer<Scene> dress) {
         Stage stage = new Stage();
         Wall wall = new Wall(model.situation(), destinations, stage::close);
-        // What a click leads to is in the console behind.
+        // Close on any click, because a click navigates in the console window behind this one.
         wall.addEventFilter(MouseEvent.MOUSE_CLICKED, _ -> FxBridge.later(stage::close));
         Rectangle2D screen = Screen.getScreensForRectangle(
                         console.getX() + console.getWidth() / 2, console.getY() + console.getHeight() / 2, 1, 1)

@@ -11,7 +11,10 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** Shows as many findings as the wall has room for, and names the rest in one line. Nobody scrolls a wall. */
+/**
+ * Shows as many findings as fit on the wall display, and lists the rest in one line, because nobody scrolls a wall
+ * display.
+ */
 final class WallFindings extends VBox {
     private static final int MAX_CARDS = 6;
     private static final int FEW = 3;
@@ -51,13 +54,15 @@ final class WallFindings extends VBox {
                 .map(finding -> (words.title(finding) + " " + KeyText.escaped(finding.subject())).strip())
                 .toList();
         setVisible(!findings.isEmpty());
-        // A few findings leave the rest of the wall to the charts; many take all that the charts can spare.
+        // A few findings leave the remaining space to the charts. Many findings take all that the charts can spare.
         boolean areFew = findings.size() <= FEW;
         setPrefHeight(areFew ? USE_COMPUTED_SIZE : 0);
         setVgrow(this, areFew ? Priority.NEVER : Priority.ALWAYS);
     }
 
-    /** Is called at a tick, since a change in the middle of a layout would not reach the parents. */
+    /**
+     * Shows as many cards as fit. Call it on a tick, because a change during a layout pass would not reach the parents.
+     */
     void fit() {
         int count = 0;
         double height = 0;

@@ -1,4 +1,4 @@
-/** The first glance: what is wrong, since when and because of whom; also for a screen on the wall. */
+/** The Overview, which shows what is wrong, since when and who causes it. It also has a full-screen wall display. */
 @NullMarked
 package io.ticketing.app.ui.overview;
 

@@ -20,7 +20,10 @@ import javafx.stage.StageStyle;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
-/** A field to type in, and the commands that fit below it: arrows choose, Enter does, Escape leaves. On the JavaFX thread. */
+/**
+ * The command palette: a search field above the list of matching commands. The arrow keys select a command, Enter runs
+ * it and Escape closes the palette. Use it only on the JavaFX thread.
+ */
 public final class Palette {
     private static final double WIDTH = 520;
     private static final double HEIGHT = 320;
@@ -43,10 +46,10 @@ public final class Palette {
     }
 
     /**
-     * Opens one.
+     * Opens the palette.
      *
-     * @param commands what there is for a typed text; called again with each change of it
-     * @param slowCommands answers a text that is not blank with more of them, later and on the JavaFX thread
+     * @param commands returns the commands for the typed text; it is called again after each change
+     * @param slowCommands delivers more commands for a non-blank text, later and on the JavaFX thread
      */
     public static void show(
             @Nullable Window owner,
@@ -78,7 +81,7 @@ public final class Palette {
         found.addEventHandler(MouseEvent.MOUSE_CLICKED, this::clicked);
         dialog.getDialogPane().setContent(new VBox(typed, found));
         dialog.getDialogPane().getStyleClass().add("palette");
-        // The window's own cross closes a dialog only if it has a button to close it.
+        // The window's close button works only if the dialog has a Close button, so add a hidden one.
         dialog.getDialogPane().getButtonTypes().add(ButtonType.CLOSE);
         dialog.getDialogPane().lookupButton(ButtonType.CLOSE).setManaged(false);
         dialog.getDialogPane().lookupButton(ButtonType.CLOSE).setVisible(false);
@@ -100,7 +103,7 @@ public final class Palette {
         }
     }
 
-    /** At the end, so that what is chosen does not change just before Enter. */
+    /** Adds late results at the end, so that the selection does not change just before the user presses Enter. */
     private void append(List<PaletteCommand> more) {
         none.setText(texts.text("none"));
         found.getItems().addAll(more);
@@ -136,7 +139,7 @@ public final class Palette {
         }
     }
 
-    /** One that is off stays where it is, and says why. */
+    /** Runs the selected command. For a disabled command the palette stays open, where the list shows the reason. */
     private void run() {
         PaletteCommand chosen = found.getSelectionModel().getSelectedItem();
         if (chosen != null && chosen.isOn()) {

@@ -8,7 +8,7 @@ import javafx.scene.control.ListCell;
 import javafx.scene.layout.HBox;
 import org.jspecify.annotations.Nullable;
 
-/** A command with its shortcut, or with why it is off. */
+/** Shows a command with its shortcut, and with the reason if it is disabled. */
 final class PaletteCell extends ListCell<PaletteCommand> {
     private final Label title = Labels.uncut("");
     private final Label off = Labels.of("", "muted");

@@ -1,20 +1,20 @@
 package io.ticketing.app.ui.palette;
 
 /**
- * Something that can be done.
+ * A command that the palette offers.
  *
- * @param title in the operator's words; what is searched
- * @param shortcut the keys that do the same, empty for none
- * @param off why it cannot be done now, empty if it can
- * @param action does it, on the JavaFX thread
+ * @param title the text that is displayed and searched
+ * @param shortcut the equivalent keyboard shortcut, or an empty string
+ * @param off why the command is disabled, or an empty string if it is enabled
+ * @param action runs the command on the JavaFX thread
  */
 public record PaletteCommand(String title, String shortcut, String off, Runnable action) {
-    /** One that can be done. */
+    /** Creates an enabled command. */
     public PaletteCommand(String title, String shortcut, Runnable action) {
         this(title, shortcut, "", action);
     }
 
-    /** Whether it can be done now. */
+    /** Returns whether the command is enabled. */
     public boolean isOn() {
         return off.isEmpty();
     }

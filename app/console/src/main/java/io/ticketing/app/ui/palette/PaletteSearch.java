@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Finds commands by what is typed. */
+/** Searches commands by the typed text. */
 final class PaletteSearch {
     private static final int AT_START = 0;
     private static final int AT_WORD = 1;
@@ -15,7 +15,10 @@ final class PaletteSearch {
 
     private record Hit(PaletteCommand command, int distance) {}
 
-    /** Those whose title has every typed word, the best first; where two are alike, in their own order. */
+    /**
+     * Returns the commands whose title contains every typed word, best match first. Equal matches keep their original
+     * order.
+     */
     static List<PaletteCommand> find(List<PaletteCommand> commands, String typed) {
         List<String> words = List.of(folded(typed).split("\\s+"));
         return commands.stream()
@@ -25,7 +28,7 @@ final class PaletteSearch {
                 .toList();
     }
 
-    /** How far its title is from the words, or empty when it lacks one. */
+    /** Scores a title against the words, where a lower score is better. Returns empty if a word is missing. */
     private static Optional<Hit> hit(PaletteCommand command, List<String> words) {
         String text = folded(command.title());
         int sum = 0;

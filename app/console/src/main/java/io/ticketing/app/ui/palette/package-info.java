@@ -1,4 +1,4 @@
-/** The command palette: everything that can be done, found by typing. */
+/** The command palette, which finds any command by typing. */
 @NullMarked
 package io.ticketing.app.ui.palette;
 

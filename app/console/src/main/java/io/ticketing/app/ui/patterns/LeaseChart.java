@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Draws the holds of a pattern and its lease as bars on one scale. The part of a hold that lies past the lease has the alarm's colour. */
+/**
+ * Draws a pattern's hold times and its lease as bars on one scale. The part of a hold that exceeds the lease has the
+ * alarm color.
+ */
 final class LeaseChart {
     static final double HEIGHT_EMS = 11;
 

@@ -19,7 +19,10 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignK;
 
-/** Says of the selected pattern whether its lease fits, draws its holds against the lease, and leads to its keys. On the JavaFX thread. */
+/**
+ * Shows whether the selected pattern's lease fits, charts its hold times against the lease, and links to its keys. Use
+ * it only on the JavaFX thread.
+ */
 final class LeasePane extends HBox {
     private final Texts texts = Texts.beside(LeasePane.class);
     private final LeaseWords words = new LeaseWords();
@@ -52,7 +55,11 @@ final class LeasePane extends HBox {
         getChildren().addAll(said, chart);
     }
 
-    /** @param row empty if the pattern has no statistics in the chosen time */
+    /**
+     * Shows a pattern.
+     *
+     * @param row the pattern's statistics, or empty if it has none in the chosen time window
+     */
     void show(KeyPattern which, Optional<PatternFigures> row) {
         shown = row;
         pattern.setText(PatternColumns.ALL.name(which));

@@ -7,16 +7,16 @@ import io.ticketing.app.words.Texts;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Answers in a few sentences whether the lease of a pattern is long enough, or needlessly long. */
+/** Explains in a few sentences whether a pattern's lease is long enough or needlessly long. */
 final class LeaseWords {
     private final Texts texts = Texts.beside(LeaseWords.class);
 
-    /** Returns the answer itself, in one sentence. */
+    /** Returns the answer in one sentence. */
     String answer(PatternFigures row) {
         return texts.text("answer." + row.fit());
     }
 
-    /** Returns the evidence for the answer, and what to do. */
+    /** Returns the evidence for the answer, followed by advice. */
     String reasons(PatternFigures row) {
         List<String> sentences = new ArrayList<>();
         if (row.longestLease() > 0) {

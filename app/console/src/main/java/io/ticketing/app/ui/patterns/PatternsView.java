@@ -28,7 +28,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignI;
 
-/** Lists the key patterns, and says of each whether its lease is long enough, or needlessly long. */
+/** Lists the key patterns, and shows for each whether its lease is long enough or needlessly long. */
 public final class PatternsView extends BorderPane implements View {
     private final Texts texts = Texts.beside(PatternsView.class);
     private final PatternsViewModel model;
@@ -40,8 +40,10 @@ public final class PatternsView extends BorderPane implements View {
     private boolean isUpdating;
 
     /**
-     * @param showKeys leads to the keys of a pattern
-     * @param connect what the button of the empty view does
+     * Creates the view.
+     *
+     * @param showKeys shows the keys of a pattern
+     * @param connect the action of the button in the empty view
      */
     public PatternsView(PatternsViewModel model, WindowClocks clocks, Consumer<KeyPattern> showKeys, Runnable connect) {
         this.model = model;
@@ -93,19 +95,22 @@ public final class PatternsView extends BorderPane implements View {
         }
     }
 
-    /** Selects this pattern, and brings its row into sight. */
+    /** Selects the pattern and scrolls to its row. */
     public void show(KeyPattern pattern) {
         model.choose(Optional.of(pattern));
         tick(clocks.shownNanos());
         model.selected().ifPresent(table::scrollTo);
     }
 
-    /** Forgets which pattern was chosen. */
+    /** Clears the chosen pattern. */
     public void clear() {
         model.choose(Optional.empty());
     }
 
-    /** Passes the prefixes of the table of names on to the statistics; to be called at each tick, also while this view is hidden. */
+    /**
+     * Passes the prefixes from the table of names to the statistics. Call it on every tick, even while this view is
+     * hidden.
+     */
     public void followNames() {
         model.followNames();
     }
@@ -131,7 +136,7 @@ public final class PatternsView extends BorderPane implements View {
         pattern.ifPresent(which -> lease.show(which, row));
     }
 
-    /** A table moves its selection to a neighbour when rows change, which is not the user's choice. */
+    /** Runs a change and restores the selection. When rows change, a table would otherwise select a neighboring row. */
     private void keepingSelection(Runnable change) {
         isUpdating = true;
         change.run();

@@ -20,8 +20,8 @@ import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 
 /**
- * The patterns in their order, and which of them is selected. Rows are updated in place, and are not sorted again while somebody acts on
- * the table. On the JavaFX thread.
+ * Holds the sorted patterns and the selected one. Rows are updated in place, and are not sorted while the user
+ * interacts with the table. Use this class only on the JavaFX thread.
  */
 public final class PatternsViewModel {
     static final String FIRST_ORDER = "VERDICT";
@@ -38,14 +38,16 @@ public final class PatternsViewModel {
     private String column = FIRST_ORDER;
     private boolean ascending = true;
 
-    /** Creates an empty table. */
     public PatternsViewModel(Insights insights, Names names) {
         this.insights = insights;
         this.names = names;
         window.addListener((_, _, next) -> insights.query(query -> query.patternsOver(next)));
     }
 
-    /** Passes on the prefixes of the table of names if they have changed. Findings name patterns too, so this runs whatever view is open. */
+    /**
+     * Passes the prefixes from the table of names to the statistics if they have changed. Findings also refer to
+     * patterns, so this runs whichever view is open.
+     */
     public void followNames() {
         List<String> next = names.prefixes();
         if (!next.equals(prefixes)) {
@@ -62,7 +64,7 @@ public final class PatternsViewModel {
         return window;
     }
 
-    /** Chooses this pattern, or none. It stays chosen while it has no row, and is selected when it gets one. */
+    /** Chooses a pattern, or none. The pattern stays chosen while it has no row, and is selected when it gets one. */
     void choose(Optional<KeyPattern> pattern) {
         chosen = pattern;
     }
@@ -88,7 +90,7 @@ public final class PatternsViewModel {
         touch.note(paceNanos);
     }
 
-    /** Takes the newest statistics, if they are of the chosen window. */
+    /** Takes the newest statistics if they cover the chosen time window. */
     void tick(long paceNanos) {
         InsightSnapshot next = insights.newest();
         if (next.query().patternWindow() == window.get() && !next.patterns().equals(taken)) {

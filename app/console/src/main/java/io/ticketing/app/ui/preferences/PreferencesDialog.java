@@ -22,7 +22,10 @@ import javafx.scene.layout.GridPane;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
-/** Language, size, theme and motion, each with effect at once. On the JavaFX thread. */
+/**
+ * The dialog for language, size, theme and animations. Each change takes effect at once. Use it only on the JavaFX
+ * thread.
+ */
 public final class PreferencesDialog {
     private final Texts texts = Texts.beside(PreferencesDialog.class);
     private final Consumer<UnaryOperator<Settings>> changes;
@@ -33,10 +36,10 @@ public final class PreferencesDialog {
     }
 
     /**
-     * Opens one.
+     * Opens the dialog.
      *
-     * @param now what is chosen
-     * @param changes told each change, to be taken over at once
+     * @param now the current settings
+     * @param changes receives each change and must apply it at once
      */
     public static void show(@Nullable Window owner, Settings now, Consumer<UnaryOperator<Settings>> changes) {
         new PreferencesDialog(changes).open(owner, now);

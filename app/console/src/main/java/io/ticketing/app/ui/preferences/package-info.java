@@ -1,4 +1,4 @@
-/** How the console speaks and looks: language, size, theme and motion. */
+/** The preferences dialog for language, size, theme and animations. */
 @NullMarked
 package io.ticketing.app.ui.preferences;
 

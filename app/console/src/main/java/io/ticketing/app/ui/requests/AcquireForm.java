@@ -12,34 +12,34 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
-/** What was typed to acquire a key, and what it means. Immutable. */
+/** The immutable content of the acquire form. The strings are the text as typed, and the methods parse them. */
 public record AcquireForm(String key, String waitSeconds, String leaseSeconds, String owner) {
     private static final int MAX_SECONDS = 65_535;
 
-    /** What is wrong with the key, or empty. */
+    /** Returns what is wrong with the key, or empty if it is valid. */
     public Optional<KeyProblem> keyProblem() {
         return Key.problemOf(KeyText.ofField(key));
     }
 
-    /** The wait, or empty when it is none. */
+    /** Returns the wait in seconds, or empty if the text is invalid. */
     public OptionalInt waiting() {
         return DurationText.wholeInRange(waitSeconds, ChronoUnit.SECONDS, 0, MAX_SECONDS);
     }
 
-    /** The lease, or empty when it is none. */
+    /** Returns the lease in seconds, or empty if the text is invalid. */
     public OptionalInt leasing() {
         return DurationText.wholeInRange(leaseSeconds, ChronoUnit.SECONDS, 1, MAX_SECONDS);
     }
 
-    /** Whether the owner is blank, which leaves the choice to the console, or a number. */
+    /** Returns whether the owner is a number or is blank, in which case the console chooses one. */
     public boolean isOwnerRight() {
         return owner.isBlank() || UnsignedText.read(owner).isPresent();
     }
 
     /**
-     * What is wanted, or empty while something is wrong.
+     * Returns the request, or empty if a field is invalid.
      *
-     * @param owners chooses an owner where none was typed
+     * @param owners generates an owner if none was typed
      */
     public Optional<Intent> intent(LongSupplier owners) {
         if (keyProblem().isPresent() || waiting().isEmpty() || leasing().isEmpty() || !isOwnerRight()) {

@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
 import javafx.scene.control.Button;
 import javafx.scene.control.TextField;
 
-/** The form to acquire a key. */
+/** The form for acquiring a key. */
 final class AcquirePane extends RequestPane {
     private final TextField key = new TextField();
     private final TextField waitSeconds = new TextField("10");
@@ -36,7 +36,7 @@ final class AcquirePane extends RequestPane {
         return new AcquireForm(key.getText(), waitSeconds.getText(), leaseSeconds.getText(), owner.getText());
     }
 
-    /** Takes a key over, and puts the cursor where it goes on. */
+    /** Fills in the key, if one is given, and focuses the next field to fill in. */
     void prepare(Optional<Key> wanted) {
         wanted.ifPresent(known -> key.setText(KeyText.forField(known)));
         (wanted.isPresent() ? waitSeconds : key).requestFocus();

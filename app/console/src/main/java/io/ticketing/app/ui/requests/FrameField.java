@@ -11,14 +11,14 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * A field of a frame, for people: its bytes and what they mean. Source: {@code docs/wire.md}. What does not fit the layout
- * is one field of its own, "rest", and nothing is left out.
+ * One field of a frame, with its bytes and their meaning, as {@code docs/wire.md} specifies. Bytes that do not fit the
+ * layout form a final field called "rest", so that no byte is omitted.
  *
- * @param bytes nobody changes them
+ * @param bytes the field's bytes, which must not be modified
  */
 @SuppressWarnings("ArrayRecordComponent")
 record FrameField(Field name, byte[] bytes) {
-    /** The frame in its fields, in order. */
+    /** Splits a frame into its fields, in order. */
     static List<FrameField> of(Frame frame) {
         return cut(frame.bytes(), FrameLayout.of(frame.wire(), frame.sent(), frame.bytes()));
     }
@@ -41,12 +41,13 @@ record FrameField(Field name, byte[] bytes) {
         return List.copyOf(fields);
     }
 
-    /** The bytes in hex. */
     String hex() {
         return Formats.hex(bytes);
     }
 
-    /** What the bytes mean: an unsigned number, a letter or a key; empty where they mean nothing but themselves. */
+    /**
+     * Decodes the bytes as an unsigned number, a letter or a key. Returns an empty string for a field without a value.
+     */
     String value() {
         return switch (name) {
             case LF, REST -> "";

@@ -16,11 +16,11 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/** The bytes of one frame, field by field, each with its name and what it means. */
+/** Shows the bytes of one frame field by field, each with its name and decoded value. */
 public final class FrameLine extends HBox {
-    /** Paddings, gaps and a scroll bar. */
+    /** The width taken by padding, gaps and a scroll bar. */
     private static final double BESIDE_BOTH = 44;
-    /** Two digits and a space. */
+    /** The width of one byte, which is two digits and a space. */
     private static final double BYTE_EMS = 1.85;
 
     private static final String UNTOLD = "·· ·· ·· ·· ·· ·· ·· ··";
@@ -28,7 +28,7 @@ public final class FrameLine extends HBox {
     private final Texts texts = Texts.beside(FrameLine.class);
     private final Set<Field> untold;
 
-    /** A frame of which all is known; {@code width} is that of the place it stands in. */
+    /** Shows a frame whose fields are all known. {@code width} is the width of the container. */
     public FrameLine(Frame frame, ObservableDoubleValue width) {
         this(frame, width, Set.of());
     }
@@ -39,10 +39,10 @@ public final class FrameLine extends HBox {
         Label direction = Labels.of(texts.text(frame.sent() ? "bytes.sent" : "bytes.received"), "hint");
         Ems.minWidth(direction, 76);
         FlowPane fields = new FlowPane(12, 4);
-        // By itself it is at least as wide as its widest field would like to be.
+        // By default, the pane would be at least as wide as the preferred width of its widest field.
         fields.setMinWidth(0);
         FrameField.of(frame).forEach(field -> fields.getChildren().add(cell(field, fields)));
-        // Told how wide it may be, or it takes the height of a narrower one.
+        // Give the pane its available width, or it computes its height for a narrower one.
         fields.prefWrapLengthProperty()
                 .bind(Bindings.createDoubleBinding(
                         () -> Math.max(120, width.get() - direction.getWidth() - BESIDE_BOTH),
@@ -51,7 +51,7 @@ public final class FrameLine extends HBox {
         getChildren().addAll(direction, fields);
     }
 
-    /** A frame whose request id nobody told. */
+    /** Shows a frame whose request id is unknown. */
     public static FrameLine withoutRequestId(Frame frame, ObservableDoubleValue width) {
         return new FrameLine(frame, width, Set.of(Field.REQUEST_ID));
     }
@@ -59,7 +59,7 @@ public final class FrameLine extends HBox {
     private Node cell(FrameField field, FlowPane place) {
         boolean told = !untold.contains(field.name());
         Label hex = Labels.of("", "hex");
-        // A place that flows gives no label the height for a second line unless its text has one.
+        // Insert the line breaks here, because a FlowPane does not give a label the height for text that wraps.
         hex.textProperty()
                 .bind(Bindings.createStringBinding(
                         () -> inLines(told ? field.hex() : UNTOLD, (int)
@@ -75,7 +75,7 @@ public final class FrameLine extends HBox {
         return cell;
     }
 
-    /** Bytes in lines of so many, or of four where there is not even room for those. */
+    /** Breaks hex text into lines of the given number of bytes, but of at least four. */
     static String inLines(String hex, int bytes) {
         int letters = 3 * Math.max(4, bytes);
         return IntStream.iterate(0, from -> from < hex.length(), from -> from + letters)

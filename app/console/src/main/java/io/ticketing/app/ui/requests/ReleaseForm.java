@@ -8,20 +8,20 @@ import io.ticketing.protocol.KeyText;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** What was typed to release a key, and what it means. Immutable. */
+/** The immutable content of the release form. The strings are the text as typed, and the methods parse them. */
 public record ReleaseForm(String key, String token) {
-    /** What is wrong with the key, or empty. */
+    /** Returns what is wrong with the key, or empty if it is valid. */
     public Optional<KeyProblem> keyProblem() {
         return Key.problemOf(KeyText.ofField(key));
     }
 
-    /** The token, or empty when it is none. */
+    /** Returns the token, or empty if the text is not a valid token. */
     public OptionalLong fencingToken() {
         OptionalLong number = UnsignedText.read(token);
         return number.isPresent() && number.getAsLong() == 0 ? OptionalLong.empty() : number;
     }
 
-    /** What is wanted, or empty while something is wrong. */
+    /** Returns the request, or empty if a field is invalid. */
     public Optional<Intent.Release> intent() {
         return keyProblem().isPresent() || fencingToken().isEmpty()
                 ? Optional.empty()

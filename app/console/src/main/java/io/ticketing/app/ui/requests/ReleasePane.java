@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import javafx.scene.control.Button;
 import javafx.scene.control.TextField;
 
-/** The form to release a key. */
+/** The form for releasing a key. */
 final class ReleasePane extends RequestPane {
     private final TextField key = new TextField();
     private final TextField token = new TextField();

@@ -16,7 +16,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/** One request: what was asked, where it stands, its outcome in words, and its bytes by field. */
+/** Shows one request: its parameters, its status or outcome, and its bytes field by field. */
 final class RequestCard extends VBox {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
@@ -104,14 +104,17 @@ final class RequestCard extends VBox {
         return Labels.of(texts.text("bytes.none"), "hint");
     }
 
-    /** Lets times move. */
+    /** Updates the elapsed time and the remaining lease. */
     void tick(long nowNanos) {
         long end = entry.isRunning() ? nowNanos : entry.endedNanos();
         elapsed.setText(Formats.duration(end - entry.startedNanos()));
         lease.setText(isHeld() ? leaseWords(nowNanos) : "");
     }
 
-    /** Counted from the reply, so it is later than the server's, and only a guess: the keys table has the server's own. */
+    /**
+     * Formats the remaining lease. This is an estimate that counts from the reply, so it ends later than the server's
+     * lease, which the key table shows.
+     */
     private String leaseWords(long nowNanos) {
         long leftNanos = entry.endedNanos() + entry.leaseSeconds() * NANOS_PER_SECOND - nowNanos;
         return leftNanos > 0

@@ -5,7 +5,7 @@ import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.table.Columns;
 
-/** The operator's requests, as they are exported. */
+/** The columns for exporting the operator's requests. */
 final class RequestColumns extends Columns<RequestEntry> {
 
     RequestColumns() {

@@ -20,7 +20,10 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** What the forms of this view have in common: fields that are checked as one types, the first reason, and a button. */
+/**
+ * The base class of the request forms. It provides fields that are validated as the user types, a label for the first
+ * problem, and a button.
+ */
 abstract class RequestPane extends VBox {
     final Texts texts = Texts.beside(RequestPane.class);
     private final FieldChecks checks = new FieldChecks();
@@ -46,7 +49,7 @@ abstract class RequestPane extends VBox {
         checks.check(field, problem);
     }
 
-    /** Adds the button, which is off while something is wrong or missing. */
+    /** Adds the button, which is disabled while a field is invalid or missing. */
     final void finish(Button send, BooleanSupplier isOff, TextField key) {
         getChildren().add(send);
         Runnable look = () -> {
@@ -58,7 +61,7 @@ abstract class RequestPane extends VBox {
         look.run();
     }
 
-    /** The first reason, or while there is none the size of the key. */
+    /** Shows the first problem or, if there is none, the size of the key. */
     private void say(TextField key) {
         Optional<String> first =
                 problems.stream().map(Supplier::get).flatMap(Optional::stream).findFirst();
@@ -69,7 +72,7 @@ abstract class RequestPane extends VBox {
         reason.getStyleClass().setAll("label", first.isPresent() ? "problem" : "hint");
     }
 
-    /** An empty key is not yet wrong. */
+    /** Returns the message for a key's problem. An empty field does not count as an error. */
     final Optional<String> keyProblem(TextField key, Optional<KeyProblem> problem) {
         return key.getText().isEmpty() ? Optional.empty() : problem.map(found -> Texts.said(found.problem()));
     }

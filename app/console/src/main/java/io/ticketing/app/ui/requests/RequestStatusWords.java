@@ -9,18 +9,18 @@ import io.ticketing.app.words.Texts;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What became of a request, in words. */
+/** Formats the status of a request. */
 public final class RequestStatusWords {
     private final Texts texts = Texts.beside(RequestStatusWords.class);
 
     private final Names names;
 
-    /** Which call holders by these names. */
+    /** Creates a formatter that uses the given names for holders. */
     public RequestStatusWords(Names names) {
         this.names = names;
     }
 
-    /** A sentence without its full stop; for a batch, several whole sentences. */
+    /** Returns a sentence without a final period or, for a batch, several complete sentences. */
     public String of(RequestStatus status) {
         return switch (status) {
             case RequestStatus.Running _ -> texts.text("status.running");
@@ -64,12 +64,12 @@ public final class RequestStatusWords {
         }
     }
 
-    /** The outcome of one release of a batch, which says nothing about the next holder. */
+    /** Formats the outcome of one release in a batch, without mentioning the next holder. */
     public String briefly(RequestStatus status) {
         return status instanceof RequestStatus.Released ? texts.text("status.released.briefly") : of(status);
     }
 
-    /** The key of the request, and for a batch how many more locks it is about. */
+    /** Returns the request's key and, for a batch, the number of further locks. */
     public String subjectOf(RequestEntry entry) {
         int others = entry.parts().size() - 1;
         String key = names.key(entry.key());
@@ -89,7 +89,7 @@ public final class RequestStatusWords {
         };
     }
 
-    /** The style class of how it ended. */
+    /** Returns the style class for a status. */
     public String styleOf(RequestStatus status) {
         return switch (status) {
             case RequestStatus.Granted _, RequestStatus.Released _ -> "status-good";

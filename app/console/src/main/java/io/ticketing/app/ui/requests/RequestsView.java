@@ -30,7 +30,10 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
-/** Acquire and release by hand: the forms, and each request with its state, its reply in words and its bytes. */
+/**
+ * Lets the operator acquire and release keys by hand. It shows the forms, and each request with its status, reply and
+ * bytes.
+ */
 public final class RequestsView extends BorderPane implements View {
     private final Texts texts = Texts.beside(RequestsView.class);
     private final Consumer<Intent> intents;
@@ -45,9 +48,10 @@ public final class RequestsView extends BorderPane implements View {
     private Consumer<Intent.Release> typedReleases;
 
     /**
-     * A view whose wishes go to {@code intents}.
+     * Creates the view.
      *
-     * @param owners chooses the owner of an acquire where none is typed
+     * @param intents receives the operator's requests
+     * @param owners generates the owner of an acquire if none is typed
      */
     public RequestsView(Consumer<Intent> intents, Names names, LongSupplier owners) {
         this.names = names;
@@ -82,20 +86,22 @@ public final class RequestsView extends BorderPane implements View {
         return pane;
     }
 
-    /** Hands typed releases to this, which asks the operator first if the lock is somebody else's. */
+    /**
+     * Routes typed releases through the given guard, which asks for confirmation if the lock belongs to another client.
+     */
     public void releaseThrough(Consumer<Intent.Release> guard) {
         typedReleases = guard;
     }
 
-    /** Empties the keys and the token that were typed. */
+    /** Clears the typed keys and the typed token. */
     public void clearForms() {
         acquire.clear();
         release.clear();
     }
 
-    /** Fills the form with a key, and puts the cursor where it goes on. */
+    /** Fills the acquire form with a key, if one is given, and focuses the next field to fill in. */
     public void prepareAcquire(Optional<Key> key) {
-        // When it is shown for the first time, the form joins the scene only with the skin of what scrolls it.
+        // On first display, the form joins the scene only once its scroll pane has a skin, which this call creates.
         applyCss();
         acquire.prepare(key);
     }
@@ -106,7 +112,7 @@ public final class RequestsView extends BorderPane implements View {
                 .sheet(shown.stream().flatMap(entry -> entry.parts().stream()).toList(), now.get())));
     }
 
-    @SuppressWarnings("ReferenceEquality") // An unchanged value is the same object, and a large one.
+    @SuppressWarnings("ReferenceEquality") // The list is large, and is the same object while unchanged.
     @Override
     public void accept(Frame frame) {
         if (frame.state().requests() == shown) {

@@ -1,4 +1,4 @@
-/** Acquire and release by hand, each request with its status. */
+/** The forms for acquiring and releasing keys by hand, and the list of requests with their status. */
 @NullMarked
 package io.ticketing.app.ui.requests;
 

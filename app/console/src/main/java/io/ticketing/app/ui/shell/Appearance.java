@@ -18,8 +18,8 @@ import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the window's look as the settings ask for it and, where they leave it to the system, as the system has it at the
- * moment. On the JavaFX thread.
+ * Keeps the window's theme and size in sync with the settings, or with the operating system where the settings defer to
+ * it. Use this class only on the JavaFX thread.
  */
 final class Appearance {
     private final SettingsKeeper settings;
@@ -28,20 +28,24 @@ final class Appearance {
     private @Nullable Scene scene;
     private int percent = Comfort.USUAL_PERCENT;
 
-    /** @param resized told by how much everything has grown */
+    /**
+     * Creates the appearance of one window.
+     *
+     * @param resized receives the factor by which the size has changed
+     */
     Appearance(SettingsKeeper settings, DoubleConsumer resized) {
         this.settings = settings;
         this.resized = resized;
         SystemLook.colours().addListener(new WeakInvalidationListener(systemChanged));
     }
 
-    /** Looks after this scene from now on. */
+    /** Styles the given scene and keeps it up to date. */
     void dress(Scene next) {
         scene = next;
         refresh();
     }
 
-    /** Looks at the settings again, and has other windows do so. */
+    /** Applies the current settings to all console windows. */
     void refresh() {
         dressAgain();
         for (Window window : List.copyOf(Window.getWindows())) {
@@ -52,7 +56,7 @@ final class Appearance {
         }
     }
 
-    /** Looks at the settings again, for this window alone. */
+    /** Applies the current settings to this window only. */
     void dressAgain() {
         Scene dressed = scene;
         if (dressed == null) {
@@ -68,7 +72,7 @@ final class Appearance {
         }
     }
 
-    /** A dialog has the rules of its owner as they were when it opened. */
+    /** Updates a dialog's stylesheets, which are a copy of its owner's from when it opened. */
     private static void redress(Window window, ObservableList<String> rules) {
         Parent root = window.getScene() == null ? null : window.getScene().getRoot();
         if (root instanceof DialogPane pane) {
@@ -82,12 +86,12 @@ final class Appearance {
         refresh();
     }
 
-    /** To the other of the two looks, whoever chose the one that is shown. */
+    /** Switches between the light and the dark theme, even if the system chose the current one. */
     void switchTheme() {
         choose(Theming.isDark(settings.now().theme()) ? Theme.LIGHT : Theme.DARK);
     }
 
-    /** A step larger or smaller. */
+    /** Makes everything one step larger (1) or smaller (-1). */
     void step(int direction) {
         int at = Comfort.PERCENTS.indexOf(settings.now().comfort().percent());
         resize(Comfort.PERCENTS.get(Math.clamp((long) at + direction, 0, Comfort.PERCENTS.size() - 1)));
@@ -98,7 +102,7 @@ final class Appearance {
         refresh();
     }
 
-    /** Whether nothing may move by itself. */
+    /** Returns whether animations are turned off. */
     boolean isStill() {
         return switch (settings.now().comfort().motion()) {
             case FULL -> false;

@@ -7,11 +7,11 @@ import javafx.scene.Node;
 import javafx.scene.control.TableColumnBase;
 import javafx.scene.control.TableView;
 
-/** Columns have no rules of style, so their widths follow the size of the text here. */
+/** Scales table columns with the text size, because CSS cannot set their widths. */
 final class ColumnSizes {
     private ColumnSizes() {}
 
-    /** Makes the columns of every table under this node this many times as wide. */
+    /** Multiplies the column widths of every table under the node by the ratio. */
     static void multiply(Node root, double ratio) {
         SceneWalk.over(root, node -> {
             if (node instanceof TableView<?> table) {

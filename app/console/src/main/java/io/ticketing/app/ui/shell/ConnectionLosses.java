@@ -17,8 +17,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Which losses are worth a notice: one that lasts, once until it is over, however often connecting again fails meanwhile. That no
- * node is seen is one loss, not one for each. So a machine that slept, or changed its network, says little or nothing.
+ * Decides which connection losses deserve a notice. A loss is reported once it has lasted for a second, and only once,
+ * however often reconnecting fails. Losing all nodes counts as one loss, so a machine that slept or changed its network
+ * causes few notices or none.
  */
 final class ConnectionLosses {
     static final long LASTING_NANOS = 1_000_000_000L;
@@ -28,21 +29,21 @@ final class ConnectionLosses {
     private Optional<Target> target = Optional.empty();
     private boolean isMajorityLost;
 
-    /** What is not as it should be. */
+    /** A problem with the connection that may be reported. */
     sealed interface Loss {
-        /** Nothing comes from the server, or from any node. */
+        /** No data arrives from the server, or from any node of the cluster. */
         record LinkLost(Problem reason) implements Loss {}
 
-        /** Nodes are seen, and none of them leads. */
+        /** Some nodes are observed, but none of them is the leader. */
         record NoLeader(MissingLeader why) implements Loss {}
 
-        /** A node is not seen any more, while others are. */
+        /** One node is no longer observed, while others are. */
         record NodeLost(String name, Problem reason) implements Loss {}
     }
 
     private record Open(Loss loss, long sinceNanos, boolean isTold) {}
 
-    /** Takes the state as it is now. */
+    /** Updates the open losses from the current state. */
     void look(ConsoleState state, long nowNanos) {
         if (!state.target().equals(target)) {
             target = state.target();
@@ -54,7 +55,7 @@ final class ConnectionLosses {
         lookAtNodes(state.nodes(), nowNanos);
     }
 
-    /** While an attempt is under way the loss is neither new nor over. */
+    /** Updates the losses of the link. A connection attempt in progress neither starts nor ends a loss. */
     private void lookAtLink(ConsoleState state, long nowNanos) {
         switch (state.link()) {
             case Link.Live _ -> {
@@ -66,7 +67,7 @@ final class ConnectionLosses {
                 open.remove(Loss.NoLeader.class);
                 note(Loss.LinkLost.class, new Loss.LinkLost(lost.reason()), nowNanos);
             }
-            // While the first leader is looked for there is nothing to say.
+            // Report nothing while the console is still looking for the first leader.
             case Link.NoLeader _
             when state.nodes().leadership().slot() != NodeState.NO_SLOT -> {
                 open.remove(Loss.LinkLost.class);
@@ -76,7 +77,9 @@ final class ConnectionLosses {
         }
     }
 
-    /** A lost majority is told even if something milder was told before, but only once. */
+    /**
+     * Records that there is no leader. A lost majority is reported once, even if a milder reason was already reported.
+     */
     private void noteNoLeader(Loss.NoLeader loss, long nowNanos) {
         if (loss.why() instanceof MissingLeader.NoMajority && !isMajorityLost) {
             isMajorityLost = true;
@@ -106,7 +109,7 @@ final class ConnectionLosses {
                 (known, _) -> new Open(loss, known.sinceNanos(), known.isTold()));
     }
 
-    /** What has lasted by now and was not told yet. */
+    /** Returns the losses that have lasted long enough and have not been reported, and marks them as reported. */
     List<Loss> due(long nowNanos) {
         Predicate<Open> isDue = one -> !one.isTold() && nowNanos - one.sinceNanos() >= LASTING_NANOS;
         List<Loss> due = open.values().stream().filter(isDue).map(Open::loss).toList();

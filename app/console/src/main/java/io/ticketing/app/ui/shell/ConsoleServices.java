@@ -24,21 +24,21 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * What a window of the console is given to work with.
+ * The dependencies of a console window.
  *
- * @param servers the saved servers, and the way to a connection
- * @param names who is behind the keys and addresses of what is shown
- * @param documents the folder for what is saved without asking where
- * @param intents carries out what an operator wants
+ * @param servers manages the saved servers and connects to them
+ * @param names the services behind the displayed keys and addresses
+ * @param documents the directory for files that are saved without asking for a location
+ * @param intents executes the operator's intents
  * @param worker filters and sorts the keys
- * @param fx brings a worker's result back to the JavaFX thread
- * @param owners chooses owners of acquires
+ * @param fx runs tasks on the JavaFX thread
+ * @param owners generates the owners of acquire requests
  * @param drill the model of drills
- * @param insights what follows from the events
- * @param alarms which figures are too high
- * @param audit what operators did here
- * @param archive what is kept of events on disk
- * @param recordings the way to recordings, or the recording that the window shows
+ * @param insights the statistics and findings derived from the events
+ * @param alarms the alarms for exceeded thresholds
+ * @param audit the log of what operators did
+ * @param archive the events stored on disk
+ * @param recordings access to recordings, or the recording that the window shows
  */
 public record ConsoleServices(
         SettingsKeeper settings,
@@ -56,7 +56,10 @@ public record ConsoleServices(
         AuditFile audit,
         Archive archive,
         RecordingsPart recordings) {
-    /** The same, whose requests go to the server that is shown when they are made, and to no other. */
+    /**
+     * Returns a copy that binds each request to the server that is displayed when the request is made, so that it can
+     * never go to another server.
+     */
     ConsoleServices asking(Supplier<Optional<Target>> shown) {
         return new ConsoleServices(
                 settings,
@@ -77,8 +80,9 @@ public record ConsoleServices(
     }
 
     /**
-     * Writes the last hour, or the recording that is shown, in the background and in place of a file that is there. From any thread. Where it fails, as
-     * with a server that keeps no past, {@code Problem.from} says why.
+     * Saves the last hour, or the displayed recording, in the background, and overwrites an existing file. Any thread
+     * may call it. If it fails, for example because the server keeps no history, {@code Problem.from} extracts the
+     * reason.
      */
     CompletableFuture<Void> saveLastHour(Path file) {
         return switch (recordings) {
@@ -90,16 +94,16 @@ public record ConsoleServices(
         };
     }
 
-    /** Turns to a sandbox or to no server; a connection that was on its way is given up. */
+    /** Cancels any connection attempt in progress, and then starts a sandbox or disconnects, as the intent says. */
     void switchServer(Intent intent) {
         servers.cancel();
         intents.accept(intent);
     }
 
-    /** The moment that is shown. */
+    /** Returns the displayed time. */
     Instants now() {
         long nanos = clocks.shownNanos();
-        // Both of one reading: a replay jumps, and its wall clock follows only at the next tick.
+        // Derive both from one reading, because after a replay jumps, its wall clock catches up only at the next tick.
         return new Instants(
                 nanos,
                 recordings instanceof RecordingsPart.OfPast past
@@ -107,7 +111,7 @@ public record ConsoleServices(
                         : recordings.wall().millis());
     }
 
-    /** Whether a recording is shown, about which nothing can be done. */
+    /** Returns whether the window shows a recording or history, where no actions are possible. */
     boolean isPast() {
         return recordings.isPast();
     }

@@ -30,7 +30,7 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
-/** The content of the console's window: puts its parts together and brings each frame and tick to them. */
+/** The root of the console's window. It assembles the window's parts and forwards each frame and tick to them. */
 public final class ConsoleWindow extends BorderPane {
     private final Texts texts = Texts.beside(ConsoleWindow.class);
     private final ConsoleServices services;
@@ -52,7 +52,7 @@ public final class ConsoleWindow extends BorderPane {
     private final PaletteCommands commands;
     private ConsoleState state = ConsoleState.EMPTY;
 
-    /** The window's content, which knows of no server until the first frame. */
+    /** Creates the window's content, which has no server until the first frame arrives. */
     public ConsoleWindow(ConsoleServices given) {
         Theming.applyBase(given.settings().now().theme());
         this.services = given.asking(() -> state.target());
@@ -84,7 +84,7 @@ public final class ConsoleWindow extends BorderPane {
                 services.isPast());
         this.keysRoom = new KeysPage(services, navigation, actions, layouts);
         this.dialogs = dialogs();
-        // A shared folder may hang, and must not hold up the worker.
+        // The names file gets its own thread, because a shared directory may hang and must not block the worker.
         this.names = new NamesViewModel(
                 services.settings(),
                 services.names(),
@@ -153,7 +153,7 @@ public final class ConsoleWindow extends BorderPane {
         Palette.show(window(), commands::offer, commands::offerKeys);
     }
 
-    /** On the scene, which also hears keys while nothing has the focus. */
+    /** Installs the shortcuts on the scene, which receives key events even while no node has the focus. */
     private void hearKeys() {
         Keyboard keyboard = new Keyboard(navigation, keysRoom, dialogs, this::openPalette, topBar.replay());
         sceneProperty().addListener((_, _, scene) -> {
@@ -169,7 +169,7 @@ public final class ConsoleWindow extends BorderPane {
         return scene == null ? null : scene.getWindow();
     }
 
-    /** Shows what happened since the last frame. */
+    /** Shows the changes since the last frame. */
     public void accept(Frame frame) {
         if (state.target().isPresent()
                 && !state.target()
@@ -194,7 +194,7 @@ public final class ConsoleWindow extends BorderPane {
         }
     }
 
-    /** Lets times move. */
+    /** Updates everything that depends on the time. */
     public void tick(long nowNanos) {
         topBar.tick(state, nowNanos);
         footer.tick(state, nowNanos);
@@ -206,83 +206,82 @@ public final class ConsoleWindow extends BorderPane {
         names.tick(services.clocks().paceNanos());
     }
 
-    /** Says something once, at the bottom left. */
+    /** Shows a notice at the bottom left. Repeated notices are suppressed. */
     public void say(String notice) {
         notices.say(texts.text("notice.settings", notice));
     }
 
-    /** Tells of an error that nobody expected, with its details to copy; the console goes on. */
+    /** Shows a notice about an unexpected error, with a button that copies the details. The console keeps running. */
     public void sayError(String line, String details) {
         notices.sayError(texts.text("notice.error", line), details);
     }
 
-    /** Goes on in this language; whatever is selected, typed or filtered stays. On the JavaFX thread. */
+    /** Switches the language, and keeps selections, typed text and filters. Call it on the JavaFX thread. */
     public void speak(Language language) {
         languages.speak(language);
     }
 
-    /** Puts all into the language that was just chosen. */
+    /** Translates the whole window into the current language. */
     void sayAgain() {
         Retranslation.of(this);
         views.sayAgain();
         accept(Frame.again(state));
     }
 
-    /** Takes the look on that was chosen in another window. */
+    /** Applies the theme and size that were chosen in another window. */
     void dressAgain() {
         appearance.dressAgain();
     }
 
-    /** Gives the window its place; before it is shown. */
+    /** Restores the window's saved position and size. Call it before the stage is shown. */
     public void placeIn(Stage stage) {
         WindowPlace.show(stage, layouts.now());
         layouts.add(new LayoutPerServer.Part(
                 layout -> WindowPlace.note(stage, layout), layout -> WindowPlace.show(stage, layout)));
     }
 
-    /** The window is shown: notices have a place from now on. */
+    /** Sets the window over which notices appear. Call it once that window is shown. */
     public void shownIn(Window window) {
         notices.owner(window);
     }
 
-    /** The desktop shows notices, too. */
+    /** Enables desktop notifications. */
     public void tellOutside(DesktopNotices desktop) {
         notices.outside(desktop);
     }
 
-    /** Writes down how everything is arranged; while the window still is where it is. */
+    /** Saves the current layout. Call it while the window is still on the screen. */
     public void saveLayout() {
         layouts.note();
     }
 
-    /** Closes what stands open over the window, so that it can end. */
+    /** Closes an open force-release dialog, so that the window can close. */
     public void closeDialogs() {
         actions.closeDialog();
     }
 
-    /** Opens the view of this id, as {@link FeatureMaker} or {@link FormerViews} has it. */
+    /** Opens the view with the given id, as defined in {@link FeatureMaker} or {@link FormerViews}. */
     public void open(String featureId) {
         views.open(featureId);
     }
 
-    /** Selects this key, among the keys. */
+    /** Opens the Keys view and selects the given key. */
     public void show(Key key) {
         navigation.lead(new Subject.OfKey(key));
     }
 
-    /** Opens the view that is open in the other window, if there is one here, and selects the same key. */
+    /** Opens the view that is open in the other window, if this window has it, and selects the same key. */
     public void lookLike(ConsoleWindow other) {
         keys().selectedKeyProperty().set(other.keys().selectedKeyProperty().get());
         open(other.views.openId());
     }
 
-    /** Takes on the look and language that were chosen while it was off the screen. */
+    /** Applies the theme and the language that were chosen while this window was hidden. */
     public void shownAgain() {
         dressAgain();
         sayAgain();
     }
 
-    /** The model of the keys table. */
     public KeysViewModel keys() {
         return navigation.keys();
     }

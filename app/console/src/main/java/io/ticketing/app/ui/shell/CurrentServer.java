@@ -6,8 +6,8 @@ import io.ticketing.app.ui.connect.PromptWords;
 import java.util.Optional;
 
 /**
- * The server that a window is connected to, and what changes with it: how the window is arranged, its colour, and which view
- * is wanted next. On the JavaFX thread.
+ * Tracks the server that a window is connected to, and updates what depends on it: the layout, the profile's color and
+ * the view to open next. Use this class only on the JavaFX thread.
  */
 final class CurrentServer {
     private final LayoutPerServer layouts;
@@ -23,7 +23,7 @@ final class CurrentServer {
         this.notices = notices;
     }
 
-    /** Keeps up with what is saved of servers, and with what comes of connecting to one. */
+    /** Listens for changes to the saved servers and for prompts from connection attempts. */
     void follow(ConnectViewModel servers) {
         servers.promptProperty().addListener((_, _, now) -> tell(now));
         servers.profilesProperty().addListener(_ -> paint());
@@ -41,7 +41,9 @@ final class CurrentServer {
         topBar.paint(layouts.profile());
     }
 
-    /** Returns whether this one was chosen just now, also when it is the same server once more. */
+    /**
+     * Switches to the given target. Returns whether it was newly chosen, which includes choosing the same server again.
+     */
     @SuppressWarnings("ReferenceEquality")
     boolean moveTo(Optional<Target> next) {
         boolean isChosenNow = next.isPresent() && next.get() != target.orElse(null);
@@ -53,7 +55,7 @@ final class CurrentServer {
         return isChosenNow;
     }
 
-    /** Whoever waited where one connects goes on to the overview. */
+    /** Opens the overview if the Connect view or the start page is open. */
     void enter() {
         if (views.isOpen(Views.CONNECT) || views.isOpen(Views.START)) {
             views.open(Views.OVERVIEW);

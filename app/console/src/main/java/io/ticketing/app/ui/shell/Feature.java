@@ -12,13 +12,13 @@ import javafx.scene.Node;
 import org.kordamp.ikonli.Ikon;
 
 /**
- * A view that the rail leads to.
+ * A view that the navigation bar can open.
  *
- * @param id names the view for the rail, the shortcuts and the tests
- * @param title on the rail
- * @param accept shows what happened since the last frame, also while the view is hidden
- * @param tick lets times move and takes what is new, only while the view is shown and when something of it is exported
- * @param exports what can be exported of it, first what it shows
+ * @param id identifies the view for the navigation bar, the shortcuts and the tests
+ * @param title the label in the navigation bar
+ * @param accept takes the changes since the last frame, even while the view is hidden
+ * @param tick updates times and picks up new data; it is called only while the view is shown, and before an export
+ * @param exports supplies what the view can export, starting with what it shows
  */
 public record Feature(
         String id,
@@ -28,7 +28,7 @@ public record Feature(
         Consumer<Frame> accept,
         LongConsumer tick,
         Supplier<List<Exportable>> exports) {
-    /** What can be exported; a hidden view takes what is new just before, since it does not by itself. */
+    /** Returns the exports. Each one refreshes the view first, because a hidden view is not kept up to date. */
     Stream<Exportable> exportsAt(LongSupplier nanoTime) {
         return exports.get().stream().map(one -> one.after(() -> tick.accept(nanoTime.getAsLong())));
     }

@@ -44,7 +44,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignV;
 
-/** Makes the views that the rail leads to, with what each can export. */
+/** Creates the window's views, each with its exports. */
 final class FeatureMaker {
     private final Texts texts = Texts.beside(FeatureMaker.class);
     private final ConsoleServices services;
@@ -62,7 +62,10 @@ final class FeatureMaker {
         this.dialogs = dialogs;
     }
 
-    /** All that have something to show, in the order of the rail; a view that has nothing is not made. Called once. */
+    /**
+     * Creates the views in the order of the navigation bar, omitting those that this kind of window has no use for.
+     * Call it once.
+     */
     List<Feature> make(OverviewViewModel overview, NamesViewModel names, Runnable beginTour, Consumer<String> say) {
         Runnable connect = navigation.views()::openConnect;
 

@@ -8,7 +8,7 @@ import io.ticketing.app.ui.overview.OverviewViewModel;
 import io.ticketing.protocol.Key;
 import java.util.function.Predicate;
 
-/** Leads from a finding to the view or the dialog of its next step. On the JavaFX thread. */
+/** Navigates from a finding to the view or dialog for its next step. Use it only on the JavaFX thread. */
 record FindingRoutes(Navigation navigation, KeysPage keys, OverviewViewModel model, boolean isPast) {
     Destinations destinations(Runnable thresholds) {
         return new Destinations(

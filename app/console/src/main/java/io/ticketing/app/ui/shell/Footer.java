@@ -10,7 +10,7 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignE;
 
-/** What stands below every view: how much there is, the way to export it and, while somebody is on it, the tour. */
+/** The area below every view: the status bar with the export button and, while it is running, the tour. */
 final class Footer extends VBox {
     private final Texts texts = Texts.beside(Footer.class);
     private final ConsoleStatusBar status;

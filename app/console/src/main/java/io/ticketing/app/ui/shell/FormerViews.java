@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The views of release 0.1, whose names and digits go on leading to what they showed. */
+/** The views of release 0.1. Their names and Ctrl+digit shortcuts still open the same content. */
 final class FormerViews {
-    /** Each with the view that has taken it in. */
+    /** Maps each former view to the view that it was merged into. */
     private static final Map<String, String> SUCCESSORS = new TreeMap<>(Map.of(
             "alarms",
             "overview",
@@ -26,7 +26,7 @@ final class FormerViews {
             "rows",
             "learn"));
 
-    /** Ctrl+1 to Ctrl+9 count through those of these that a window has. */
+    /** Ctrl+1 to Ctrl+9 open these views in order, skipping any that the window does not have. */
     static final List<String> BY_DIGIT = List.of(
             "keys", "contention", "waitgraph", "timeline", "events", "requests", "nodes", "alarms", "rows", "compare");
 

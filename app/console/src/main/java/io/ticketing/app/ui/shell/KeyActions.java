@@ -30,8 +30,8 @@ import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
 /**
- * What can be done with the selected key. An action that is off says why; when the selected key vanishes its actions go
- * off, and never pass to a neighbour.
+ * The actions on the selected key. A disabled action shows the reason. If the selected key disappears, its actions are
+ * disabled and never apply to a neighboring key.
  */
 final class KeyActions {
     private final Texts texts = Texts.beside(KeyActions.class);
@@ -44,7 +44,7 @@ final class KeyActions {
     private final ReadOnlyStringWrapper forceOff = new ReadOnlyStringWrapper("");
     private final ReadOnlyStringWrapper clientOff = new ReadOnlyStringWrapper("");
     private final ReadOnlyStringWrapper acquireOff = new ReadOnlyStringWrapper("");
-    /** Whether a recording is shown: what is over cannot be changed. */
+    /** Whether the window shows a recording or history, where no action is possible. */
     private final boolean isPast;
 
     KeyActions(
@@ -66,7 +66,7 @@ final class KeyActions {
         refresh();
     }
 
-    /** Looks again what is possible, and brings an open dialog up to date. */
+    /** Recomputes which actions are enabled, and updates an open dialog. */
     void refresh() {
         Optional<KeyRow> row = selectedRow();
         String none = keys.selectedKeyProperty().get() == null ? texts.text("off.none") : "";
@@ -95,7 +95,10 @@ final class KeyActions {
         return state.get().link().isLive();
     }
 
-    /** Acquiring goes by nothing that is shown, so it is possible all the same. */
+    /**
+     * Returns why the key cannot be released, or an empty string. Acquiring does not depend on the displayed state, so
+     * these reasons do not apply to it.
+     */
     private String whyNotHeld(Optional<KeyRow> row) {
         if (!isLive()) {
             return texts.text("off.stale");
@@ -130,7 +133,7 @@ final class KeyActions {
         }
     }
 
-    /** A release that the operator typed goes out at once only if the lock is this console's own. */
+    /** Sends a typed release at once if the lock is this console's own, and otherwise asks for confirmation. */
     void releaseTyped(Intent.Release typed) {
         boolean willBeRefused = state.get().target().isEmpty() || whyNever().isPresent();
         if (willBeRefused || typed.isOursIn(state.get())) {
@@ -156,7 +159,7 @@ final class KeyActions {
         return keys.marked().countProperty().get() > 1;
     }
 
-    /** Selects the key and asks, unless another token holds it by now. */
+    /** Selects the key and asks whether to release it, unless another token holds it by now. */
     void forceReleaseOf(Key key, long seenToken) {
         keys.reveal(key);
         if (selectedRow()
@@ -167,7 +170,7 @@ final class KeyActions {
         }
     }
 
-    /** Asks whether to release exactly these keys, each with the token that it carries. */
+    /** Asks whether to release exactly these keys, each with the token in its given state. */
     void forceReleaseAll(List<ObservedKey> seen) {
         if (!isPast) {
             dialogs.askAboutAll(List.copyOf(seen).stream());
@@ -207,7 +210,7 @@ final class KeyActions {
         return item;
     }
 
-    /** For the palette. */
+    /** Returns the actions as commands for the palette. */
     List<PaletteCommand> commands() {
         return List.of(
                 command("action.acquire", "A", acquireOff, this::acquire),
@@ -220,7 +223,7 @@ final class KeyActions {
         return new PaletteCommand(texts.text(name), shortcut, off.get(), action);
     }
 
-    /** The button for a selection of several rows. */
+    /** Returns the force-release button for a multiple selection. */
     Node buttonForSeveral() {
         return forceButton("action-force-selected");
     }
@@ -241,7 +244,7 @@ final class KeyActions {
                 forceButton("action-force"));
     }
 
-    /** The hint hangs on the place of the button, since a disabled button shows none. */
+    /** Creates a button in a wrapper. The wrapper carries the tooltip, because a disabled button shows none. */
     private Node button(String name, Ikon icon, ReadOnlyStringWrapper off, Runnable action) {
         Button button = new Button(texts.text(name), Icons.of(icon));
         button.setId(name.replace('.', '-'));

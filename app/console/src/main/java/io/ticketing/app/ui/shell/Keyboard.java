@@ -11,10 +11,10 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 
 /**
- * Does what the {@link Shortcuts} and the single letters stand for. On the JavaFX thread.
+ * Handles the {@link Shortcuts} and the single-letter commands. Use it only on the JavaFX thread.
  *
- * @param openPalette opens the list of all commands
- * @param replay of the recording that is shown, if it is one
+ * @param openPalette opens the command palette
+ * @param replay the playback controls, if the window shows a recording
  */
 record Keyboard(
         Navigation navigation,
@@ -23,7 +23,8 @@ record Keyboard(
         Runnable openPalette,
         Optional<ReplayBar> replay) {
     void listenTo(Scene scene) {
-        // A key comes twice, pressed and typed. By the second time its command may have moved the focus into a field.
+        // A key causes a pressed event and then a typed event. By the second, its command may have moved the focus into
+        // a text field, so the typed event must be consumed too.
         AtomicBoolean wasCommand = new AtomicBoolean();
         scene.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
             wasCommand.set(shortcut(event) || (isFreeLetter(event) && letter(event)));
@@ -38,7 +39,9 @@ record Keyboard(
         });
     }
 
-    /** Letters are for whoever types, where something can be typed. */
+    /**
+     * Returns whether a key may be a single-letter command, which it is not in a text field or with Ctrl, Alt or Meta.
+     */
     private static boolean isFreeLetter(KeyEvent event) {
         return !(event.getTarget() instanceof TextInputControl
                 || event.isControlDown()
@@ -91,7 +94,10 @@ record Keyboard(
         return false;
     }
 
-    /** Letters act on the selected key while it is shown; Space is also what presses a button. */
+    /**
+     * Handles a single-letter command. Letters act on the selected key while the Keys view is open. Space does so only
+     * while the table has the focus, because it also presses buttons.
+     */
     private boolean letter(KeyEvent event) {
         if ("?".equals(event.getText())) {
             dialogs.openShortcuts();

@@ -22,9 +22,12 @@ import java.util.function.Supplier;
 import javafx.geometry.Orientation;
 import javafx.scene.Node;
 
-/** The table of keys, with the events below it and the details of the selected key beside it. On the JavaFX thread. */
+/**
+ * The Keys view: the key table, with the events below it and the details of the selected key next to it. Use it only on
+ * the JavaFX thread.
+ */
 final class KeysPage implements View {
-    // In pixels at the usual size of the text.
+    // These sizes are in pixels at the default text size.
     private static final double DETAILS_WIDTH = 260;
     private static final double WIDTH_FOR_EMPTY_DETAILS = 1_100;
     private static final double HEIGHT_FOR_EVENTS = 480;
@@ -41,7 +44,11 @@ final class KeysPage implements View {
     private final SideSplit tables;
     private final SideSplit view;
 
-    /** @param actions offered for the selected key */
+    /**
+     * Creates the page.
+     *
+     * @param actions the actions to offer for the selected key
+     */
     KeysPage(ConsoleServices services, Navigation navigation, KeyActions actions, LayoutPerServer layouts) {
         this.settings = services.settings();
         this.layouts = layouts;
@@ -71,7 +78,7 @@ final class KeysPage implements View {
         layouts.add(new LayoutPerServer.Part(this::noteTable, this::arrangeTable));
     }
 
-    /** In a small window what is empty gives way, and then the events. */
+    /** Hides panes in a small window: first the empty ones, then the events. */
     private void shareRoom() {
         double ratio = textRatio();
         boolean hasEvents = !events.shown().isEmpty()
@@ -87,7 +94,10 @@ final class KeysPage implements View {
         return (double) settings.now().comfort().percent() / Comfort.USUAL_PERCENT;
     }
 
-    /** A filter hides keys, so it is kept for a server that one comes back to, and for no other. */
+    /**
+     * Stores the filter in the layout, but only for a saved server. A filter hides keys, so it must not carry over to
+     * an unrelated server.
+     */
     private Layout noteTable(Layout layout) {
         KeyFilter now = model.ownFilter();
         return layout.with(
@@ -116,20 +126,21 @@ final class KeysPage implements View {
     }
 
     /**
-     * Shows only these keys, whatever filter is set, and selects the first. A chip with the title leads back to all keys.
+     * Shows only the given keys, regardless of the filter, and selects the first. A chip with the title leads back to
+     * all keys.
      *
-     * @param keys is called on a worker thread
+     * @param keys selects the keys; it is called on a worker thread
      */
     void showOnly(String title, Predicate<Key> keys) {
         model.showOnly(title, keys);
     }
 
-    /** Has new events wait, or come again. */
+    /** Pauses or resumes the event list. */
     void pauseEvents() {
         events.pausedProperty().set(!events.pausedProperty().get());
     }
 
-    /** All of it. */
+    /** Returns the root node of the page. */
     Node view() {
         return view;
     }

@@ -10,12 +10,12 @@ import javafx.scene.Scene;
 import javafx.stage.Window;
 
 /**
- * The language of all that is on the screen. On the JavaFX thread.
+ * Switches the language of all windows. Use it only on the JavaFX thread.
  *
- * @param window speaks it, too, while it is not shown
+ * @param window a window that is translated even while it is not shown
  */
 record LanguageSwitch(SettingsKeeper settings, ConsoleWindow window) {
-    /** Goes on in this language; whatever is selected, typed or filtered stays. */
+    /** Switches the language, and keeps selections, typed text and filters. */
     void speak(Language language) {
         settings.change(now -> now.withComfort(now.comfort().with(language)));
         Languages.choose(language);

@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Has the console look for each saved server as it was left there. What is not connected to a saved one shares one
- * arrangement. On the JavaFX thread.
+ * Saves and restores a separate layout for each saved server. All other servers share one layout. Use this class only
+ * on the JavaFX thread.
  */
 final class LayoutPerServer {
     private final SettingsKeeper settings;
@@ -20,10 +20,10 @@ final class LayoutPerServer {
     private Optional<Target> target = Optional.empty();
 
     /**
-     * Something that an operator arranges.
+     * A part of the window that the operator can arrange.
      *
-     * @param note puts how it stands into a layout
-     * @param show has it stand as a layout says
+     * @param note stores the part's current arrangement in a layout
+     * @param show arranges the part according to a layout
      */
     record Part(UnaryOperator<Layout> note, Consumer<Layout> show) {}
 
@@ -31,7 +31,7 @@ final class LayoutPerServer {
         this.settings = settings;
     }
 
-    /** Looks after this one too, which stands as at the start. */
+    /** Registers a part. The part keeps its current arrangement until the server changes. */
     void add(Part part) {
         parts.add(part);
     }
@@ -41,7 +41,7 @@ final class LayoutPerServer {
                 .orElseGet(() -> settings.now().layout());
     }
 
-    /** The saved server that it is for, if it is for one. */
+    /** Returns the saved server that the current layout belongs to, if any. */
     Optional<Profile> profile() {
         return target.flatMap(settings.now().profiles()::of);
     }
@@ -51,7 +51,7 @@ final class LayoutPerServer {
                 now -> target.map(server -> now.arranged(server, change)).orElseGet(() -> now.arranged(change)));
     }
 
-    /** Notes how everything stands, and arranges it for another server. Without one it stays as it is. */
+    /** Saves the current layout and applies that of the given server. Without a server, the layout stays as it is. */
     void moveTo(Optional<Target> next) {
         if (next.isEmpty() || next.map(Target::clientText).equals(target.map(Target::clientText))) {
             return;
@@ -62,7 +62,7 @@ final class LayoutPerServer {
         parts.forEach(part -> part.show().accept(layout));
     }
 
-    /** Writes down how everything stands. */
+    /** Saves the current arrangement of all parts. */
     void note() {
         change(layout -> {
             Layout noted = layout;

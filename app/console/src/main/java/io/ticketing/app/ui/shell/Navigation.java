@@ -18,7 +18,7 @@ import io.ticketing.protocol.Key;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Leads from what one view shows to the view that has more of it. On the JavaFX thread. */
+/** Navigates from an item in one view to the view that shows more about it. Use it only on the JavaFX thread. */
 record Navigation(
         Views views,
         KeysViewModel keys,
@@ -27,7 +27,7 @@ record Navigation(
         PatternsView patterns,
         RequestsView requests,
         ConsoleServices services) {
-    /** Between these views, each with its model. */
+    /** Creates the navigation, together with the models and views that it navigates to. */
     static Navigation between(Views views, ConsoleServices services) {
         KeysViewModel keys = new KeysViewModel(services.clocks(), services.names(), services.worker(), services.fx());
         return new Navigation(
@@ -61,7 +61,7 @@ record Navigation(
         }
     }
 
-    /** Takes the whole window to this instant of the clock that it shows, with this key selected if there is one. */
+    /** Moves the whole window to the given time of its displayed clock, and selects the key if there is one. */
     void showAt(Optional<Key> key, long atNanos) {
         if (services.recordings() instanceof RecordingsPart.OfPast past) {
             past.model().moveTo(atNanos);
@@ -81,7 +81,10 @@ record Navigation(
         }
     }
 
-    /** What there is to say of a single server stands where one connects. */
+    /**
+     * Shows a cluster's node in the node table. For a single server, it opens the Connect view, which shows the
+     * connection's status.
+     */
     void showNode(HostPort client) {
         views.open(nodes.select(client) ? "nodes" : Views.CONNECT);
     }
@@ -91,13 +94,13 @@ record Navigation(
         views.open("timeline");
     }
 
-    /** Opens the patterns with this one selected. */
+    /** Opens the Patterns view and selects the given pattern. */
     void showPattern(KeyPattern pattern) {
         views.open("patterns");
         patterns.show(pattern);
     }
 
-    /** Without a selected key, all stays as it is. */
+    /** Opens the timeline of the selected key. Does nothing if no key is selected. */
     void showTimeLineOfSelectedKey() {
         Key selected = keys.selectedKeyProperty().get();
         if (selected != null) {
@@ -110,7 +113,7 @@ record Navigation(
         requests.prepareAcquire(key);
     }
 
-    /** Lets go of all that was chosen: the same key on another server is another lock. */
+    /** Clears all selections and forms, because the same key on another server is a different lock. */
     void leaveServer() {
         keys.leaveServer();
         timeLine.clear();

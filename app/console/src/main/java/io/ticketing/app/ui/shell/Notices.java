@@ -28,10 +28,16 @@ import org.controlsfx.control.Notifications;
 import org.controlsfx.control.action.Action;
 import org.jspecify.annotations.Nullable;
 
-/** Says what happened, once: repeated notices are left out for a while, and none covers the details pane. */
+/**
+ * Shows pop-up notices. Repeated notices are suppressed for a while, and notices appear at the bottom left, where they
+ * do not cover the details pane.
+ */
 final class Notices {
     private static final long QUIET_NANOS = 10_000_000_000L;
-    /** A reply often comes a moment before the state and the events that tell what it led to. */
+    /**
+     * The maximum delay of a request's notice. A reply often arrives just before the state and the events that show its
+     * consequences.
+     */
     private static final long REST_OF_THE_STORY_NANOS = 1_000_000_000L;
 
     private final Texts texts = Texts.beside(Notices.class);
@@ -46,7 +52,11 @@ final class Notices {
     private DesktopNotices desktop = DesktopNotices.NONE;
     private ConsoleState before = ConsoleState.EMPTY;
 
-    /** @param isStill whether nothing may move by itself */
+    /**
+     * Creates the notices.
+     *
+     * @param isStill returns whether animations are turned off
+     */
     Notices(LongSupplier nanoTime, Names names, BooleanSupplier isStill) {
         this.words = new RequestStatusWords(names);
         this.nanoTime = nanoTime;
@@ -71,7 +81,10 @@ final class Notices {
         tick(nanoTime.getAsLong());
     }
 
-    /** Says what was held back for the rest of its story, once that is known or does not come. */
+    /**
+     * Shows the connection losses that are due, and the delayed request notices whose details have arrived or timed
+     * out.
+     */
     void tick(long nowNanos) {
         losses.due(nowNanos).forEach(loss -> say(wordsOf(loss)));
         if (heldBack.isEmpty()) {
@@ -143,7 +156,7 @@ final class Notices {
         }
     }
 
-    /** Says it where the operator looks: on the desktop, while another window is in front. */
+    /** Shows a notice in the window if it has the focus, and otherwise as a desktop notification. */
     void sayWhereSeen(String text) {
         Window over = owner;
         if (over == null || over.isFocused()) {
@@ -154,7 +167,7 @@ final class Notices {
         }
     }
 
-    /** Stays until somebody had the time to copy it. */
+    /** Shows an error notice that stays long enough for the user to copy the details. */
     void sayError(String text, String details) {
         Window over = owner;
         if (!isNews(text) || over == null) {
@@ -176,7 +189,8 @@ final class Notices {
 
     private Notifications notice(String text) {
         Label words = new Label(text) {
-            // A notice is placed by its height without a width, and one of several lines would cover its neighbour.
+            // Computes the height for the wrapped text. Notices are stacked by their height without a width, so a
+            // multi-line notice would otherwise cover its neighbor.
             @Override
             protected double computePrefHeight(double width) {
                 return super.computePrefHeight(getMaxWidth());

@@ -3,10 +3,10 @@ package io.ticketing.app.ui.shell;
 import javafx.geometry.Pos;
 import javafx.scene.layout.StackPane;
 
-/** The middle of the window, where the view stands that is open. */
+/** The center of the window, which contains the open view. */
 final class OpenView extends StackPane {
     OpenView(Views views) {
-        // What has no room goes out of sight at its end, and leaves the rest of the window in place.
+        // Content that does not fit is clipped at its end, instead of displacing the rest of the window.
         setMinSize(0, 0);
         setAlignment(Pos.TOP_LEFT);
         views.openProperty()

@@ -10,7 +10,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** What the palette offers: views, actions on the selected key, what the window can, and keys to go to. */
+/**
+ * Supplies the palette's commands: the views, the actions on the selected key, the window's commands and the keys to go
+ * to.
+ */
 final class PaletteCommands {
     private static final int MOST_KEYS = 20;
 
@@ -20,7 +23,11 @@ final class PaletteCommands {
     private final KeysViewModel keys;
     private final Supplier<List<PaletteCommand>> ofWindow;
 
-    /** @param ofWindow what else there is */
+    /**
+     * Creates the source of commands.
+     *
+     * @param ofWindow supplies the window's own commands
+     */
     PaletteCommands(Views views, KeyActions actions, KeysViewModel keys, Supplier<List<PaletteCommand>> ofWindow) {
         this.views = views;
         this.actions = actions;
@@ -28,7 +35,7 @@ final class PaletteCommands {
         this.ofWindow = ofWindow;
     }
 
-    /** All there is now for what was typed, but for keys. */
+    /** Returns all commands for the typed text, except those that go to a key. */
     List<PaletteCommand> offer(String typed) {
         List<PaletteCommand> offered = new ArrayList<>();
         Stream<String> former = typed.isBlank() ? Stream.empty() : FormerViews.ids().stream();
@@ -47,7 +54,7 @@ final class PaletteCommands {
         return new PaletteCommand(title, views.shortcutOf(id), () -> views.open(id));
     }
 
-    /** Answers later, since there may be a million keys. */
+    /** Searches for matching keys asynchronously, because there may be a million. */
     void offerKeys(String typed, Consumer<List<PaletteCommand>> answer) {
         keys.search(
                 typed.strip(),

@@ -20,7 +20,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignK;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignM;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
-/** The way between the views, down the left side. */
+/** The navigation bar on the left side of the window, which switches between the views. */
 final class Rail extends VBox {
     private final Texts texts = Texts.beside(Rail.class);
     private final ToggleGroup group = new ToggleGroup();
@@ -35,7 +35,7 @@ final class Rail extends VBox {
         buttons.getChildren()
                 .forEach(button -> button.focusVisibleProperty().addListener(_ -> bringIntoSight(scroll, button)));
         getChildren().addAll(scroll, tools(dialogs, openPalette));
-        // One view is always open: a second click does not close it.
+        // One view is always open, so a second click must not deselect its button.
         group.selectedToggleProperty().addListener((_, _, now) -> {
             if (now == null) {
                 views.openProperty().get().ifPresent(this::select);
@@ -44,7 +44,7 @@ final class Rail extends VBox {
         views.openProperty().subscribe(open -> open.ifPresent(this::select));
     }
 
-    /** Two by two, so that the views have the room. */
+    /** Lays out the tool buttons two by two, to leave space for the buttons of the views. */
     private TilePane tools(WindowDialogs dialogs, Runnable openPalette) {
         TilePane tools = new TilePane();
         tools.getStyleClass().add("rail-tools");
@@ -58,7 +58,7 @@ final class Rail extends VBox {
         return tools;
     }
 
-    /** In a low window not all have room. */
+    /** Makes the buttons scroll, because they do not all fit in a short window. */
     private static ScrollPane scrolling(VBox buttons) {
         ScrollPane pane = Panes.scrolling(buttons);
 

@@ -6,18 +6,18 @@ import io.ticketing.app.ui.recordings.ReplayViewModel;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/** What recordings are to a window. */
+/** Determines whether a window shows live data or a recording, and gives it the matching models. */
 public sealed interface RecordingsPart {
-    /** It shows the present, which can be recorded, and opens what was. */
+    /** The window shows live data. It can record that data and open recordings. */
     record OfPresent(RecordingsViewModel model, Optional<PastViewModel> past) implements RecordingsPart {}
 
-    /** It shows a moment of a recording, which with {@code past} is the past of the server that is connected. */
+    /** The window shows a recording. If {@code past} is present, the recording is the connected server's history. */
     record OfPast(ReplayViewModel model, Optional<PastViewModel> past) implements RecordingsPart {}
 
-    /** The way through the past of the server; empty for a recording from a file. */
+    /** Returns the model for navigating the server's history, or empty for a recording from a file. */
     Optional<PastViewModel> past();
 
-    /** The wall clock of the time that is shown. */
+    /** Returns the wall clock of the displayed time. */
     default InstantSource wall() {
         return switch (this) {
             case OfPresent _ -> InstantSource.system();
@@ -25,7 +25,7 @@ public sealed interface RecordingsPart {
         };
     }
 
-    /** Whether nothing can be done about what is shown. */
+    /** Returns whether the window shows a recording or history, where no actions are possible. */
     default boolean isPast() {
         return this instanceof OfPast;
     }

@@ -11,7 +11,7 @@ import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignE;
 
-/** Says for as long as it is so that the server is one to be careful with; takes no place otherwise. */
+/** Shows a banner while the server is marked as production or read-only, and takes no space otherwise. */
 final class SafeguardsBanner extends VBox {
     private final Texts texts = Texts.beside(SafeguardsBanner.class);
     private final Label production = new Label("", Icons.of(MaterialDesignA.ALERT));

@@ -6,12 +6,11 @@ import io.ticketing.app.settings.SettingsKeeper;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.ui.keys.ColumnChoice;
 
-/** The columns of the keys table as the settings have them, with widths as at the usual size. */
+/** Stores the key table's columns in the settings. Widths are stored as they would be at the default text size. */
 final class SavedColumns implements ColumnChoice {
     private final SettingsKeeper settings;
     private final LayoutPerServer layouts;
 
-    /** As they are arranged for what the console shows. */
     SavedColumns(SettingsKeeper settings, LayoutPerServer layouts) {
         this.settings = settings;
         this.layouts = layouts;

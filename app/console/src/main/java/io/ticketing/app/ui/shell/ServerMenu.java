@@ -6,7 +6,10 @@ import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 
-/** The server's name in the top bar, which opens all that chooses what is shown. On the JavaFX thread. */
+/**
+ * The menu behind the server's name in the top bar. It contains everything that selects what the console shows. Use it
+ * only on the JavaFX thread.
+ */
 final class ServerMenu extends MenuButton {
     private final Texts texts = Texts.beside(ServerMenu.class);
 

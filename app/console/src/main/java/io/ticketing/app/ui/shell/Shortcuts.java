@@ -8,7 +8,7 @@ import javafx.scene.input.KeyCodeCombination;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
 
-/** The keys that work in the whole window. */
+/** The keyboard shortcuts that work in the whole window. */
 final class Shortcuts {
     static final KeyCombination PALETTE = new KeyCodeCombination(KeyCode.K, KeyCombination.SHORTCUT_DOWN);
     static final KeyCombination THEME = new KeyCodeCombination(KeyCode.T, KeyCombination.SHORTCUT_DOWN);
@@ -26,12 +26,15 @@ final class Shortcuts {
 
     private Shortcuts() {}
 
-    /** As it is written on the keyboards of the language that is spoken. */
+    /** Formats a shortcut with the key names of the current language. */
     static String written(KeyCombination keys) {
         return keys.getDisplayText().replace("Ctrl", TEXTS.text("key.control"));
     }
 
-    /** Whether the event asks for the list of shortcuts; where the slash needs Shift, with it. */
+    /**
+     * Returns whether the event asks for the list of shortcuts. It also accepts Shift+7, which is the slash on some
+     * keyboards.
+     */
     static boolean isHelp(KeyEvent event) {
         return HELP.match(event) || (event.isShortcutDown() && isSlash(event));
     }
@@ -42,7 +45,10 @@ final class Shortcuts {
                 || (event.getCode() == KeyCode.DIGIT7 && event.isShiftDown());
     }
 
-    /** Keyboards have the plus in different places, with Shift and without. */
+    /**
+     * Returns whether the event asks for a larger size. Keyboard layouts have the plus sign on different keys, with or
+     * without Shift.
+     */
     static boolean isLarger(KeyEvent event) {
         return event.isShortcutDown() && PLUS_KEYS.contains(event.getCode());
     }
@@ -51,7 +57,7 @@ final class Shortcuts {
         return event.isShortcutDown() && MINUS_KEYS.contains(event.getCode());
     }
 
-    /** As it is written for the view at this place, empty beyond the ninth. */
+    /** Formats the shortcut of the view at the given index, or returns an empty string after the ninth view. */
     static String ofView(int place) {
         return combinationOf(place).map(Shortcuts::written).orElse("");
     }
@@ -61,7 +67,7 @@ final class Shortcuts {
         return Optional.ofNullable(digit).map(code -> new KeyCodeCombination(code, KeyCombination.SHORTCUT_DOWN));
     }
 
-    /** Whether the event asks for the view at this place. */
+    /** Returns whether the event asks for the view at the given index. */
     static boolean isView(int place, KeyEvent event) {
         return combinationOf(place).filter(keys -> keys.match(event)).isPresent();
     }

@@ -11,9 +11,9 @@ import javafx.scene.layout.GridPane;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
-/** The list of shortcuts. */
+/** The dialog that lists the keyboard shortcuts. */
 final class ShortcutsPane {
-    /** Of each there is what it does, and the keys as they are written on the keyboards of the language. */
+    /** For each name, the resources contain a description and the keys as they are labeled in that language. */
     private static final List<String> ALL = List.of(
             "filter",
             "acquire",

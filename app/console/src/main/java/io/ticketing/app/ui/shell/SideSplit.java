@@ -7,19 +7,26 @@ import javafx.scene.control.SplitPane;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Region;
 
-/** A main part and a side that can give way; the divider comes back to where the operator left it. On the JavaFX thread. */
+/**
+ * A split pane whose side pane can be hidden. When the side pane reappears, the divider returns to where the operator
+ * left it. Use it only on the JavaFX thread.
+ */
 final class SideSplit extends SplitPane {
     private final Region side;
     private double share;
     private boolean isPlaced;
 
-    /** @param share of the main part, until the operator or a layout says otherwise */
+    /**
+     * Creates the split pane.
+     *
+     * @param share the initial fraction for the main pane, until the operator or a layout changes it
+     */
     SideSplit(Orientation orientation, double share, Region main, Region side) {
         super(main, side);
         this.side = side;
         this.share = share;
         setOrientation(orientation);
-        // What has no room would else be cut on both sides.
+        // Otherwise, content that does not fit would be clipped on both sides.
         main.setMinSize(0, 0);
         side.setMinSize(0, 0);
         setDividerPositions(share);
@@ -33,7 +40,7 @@ final class SideSplit extends SplitPane {
         }
     }
 
-    /** Has layouts keep the divider under this name. */
+    /** Saves and restores the divider's position in the layouts, under the given name. */
     void keepIn(LayoutPerServer layouts, String name) {
         Consumer<Layout> show = layout -> {
             share = layout.splits().getOrDefault(name, share);
@@ -43,7 +50,7 @@ final class SideSplit extends SplitPane {
         show.accept(layouts.now());
     }
 
-    /** Shows the side, at least so many pixels wide, or lets it give way. */
+    /** Shows the side pane with the given minimum width in pixels, or hides it. */
     void showSide(boolean isWanted, double leastWidth) {
         double least = isWanted ? leastWidth : 0;
         if (!isPlaced || isWanted != side.isVisible() || least != side.getMinWidth()) {

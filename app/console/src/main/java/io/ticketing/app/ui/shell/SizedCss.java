@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Style rules in another size. Most of ours could be in em, but not all: an icon's em is its own size, which would then grow with
- * each look at the rules.
+ * Scales the sizes in a stylesheet. Most sizes could be written in ems instead, but not all: an icon's em is its own
+ * size, so the icon would grow each time that the styles are applied.
  */
 final class SizedCss {
     private static final Pattern SIZE =
@@ -17,7 +17,7 @@ final class SizedCss {
 
     private SizedCss() {}
 
-    /** The same rules with each size in this many percent of it; hairlines stay. */
+    /** Returns the stylesheet with each size scaled to the given percentage. Hairlines keep their size. */
     static String of(String css, int percent) {
         return SIZE.matcher(css)
                 .replaceAll(rule -> Matcher.quoteReplacement(rule.group(1) + sized(rule.group(2), percent)));

@@ -11,7 +11,10 @@ import javafx.stage.FileChooser;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
-/** Collects a support bundle into a file that the operator chooses, and says what became of it. On the JavaFX thread. */
+/**
+ * Writes a support bundle to a file that the operator chooses, and reports the result. Use it only on the JavaFX
+ * thread.
+ */
 final class SupportCommand {
     private final Texts texts = Texts.beside(SupportCommand.class);
     private final SupportBundle bundle;
@@ -20,10 +23,10 @@ final class SupportCommand {
     private final Consumer<String> say;
 
     /**
-     * A command that has collected nothing yet.
+     * Creates the command.
      *
      * @param worker writes the file
-     * @param fx brings what became of it back to the JavaFX thread
+     * @param fx runs tasks on the JavaFX thread
      */
     SupportCommand(SupportBundle bundle, Executor worker, Executor fx, Consumer<String> say) {
         this.bundle = bundle;
@@ -32,7 +35,7 @@ final class SupportCommand {
         this.say = say;
     }
 
-    /** Asks for the file, over this window. */
+    /** Opens a file chooser over the given window, and writes the bundle to the chosen file. */
     void ask(@Nullable Window over) {
         FileChooser chooser = new FileChooser();
         chooser.setInitialFileName("ticketing-support.zip");
@@ -42,7 +45,7 @@ final class SupportCommand {
         }
     }
 
-    /** Whoever chose a file that was there has been asked about it. */
+    /** Writes the bundle and overwrites an existing file, which the file chooser has already asked about. */
     void writeTo(Path file) {
         worker.execute(() -> {
             String words = written(file);

@@ -14,25 +14,34 @@ import java.util.Objects;
 import javafx.application.Application;
 import javafx.scene.Scene;
 
-/** The look: the base theme, our tokens for it, and our rules over both; for the window and for whatever opens over it. */
+/**
+ * Applies the theme to a window and to everything that opens over it. A theme consists of the base theme, our color
+ * tokens for it, and our own rules on top.
+ */
 final class Theming {
     private static final String FOLDER = "/io/ticketing/resources/theme/";
 
     private Theming() {}
 
-    /** Gives the program this look, and this scene our rules with every size in this many percent. On the JavaFX thread. */
+    /**
+     * Sets the application's base theme, and gives the scene our stylesheets with all sizes scaled to the given
+     * percentage. Call it on the JavaFX thread.
+     */
     static void apply(Scene scene, Theme theme, int percent) {
         applyBase(theme);
         scene.getStylesheets().setAll(List.of(address(isDark(theme) ? "dark.css" : "light.css"), rules(percent)));
     }
 
-    /** The base theme alone. Unless that comes before the first control is made, JavaFX reads its own theme for nothing. */
+    /**
+     * Sets only the base theme. Call it before the first control is created, or JavaFX wastes time loading its default
+     * theme.
+     */
     static void applyBase(Theme theme) {
         Application.setUserAgentStylesheet(
                 (isDark(theme) ? new PrimerDark() : new PrimerLight()).getUserAgentStylesheet());
     }
 
-    /** Whether this theme is dark by now. */
+    /** Returns whether the theme is currently dark. */
     static boolean isDark(Theme theme) {
         return switch (theme) {
             case LIGHT -> false;

@@ -22,7 +22,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 
-/** What stands above every view: what the console looks at, and what to be careful about. On the JavaFX thread. */
+/** The area above every view, which shows the connected server and any warnings. Use it only on the JavaFX thread. */
 final class TopBar extends VBox {
     private final Texts texts = Texts.beside(TopBar.class);
     private final Optional<ReplayBar> replay;
@@ -32,7 +32,11 @@ final class TopBar extends VBox {
     private final SafeguardsBanner safeguards = new SafeguardsBanner();
     private final DivergenceBanner banner;
 
-    /** @param bell the way to the findings */
+    /**
+     * Creates the bar.
+     *
+     * @param bell the badge that opens the findings
+     */
     TopBar(ConsoleServices services, Views views, Node bell, Supplier<Optional<Key>> selected) {
         this.replay = services.recordings() instanceof RecordingsPart.OfPast past
                 ? Optional.of(new ReplayBar(past.model(), past.past(), services.insights()))
@@ -62,7 +66,7 @@ final class TopBar extends VBox {
         getChildren().addAll(bar, safeguards, banner);
     }
 
-    /** There only for a recording. */
+    /** Returns the playback controls, which exist only for a recording. */
     Optional<ReplayBar> replay() {
         return replay;
     }
@@ -71,7 +75,7 @@ final class TopBar extends VBox {
         return bar;
     }
 
-    /** Has it in the colour that a saved server was given. */
+    /** Gives the bar the color of the saved server. */
     void paint(Optional<Profile> profile) {
         bar.paint(ProfileColours.styleOf(profile));
     }

@@ -10,10 +10,10 @@ import java.util.function.Supplier;
 import javafx.scene.Node;
 
 /**
- * Where the guided tour stops, and how it gets there. On the JavaFX thread.
+ * Defines the stops of the guided tour and how to navigate to each. Use it only on the JavaFX thread.
  *
- * @param bar says what the console is connected to
- * @param state the one that is shown
+ * @param bar the bar that shows what the console is connected to
+ * @param state supplies the displayed state
  */
 record TourStops(
         Navigation navigation, KeysPage keysRoom, Node bar, Supplier<ConsoleState> state, Consumer<Intent> intents) {
@@ -59,7 +59,7 @@ record TourStops(
         keys.busiest().ifPresent(keys.selectedKeyProperty()::set);
     }
 
-    /** Of the selected key, if there is one. */
+    /** Opens the timeline, for the selected key if there is one. */
     private void showTimeLine() {
         navigation.showTimeLineOfSelectedKey();
         navigation.views().open("timeline");

@@ -13,7 +13,10 @@ import javafx.stage.Window;
 import javafx.util.Duration;
 import org.controlsfx.control.action.Action;
 
-/** A notice that is there and is gone, for those who do not want it to slide; the newest takes the place of the one before. */
+/**
+ * A notice that appears and disappears without animation, for users who prefer reduced motion. A new notice replaces
+ * the previous one.
+ */
 final class UnanimatedNotice {
     private static final double WIDTH = 420;
     private static final double FROM_EDGE = 24;
@@ -25,13 +28,13 @@ final class UnanimatedNotice {
         stays.setOnFinished(_ -> popup.hide());
     }
 
-    /** At the bottom left of this window, for this long. */
+    /** Shows the notice at the bottom left of the window for the given duration. */
     void show(Window over, String text, Optional<Action> action, Duration howLong) {
         Region box = box(text, action);
         box.getStylesheets().setAll(over.getScene().getStylesheets());
         popup.getContent().setAll(box);
         popup.show(over, over.getX() + FROM_EDGE, over.getY() + over.getHeight() - 3 * FROM_EDGE);
-        // Its height is known only now.
+        // The pop-up's height is known only once it is shown.
         popup.setY(over.getY() + over.getHeight() - 2 * FROM_EDGE - popup.getHeight());
         stays.setDuration(howLong);
         stays.playFromStart();

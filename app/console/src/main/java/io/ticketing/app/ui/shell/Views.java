@@ -12,19 +12,22 @@ import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/** The views of a window, in the order of the rail, and which of them is open. On the JavaFX thread. */
+/**
+ * Holds a window's views in the order of the navigation bar, and tracks which one is open. Use it only on the JavaFX
+ * thread.
+ */
 final class Views {
     static final String OVERVIEW = "overview";
     static final String KEYS = "keys";
     static final String CONNECT = "connect";
     static final String START = "start";
-    /** These open from the server's name, not from the rail. */
+    /** These views open from the server menu, not from the navigation bar. */
     static final List<String> IN_SERVER_MENU = List.of(CONNECT, "names", "recordings", START);
 
     private final ReadOnlyObjectWrapper<Optional<Feature>> open = new ReadOnlyObjectWrapper<>(Optional.empty());
     private List<Feature> all = List.of();
 
-    /** Has these from now on; none of them is open yet. */
+    /** Sets the views without opening any of them. */
     void offer(List<Feature> features) {
         all = List.copyOf(features);
     }
@@ -33,17 +36,17 @@ final class Views {
         return all;
     }
 
-    /** By its id, or by that of a view which it has taken in. */
+    /** Finds a view by its id, or by the id of a former view that was merged into it. */
     Optional<Feature> named(String id) {
         return withId(id).or(() -> FormerViews.successorOf(id).flatMap(this::withId));
     }
 
-    /** The names that Ctrl+1, Ctrl+2 and so on open. */
+    /** Returns the ids that Ctrl+1, Ctrl+2 and so on open. */
     List<String> byDigit() {
         return FormerViews.BY_DIGIT.stream().filter(id -> named(id).isPresent()).toList();
     }
 
-    /** The keys that open the view of this name, as they are written; empty if none do. */
+    /** Formats the shortcut that opens the given view, or returns an empty string if there is none. */
     String shortcutOf(String id) {
         List<String> ids = byDigit();
         return IntStream.range(0, ids.size())
@@ -58,7 +61,7 @@ final class Views {
         return all.stream().filter(feature -> feature.id().equals(id)).findFirst();
     }
 
-    /** Empty only until the first one is opened. */
+    /** Returns the open view, which is empty only until the first view is opened. */
     ReadOnlyObjectProperty<Optional<Feature>> openProperty() {
         return open.getReadOnlyProperty();
     }
@@ -71,7 +74,7 @@ final class Views {
         return open.get().map(Feature::id).orElse("");
     }
 
-    /** Opens the view of this name; without one, what is open stays so. */
+    /** Opens the view with the given id. Does nothing if there is no such view. */
     void open(String id) {
         named(id).ifPresent(feature -> {
             open(feature);
@@ -89,29 +92,29 @@ final class Views {
         open(CONNECT);
     }
 
-    /** Has the columns of all tables grow by this factor. */
+    /** Scales the columns of all tables by the given factor. */
     void resizeColumns(double ratio) {
         all.forEach(feature -> ColumnSizes.multiply(feature.view(), ratio));
     }
 
-    /** Puts all into the language just chosen, also those that are hidden. */
+    /** Translates all views, including hidden ones, into the current language. */
     void sayAgain() {
         all.forEach(feature -> Retranslation.of(feature.view()));
     }
 
-    /** Brings a frame to all, also to those that are hidden. */
+    /** Passes a frame to all views, including hidden ones. */
     void accept(Frame frame) {
         all.forEach(feature -> feature.accept().accept(frame));
     }
 
-    /** What can be exported of all, first that of the one that is open; as it is when it is exported. */
+    /** Returns the exports of all views, starting with the open view. Each export reads its data when it is run. */
     List<Exportable> exports(LongSupplier nanoTime) {
         return Stream.concat(open.get().stream(), all.stream().filter(feature -> !isOpen(feature.id())))
                 .flatMap(feature -> feature.exportsAt(nanoTime))
                 .toList();
     }
 
-    /** Lets times move in the one that is open. */
+    /** Passes a tick to the open view. */
     void tick(long nowNanos) {
         open.get().ifPresent(feature -> feature.tick().accept(nowNanos));
     }

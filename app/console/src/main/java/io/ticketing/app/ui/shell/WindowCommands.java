@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** What the palette offers of the window itself, whatever it shows. */
+/** The palette commands of the window itself, which do not depend on the open view. */
 final class WindowCommands {
     private final Texts texts = Texts.beside(WindowCommands.class);
     private final WindowDialogs dialogs;
@@ -16,7 +16,11 @@ final class WindowCommands {
     private final Runnable beginTour;
     private final boolean isPast;
 
-    /** @param isPast whether a recording is shown, which has no tour and no connection */
+    /**
+     * Creates the commands.
+     *
+     * @param isPast whether the window shows a recording, which has no tour and no connection
+     */
     WindowCommands(WindowDialogs dialogs, Consumer<Intent> intents, Runnable beginTour, boolean isPast) {
         this.dialogs = dialogs;
         this.intents = intents;
@@ -24,7 +28,7 @@ final class WindowCommands {
         this.isPast = isPast;
     }
 
-    /** In the language that is spoken now. */
+    /** Returns the commands in the current language. */
     List<PaletteCommand> all() {
         return Stream.concat(ofAnyWindow(), isPast ? Stream.empty() : ofPresent())
                 .toList();

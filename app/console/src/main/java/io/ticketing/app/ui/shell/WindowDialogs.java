@@ -16,11 +16,11 @@ import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The dialogs that a window has whatever it shows. On the JavaFX thread.
+ * Opens the dialogs that are available in every view. Use it only on the JavaFX thread.
  *
- * @param owner the window, once it is shown
- * @param shownNanos the clock of what is shown
- * @param fx brings what became of an export back to the JavaFX thread
+ * @param owner supplies the window, or null before it is shown
+ * @param shownNanos the displayed clock
+ * @param fx runs tasks on the JavaFX thread
  */
 record WindowDialogs(
         Supplier<@Nullable Window> owner,
@@ -44,7 +44,7 @@ record WindowDialogs(
         support.ask(owner.get());
     }
 
-    /** A disk may take its time: each export has a thread of its own. */
+    /** Opens the export dialog. Each export gets its own thread, because the disk may be slow. */
     void openExport() {
         ExportDialog.show(
                 owner.get(),

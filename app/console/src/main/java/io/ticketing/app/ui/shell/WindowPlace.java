@@ -4,11 +4,14 @@ import io.ticketing.app.settings.Layout;
 import javafx.stage.Screen;
 import javafx.stage.Stage;
 
-/** Puts a window where it was, and notes where it is. On the JavaFX thread. */
+/** Saves and restores a window's position and size. Use it only on the JavaFX thread. */
 public final class WindowPlace {
     private WindowPlace() {}
 
-    /** Where it was, or where it can be seen; a first window stays where the system puts it. */
+    /**
+     * Restores the saved bounds, adjusted so that the window is visible. Without saved bounds, the window stays where
+     * the system puts it.
+     */
     static void show(Stage stage, Layout layout) {
         if (layout.window() != null) {
             put(
@@ -21,7 +24,10 @@ public final class WindowPlace {
         }
     }
 
-    /** For a window that shows. Windows centres one that is higher than a laptop's screen with its title bar above the edge. */
+    /**
+     * Moves a visible window so that its title bar can be reached. Windows centers a window that is taller than a
+     * laptop's screen, which puts the title bar above the top edge.
+     */
     public static void bringIntoReach(Stage stage) {
         if (!stage.isMaximized()) {
             show(stage, note(stage, Layout.FIRST));

@@ -5,9 +5,12 @@ import java.util.Comparator;
 import java.util.List;
 import javafx.geometry.Rectangle2D;
 
-/** Where a window goes that was somewhere before: screens may have gone since, or become smaller. Pure. */
+/**
+ * Computes where to restore a window, given that screens may have been removed or resized since its bounds were saved.
+ * Its methods are pure functions.
+ */
 final class WindowPlacement {
-    /** Of the title bar: enough to see it, and to drag it by. */
+    /** The part of the title bar that must be on a screen, so that the user can see and drag it. */
     private static final double GRIP_WIDTH = 120;
 
     private static final double GRIP_HEIGHT = 24;
@@ -15,9 +18,10 @@ final class WindowPlacement {
     private WindowPlacement() {}
 
     /**
-     * The same place while its title bar can be reached; otherwise inside the screen that is nearest, no larger than that.
+     * Returns the wanted bounds if the title bar can be reached there. Otherwise it fits the window into the nearest
+     * screen.
      *
-     * @param screens without what panels take; at least one
+     * @param screens the visual bounds of the screens, without task bars; there must be at least one
      */
     static Layout.Window on(List<Rectangle2D> screens, Layout.Window wanted) {
         return screens.stream().anyMatch(screen -> isInReach(screen, wanted))

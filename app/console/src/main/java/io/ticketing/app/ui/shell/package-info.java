@@ -1,4 +1,7 @@
-/** The window: bar, rail, content, details, events and status. Features plug in as {@link io.ticketing.app.ui.shell.Feature}s. */
+/**
+ * The window around the views: the top bar, the navigation bar, the content and the status bar. Each view plugs in as a
+ * {@link io.ticketing.app.ui.shell.Feature}.
+ */
 @NullMarked
 package io.ticketing.app.ui.shell;
 

@@ -16,8 +16,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Draws the stage as large as there is room: the queue on the left, key and holder in the ring of the lease, the resource on the right,
- * bystanders in the lower corners. Whoever and whatever has no place there is listed below.
+ * Draws the stage, the teaching picture of one lock, as large as the space allows. The queue is on the left, the key
+ * and its holder are inside the ring of the lease, the resource is on the right, and bystanders are in the lower
+ * corners. Everything that does not fit is listed below.
  */
 public final class StageDrawing {
     private static final double HEIGHT = 450;
@@ -49,7 +50,7 @@ public final class StageDrawing {
         this.sketch = new StageSketch(target, columns * COLUMN, height(count, columns));
     }
 
-    /** Fills the sketch with this state, in the language of the moment. On any thread. */
+    /** Draws the state into the sketch, in the current language. Any thread may call it. */
     public static void draw(Sketch sketch, StageState state) {
         StageDrawing stage = new StageDrawing(sketch, state);
         stage.keyAndClock();
@@ -157,7 +158,10 @@ public final class StageDrawing {
                 Formats.unsigned(write.highest()));
     }
 
-    /** From the holder, or from the first bystander's place; one that is refused ends in a cross. */
+    /**
+     * Draws the arrow of a write, from the holder or from the first bystander's position. The arrow of a refused write
+     * ends in a cross.
+     */
     private void arrow(WriteResult write, Ink ink) {
         String writer = write.step().actor();
         if (writer.equals(state.key().holder())) {
@@ -180,7 +184,10 @@ public final class StageDrawing {
         }
     }
 
-    /** The first has the right corner, the second the left one; a third shares the left, a fourth the right. */
+    /**
+     * Returns a bystander's x position. The first takes the right corner and the second the left; the third shares the
+     * left corner and the fourth the right.
+     */
     private double bystanderX(int place) {
         double fromMiddle = sharesCorner(place) ? SIDE_X + (place < 2 ? -80 : 80) : SIDE_X;
         return place == 1 || place == 2 ? -fromMiddle : fromMiddle;
@@ -190,7 +197,7 @@ public final class StageDrawing {
         return state.bystanders().size() > (place == 1 || place == 2 ? 2 : 3);
     }
 
-    /** Who writes comes first, to stand below the resource. */
+    /** Returns the bystanders with the writer first, so that the writer appears below the resource. */
     private static List<Person> bystandersOf(StageState state) {
         String writer = state.resource()
                 .flatMap(StageState.Resource::write)
@@ -238,7 +245,7 @@ public final class StageDrawing {
     }
 
     private void list() {
-        // A few entries have the whole width to themselves.
+        // If there are fewer entries than columns, they share the full width.
         double width = (columns * COLUMN - 16) / Math.clamp(entries.size(), 1, columns);
         for (int i = 0; i < entries.size(); i++) {
             int row = i / columns;

@@ -10,14 +10,15 @@ import java.util.Optional;
 import javafx.scene.AccessibleRole;
 import javafx.scene.layout.StackPane;
 
-/** The stage on the screen, and in a sentence for a screen reader. On the JavaFX thread. */
+/**
+ * Shows the stage on the screen, and describes it in a sentence for screen readers. Use it only on the JavaFX thread.
+ */
 public final class StagePane extends StackPane {
     private final Texts texts = Texts.beside(StagePane.class);
     private Optional<StageState> shown = Optional.empty();
     private final DrawingPane drawing =
             new DrawingPane(sketch -> shown.ifPresent(state -> StageDrawing.draw(sketch, state)));
 
-    /** Empty until it is shown something. */
     public StagePane() {
         setId("stage");
         setMinSize(0, 0);
@@ -26,7 +27,7 @@ public final class StagePane extends StackPane {
         getChildren().add(drawing);
     }
 
-    /** Draws this. To be called at each tick, by which it follows theme and language too. */
+    /** Draws the state. Call it on every tick, so that the pane also follows changes of theme and language. */
     public void show(StageState state) {
         shown = Optional.of(state);
         ScenarioKey key = state.key();

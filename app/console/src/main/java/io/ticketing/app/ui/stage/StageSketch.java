@@ -4,12 +4,15 @@ import io.ticketing.app.drawing.Ink;
 import io.ticketing.app.drawing.Mark;
 import io.ticketing.app.drawing.Sketch;
 
-/** The shapes of the stage in units of its own, scaled to fill a sketch: x counts from the middle, y from the top. */
+/**
+ * Draws the shapes of the stage in the stage's own units, scaled to fill a sketch. The x coordinate is measured from
+ * the center and y from the top.
+ */
 final class StageSketch {
-    /** Of labels: in a window of 1280 by 800 as large as the controls at 200 %. */
+    /** The text size of labels. In a window of 1280 by 800 pixels it matches the controls at 200%. */
     private static final double LABEL = 31;
 
-    /** Of lists, and of what is too long for its place. No text is smaller. */
+    /** The smallest text size, which is used for lists and for text that would otherwise not fit. */
     private static final double SMALL = 22;
 
     private static final double LETTER_EMS = 0.58;
@@ -29,14 +32,14 @@ final class StageSketch {
         return Math.min(sketch.width() / width, sketch.height() / height);
     }
 
-    /** Centred; it shrinks before it is cut. */
+    /** Draws centered text, which shrinks before it is truncated. */
     void note(double x, double y, String text, Ink ink, double room) {
         double size = Math.clamp(room / (LETTER_EMS * Math.max(1, text.length())), SMALL, LABEL);
         sketch.add(new Mark.CentredText(
                 pixelX(x), pixelY(y), cut(text, room / (LETTER_EMS * SMALL)), ink, size * scale, false));
     }
 
-    /** Bold and centred; where that would be smaller than a note, it becomes one. */
+    /** Draws bold, centered text. If that would have to be smaller than a note, it is drawn as a note. */
     void heading(double x, double y, String text, Ink ink, double size, double room) {
         double fitting = Math.floor(room / (BOLD_LETTER_EMS * Math.max(1, text.length())));
         if (fitting < LABEL) {
@@ -46,7 +49,7 @@ final class StageSketch {
         }
     }
 
-    /** Small, from this place on. */
+    /** Draws small text that starts at the given point. */
     void entry(double x, double y, String text, Ink ink, double room) {
         sketch.add(
                 new Mark.Text(pixelX(x), pixelY(y), cut(text, room / (LETTER_EMS * SMALL)), ink, SMALL * scale, text));
@@ -58,13 +61,13 @@ final class StageSketch {
                 : text.substring(0, text.offsetByCodePoints(0, (int) letters - 1)) + "…";
     }
 
-    /** Head and shoulders, 56 high, standing on this place. */
+    /** Draws a head and shoulders, 56 units high, standing on the given point. */
     void person(double x, double y, Ink ink) {
         sector(x, y - 43, 13, 0, 1, ink);
         sector(x, y, 27, 0.75, 0.5, ink);
     }
 
-    /** A key, 44 wide, from this place on. */
+    /** Draws a key, 44 units wide, that starts at the given point. */
     void key(double x, double y, Ink ink) {
         line(x + 20, y, x + 42, y, ink, 5);
         line(x + 33, y, x + 33, y + 7, ink, 4);

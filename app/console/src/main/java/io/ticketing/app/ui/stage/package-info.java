@@ -1,4 +1,4 @@
-/** The stage: a key with its holder, lease, queue and protected resource, drawn for a projector. */
+/** The stage: a picture of a key with its holder, lease, queue and protected resource, drawn for a projector. */
 @NullMarked
 package io.ticketing.app.ui.stage;
 

@@ -11,7 +11,7 @@ import javafx.scene.layout.HBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignK;
 
-/** A lock in one labelled picture: the queue before a key, and its holder with lease and token. */
+/** A labeled picture of a lock: the queue in front of a key, and the holder with its lease and token. */
 final class LockPicture extends FlowPane {
     private final Texts texts = Texts.beside(LockPicture.class);
 

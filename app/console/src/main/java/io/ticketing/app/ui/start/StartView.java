@@ -19,13 +19,16 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignM;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
-/** The first page: what a lock is, and three ways on. On the JavaFX thread. */
+/**
+ * The start page, which explains what a lock is and offers the demo, a connection and the tour. Use it only on the
+ * JavaFX thread.
+ */
 public final class StartView extends ScrollPane implements View {
     private static final int RECENT_SERVERS = 4;
 
     private final Texts texts = Texts.beside(StartView.class);
 
-    /** With what its three buttons do; the servers that were used last are a click away. */
+    /** Creates the page with the actions of its three buttons. It also links to the most recently used servers. */
     public StartView(ConnectViewModel servers, Runnable startDemo, Runnable openConnect, Runnable beginTour) {
         VBox connect = offer("connect", MaterialDesignL.LAN_CONNECT, openConnect);
         connect.getChildren().add(recent(servers));

@@ -1,4 +1,4 @@
-/** What a console shows before it shows a server. */
+/** The start page, which the console shows before it connects to a server. */
 @NullMarked
 package io.ticketing.app.ui.start;
 

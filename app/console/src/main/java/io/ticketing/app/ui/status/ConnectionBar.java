@@ -23,9 +23,12 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
-/** The top of the window: who is shown, how healthy the link is, how old the data. */
+/** The bar at the top of the window, which shows the server, the health of the link and the age of the data. */
 public final class ConnectionBar extends VBox {
-    /** A narrower bar has two lines, whatever it says: an alarm must not move the rows under the pointer. */
+    /**
+     * A bar narrower than this always has two lines, whatever its content, so that a new alarm does not move the rows
+     * under the pointer.
+     */
     private static final double ONE_LINE_EMS = 70;
 
     private final Texts texts = Texts.beside(ConnectionBar.class);
@@ -42,11 +45,11 @@ public final class ConnectionBar extends VBox {
     private boolean isPast;
 
     /**
-     * A bar that shows nothing yet.
+     * Creates an empty bar.
      *
-     * @param who gets the server's name
-     * @param badges call for attention beside the name, or below it
-     * @param tools stand at the end
+     * @param who the control that displays the server's name
+     * @param badges the alert badges, shown next to or below the name
+     * @param tools the controls at the end of the bar
      */
     public ConnectionBar(Labeled who, List<Node> badges, List<Node> tools) {
         this.who = who;
@@ -85,7 +88,7 @@ public final class ConnectionBar extends VBox {
         insecure.setMinWidth(isNarrow ? USE_COMPUTED_SIZE : USE_PREF_SIZE);
     }
 
-    /** Has the stripe at the beginning look so: the colour that a saved server was given. */
+    /** Sets the style class of the stripe at the start of the bar, which shows a saved server's color. */
     public void paint(String styleClass) {
         if (!stripe.getStyleClass().contains(styleClass)) {
             stripe.getStyleClass().setAll("profile-stripe", styleClass);
@@ -93,12 +96,12 @@ public final class ConnectionBar extends VBox {
         stripe.setVisible(!styleClass.endsWith("none"));
     }
 
-    /** Whether a recording is shown, of which nothing is live. */
+    /** Sets whether the window shows a recording, in which case the link is not described as live. */
     public void setPast(boolean past) {
         isPast = past;
     }
 
-    /** Shows the state at this instant. */
+    /** Shows the state at the given time. */
     public void show(ConsoleState state, long nowNanos) {
         arrange(state.target().isPresent());
         who.setText(words.who(state));
@@ -124,13 +127,13 @@ public final class ConnectionBar extends VBox {
     }
 
     static String age(ConsoleState state, long nowNanos) {
-        // A former leader goes on sending its figures, but it no longer knows what happens to the keys.
+        // A former leader keeps sending its statistics, but no longer knows what happens to the keys.
         long asOfNanos = state.facts().asOfNanos();
         return Formats.duration(nowNanos
                 - (state.link() instanceof Link.NoLeader none ? Math.min(none.sinceNanos(), asOfNanos) : asOfNanos));
     }
 
-    /** A shape for each standing, so that the colour is not all that tells. */
+    /** Shows a different icon for each link status, so that color is not the only cue. */
     private void showSign(Link now) {
         sign.setIconCode(
                 switch (now) {

@@ -12,7 +12,10 @@ import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 
-/** The bottom of the window: age of the data, connections, changes a second, round trip, clock offset. */
+/**
+ * The bar at the bottom of the window, which shows the age of the data, the connections, the changes per second, the
+ * round-trip time and the clock offset.
+ */
 public final class ConsoleStatusBar extends HBox {
     private static final long LARGE_OFFSET_MILLIS = 60_000;
 
@@ -22,14 +25,14 @@ public final class ConsoleStatusBar extends HBox {
     private final FiguresLabel figures = new FiguresLabel();
     private final Label largeOffset = Labels.uncut("", "warning-text");
 
-    /** A bar that shows nothing yet but this button at its end. */
+    /** Creates an empty bar with the given button at its end. */
     public ConsoleStatusBar(Node button) {
         getStyleClass().add("console-status");
         largeOffset.setTooltip(new Tooltip());
         getChildren().addAll(client, figures, largeOffset, button);
     }
 
-    /** Shows the state at this instant. */
+    /** Shows the state at the given time. */
     public void show(ConsoleState state, long nowNanos) {
         client.setText(words.client(state.client()));
         ServerFacts facts = state.facts();

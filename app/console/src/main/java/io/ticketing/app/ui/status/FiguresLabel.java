@@ -7,11 +7,17 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.text.Text;
 
-/** Figures in one line, in the room that its neighbours leave. One that does not fit is left out whole; a hint then has them all. */
+/**
+ * Shows statistics on one line, in the space that the neighboring controls leave. A value that does not fit is omitted
+ * entirely, and a tooltip then lists all values.
+ */
 final class FiguresLabel extends Label {
     private static final String GAP = "  ·  ";
 
-    /** A further figure comes only with room to spare, or it would come and go with each digit. */
+    /**
+     * Another value is added only if this much space is left over. Otherwise it would appear and disappear as digits
+     * change.
+     */
     private static final String SPARE = "000";
 
     private final Text measured = new Text();
@@ -26,7 +32,7 @@ final class FiguresLabel extends Label {
         HBox.setHgrow(this, Priority.ALWAYS);
     }
 
-    /** The most important first. */
+    /** Shows as many values as fit. The list must start with the most important one. */
     void show(List<String> figures) {
         int fitting = figures.size();
         while (fitting > 0 && !fits(String.join(GAP, figures.subList(0, fitting)) + (fitting > shown ? SPARE : ""))) {

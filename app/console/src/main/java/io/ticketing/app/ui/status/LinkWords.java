@@ -7,11 +7,11 @@ import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.client.ConnectionState;
 
-/** The links in words, at an instant. */
+/** Formats the status of the observer link and of the client connection. */
 public final class LinkWords {
     private final Texts texts = Texts.beside(LinkWords.class);
 
-    /** Whom the console shows. */
+    /** Describes the server that the console shows. */
     public String who(ConsoleState state) {
         return state.target()
                 .map(target -> who(target, state))
@@ -30,7 +30,7 @@ public final class LinkWords {
                 .orElseGet(() -> texts.text("target.leaderless", name, nodes));
     }
 
-    /** How the observer link stands. */
+    /** Describes the status of the observer link. */
     public String link(ConsoleState state, long nowNanos) {
         return switch (state.link()) {
             case Link.None _ -> texts.text("none");
@@ -50,7 +50,7 @@ public final class LinkWords {
         };
     }
 
-    /** How the client connection stands. */
+    /** Describes the status of the client connection. */
     public String client(ConnectionState connection) {
         return switch (connection) {
             case ConnectionState.Connected connected ->

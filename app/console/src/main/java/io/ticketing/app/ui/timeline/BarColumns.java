@@ -6,11 +6,15 @@ import io.ticketing.app.names.Names;
 import io.ticketing.app.table.Columns;
 import java.util.function.LongUnaryOperator;
 
-/** Holds and waits, as they are exported. */
+/** The columns for exporting holds and waits. */
 final class BarColumns extends Columns<Bar> {
     private static final double NANOS_PER_MILLI = 1e6;
 
-    /** @param wallAt the server's wall clock at an instant */
+    /**
+     * Creates the columns.
+     *
+     * @param wallAt converts a monotonic time to the server's wall clock
+     */
     BarColumns(long nowNanos, LongUnaryOperator wallAt, Names names) {
         field("kind", bar -> new Cell.Text(bar.kind().name()));
         field("keys", bar -> Cell.keys(bar.keys()));

@@ -11,17 +11,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Puts bars into lanes so that none covers another. A key has its holds in the first lane, of which there is one at a time,
- * and its waits below; whoever asks for keys has a lane for each key. Immutable.
+ * Assigns bars to lanes so that they do not overlap. In a key's timeline, the holds are in the first lane, because
+ * there is only one at a time, and the waits are below. A client's timeline has lanes for each key. This record is
+ * immutable.
  *
- * @param keys of the lanes of a client, each at the first of its lanes
- * @param leftOut bars for which there was no lane
+ * @param keys for a client's timeline, an entry per lane; a key appears at the first of its lanes
+ * @param leftOut the number of bars that got no lane
  */
 record Lanes(List<PlacedBar> bars, List<Optional<Key>> keys, int leftOut) {
     static final Lanes NONE = new Lanes(List.of(), List.of(), 0);
     private static final int MOST = 1_000;
 
-    /** Those of the bars that reach into the span, by their beginning; what lasts goes on until now. */
+    /** Returns the bars that overlap the span, sorted by start time. A bar that has not ended extends to now. */
     static List<Bar> within(List<Bar> bars, Span span, long nowNanos) {
         List<Bar> visible = new ArrayList<>();
         for (Bar bar : bars) {
@@ -34,7 +35,11 @@ record Lanes(List<PlacedBar> bars, List<Optional<Key>> keys, int leftOut) {
         return visible;
     }
 
-    /** @param visible by their beginning */
+    /**
+     * Assigns lanes to the bars.
+     *
+     * @param visible the bars, sorted by start time
+     */
     static Lanes of(Subject subject, List<Bar> visible, long nowNanos) {
         return subject instanceof Subject.OfKey ? ofKey(visible, nowNanos) : ofKeys(visible, nowNanos);
     }
@@ -75,13 +80,13 @@ record Lanes(List<PlacedBar> bars, List<Optional<Key>> keys, int leftOut) {
         return new Lanes(placed, keys, leftOut);
     }
 
-    /** How many lanes there are. */
+    /** Returns the number of lanes. */
     int count() {
         int highest = bars.stream().mapToInt(PlacedBar::lane).max().orElse(0);
         return Math.max(keys.size(), highest + 1);
     }
 
-    /** The first lane that is free takes the next bar. */
+    /** Puts each bar into the first free lane. */
     private static final class Packing {
         private final int most;
         private final List<Long> endsNanos = new ArrayList<>();

@@ -3,8 +3,8 @@ package io.ticketing.app.ui.timeline;
 import io.ticketing.app.insight.locks.Bar;
 
 /**
- * A bar in its place.
+ * A bar with its lane.
  *
- * @param lane from 0, downwards
+ * @param lane the lane's index, starting with 0 at the top
  */
 record PlacedBar(Bar bar, int lane) {}

@@ -9,16 +9,20 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
-/** How many waited at each instant. Instants are local monotonic. Immutable. */
+/** The number of waiters over time. Times come from the local monotonic clock. This class is immutable. */
 final class QueueDepth {
     static final QueueDepth NONE = new QueueDepth(List.of(), List.of());
 
-    /** In order; at one instant who leaves comes first. */
+    /** The changes in time order. At equal times, departures come before arrivals. */
     private final List<Step> steps = new ArrayList<>();
 
     private record Step(long atNanos, int change) {}
 
-    /** @param unseen who waits and has no bar */
+    /**
+     * Computes the depth from the wait bars.
+     *
+     * @param unseen the waiters that have no bar
+     */
     QueueDepth(List<Bar> bars, List<Waiters> unseen) {
         unseen.forEach(waiters -> steps.add(new Step(waiters.sinceNanos(), waiters.count())));
         for (Bar bar : bars) {
@@ -39,7 +43,10 @@ final class QueueDepth {
                 .sum();
     }
 
-    /** The most that waited in each of so many equal parts of a span, so that no short peak is lost. */
+    /**
+     * Divides the span into equal parts and returns the maximum number of waiters in each, so that no short peak is
+     * lost.
+     */
     int[] peaks(Span span, int parts) {
         int[] peaks = new int[parts];
         int depth = 0;
@@ -57,7 +64,7 @@ final class QueueDepth {
         return peaks;
     }
 
-    /** Fills the sketch with the area over this span, and its scale. */
+    /** Fills the sketch with an area chart of the span, including its scale. */
     void draw(Sketch sketch, Span span, TimeLineWords words) {
         int[] peaks = peaks(span, Math.max(1, (int) sketch.width()));
         int highest = Arrays.stream(peaks).max().orElse(0);

@@ -1,9 +1,9 @@
 package io.ticketing.app.ui.timeline;
 
 /**
- * The part of time that is drawn, in local monotonic nanoseconds. Immutable.
+ * The immutable time range that is drawn, in local monotonic nanoseconds.
  *
- * @param lengthNanos from 10 ms to 6 hours
+ * @param lengthNanos the length, from 10 ms to 6 hours
  */
 record Span(long endNanos, long lengthNanos) {
     static final long MIN_NANOS = 10_000_000L;
@@ -13,7 +13,10 @@ record Span(long endNanos, long lengthNanos) {
         return endNanos - lengthNanos;
     }
 
-    /** Where an instant lies, 0 at the beginning and 1 at the end; outside of that for instants outside. */
+    /**
+     * Returns the relative position of a time: 0 at the start and 1 at the end, and beyond those values outside the
+     * span.
+     */
     double share(long nanos) {
         return (nanos - beginNanos()) / (double) lengthNanos;
     }
@@ -22,7 +25,9 @@ record Span(long endNanos, long lengthNanos) {
         return beginNanos() + Math.round(share * lengthNanos);
     }
 
-    /** Longer or shorter by a factor; the instant at this share stays where it is. */
+    /**
+     * Returns a span whose length is scaled by the factor. The time at the relative position {@code share} stays fixed.
+     */
     Span zoomed(double factor, double share) {
         long length = Math.clamp(Math.round(lengthNanos * factor), MIN_NANOS, MAX_NANOS);
         return new Span(at(share) + Math.round((1 - share) * length), length);

@@ -14,16 +14,19 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
-/** Draws, from the top: the axis, the holders of a key, the depth of the queue, and the lanes, which scroll. Knows afterwards what is where. */
+/**
+ * Draws a timeline. From top to bottom it shows the axis, the holders of a key, the queue depth and the scrolling
+ * lanes. After drawing, it can map coordinates to what was drawn there.
+ */
 final class TimeLineArtist {
-    /** Sizes in ems of the drawing's text. */
+    /** These sizes are in ems of the drawing's text. */
     private static final double AXIS_EMS = 2;
 
     private static final double HOLDER_EMS = 2.6;
     private static final double DEPTH_EMS = 9;
     private static final double LANE_EMS = 1.7;
 
-    /** As many as a picture in a file has; a larger one could not be painted. */
+    /** The maximum number of lanes in an exported picture. A larger picture could not be painted. */
     private static final int MAX_EXPORTED_LANES = 200;
 
     private static final double OVERRUN_EMS = 0.55;
@@ -41,7 +44,7 @@ final class TimeLineArtist {
         this.words = words;
     }
 
-    /** The height at which no lane has to be scrolled to, in pixels. */
+    /** Returns the height in pixels at which the lanes need no scrolling. */
     double fullHeight(double em) {
         return (AXIS_EMS
                                 + fixedLanes() * HOLDER_EMS
@@ -51,7 +54,7 @@ final class TimeLineArtist {
                 + 1;
     }
 
-    /** The holders of a key stay above the queue. */
+    /** Returns the number of lanes that do not scroll. The holders of a key always stay above the queue. */
     private int fixedLanes() {
         return model.isOfKey() ? 1 : 0;
     }
@@ -60,7 +63,7 @@ final class TimeLineArtist {
         return model.lanes().count() - fixedLanes();
     }
 
-    /** How many of the lanes that scroll had room when it was last drawn. */
+    /** Returns how many of the scrolling lanes fitted when the timeline was last drawn. */
     int lanesInSight() {
         return Math.max(1, (int) ((sketch.height() - lanesTop()) / (LANE_EMS * sketch.em())));
     }
@@ -129,7 +132,7 @@ final class TimeLineArtist {
         sketch.put(area.done(), Math.floor(left), Math.floor(depthTop()));
     }
 
-    /** Across everything, since the queue often falls there. */
+    /** Draws each forced release as a line across the whole chart, because the queue often shrinks at that point. */
     private void drawForcedReleases() {
         double freeFrom = left;
         for (Bar bar : model.bars()) {
@@ -149,7 +152,7 @@ final class TimeLineArtist {
         return Math.clamp(x, left, Math.max(left, sketch.width()));
     }
 
-    /** Before the first event that was seen only a part is known. */
+    /** Shades the time before the first observed event, for which the data is incomplete. */
     private void drawUnseen() {
         double width = within(x(model.line().fromNanos())) - left;
         if (width > 0) {
@@ -186,7 +189,7 @@ final class TimeLineArtist {
         }
     }
 
-    /** Bars that fall on one column of pixels are drawn once. */
+    /** Draws the bars. Of several bars that fall on the same pixel column, only one is drawn. */
     private void drawBars(Lanes lanes) {
         Map<Integer, Double> drawnTo = new HashMap<>();
         for (PlacedBar placed : lanes.bars()) {
@@ -211,7 +214,10 @@ final class TimeLineArtist {
         write(bar, x, y + height / 2, width);
     }
 
-    /** Work past the lease is a strip along the bottom of the lane, so that the next holder's bar shows behind it. */
+    /**
+     * Draws work past the end of the lease as a strip along the bottom of the lane, so that the next holder's bar stays
+     * visible behind it.
+     */
     private void drawOverrun(PlacedBar placed) {
         OptionalLong releasedNanos = placed.bar().lateReleaseNanos();
         double from = within(x(placed.bar().toNanos()));
@@ -251,7 +257,7 @@ final class TimeLineArtist {
         };
     }
 
-    /** From the wait that was served to the hold that it became. */
+    /** Draws an arrow from each granted wait to the resulting hold. */
     private void drawHandOvers(Lanes lanes) {
         Map<Long, Integer> holds = new HashMap<>();
         lanes.bars().stream()
@@ -292,7 +298,7 @@ final class TimeLineArtist {
         sketch.text(Math.min(from + 4, sketch.width() - 130), sketch.height() - 10, words.gap(gap), Ink.WAITING);
     }
 
-    /** The gap that is drawn at this place. */
+    /** Returns the gap that is drawn at the given x coordinate. */
     Optional<Gap> gapAt(double x) {
         return model.gaps().stream()
                 .filter(gap -> x >= Math.max(left, x(gap.fromNanos()))
@@ -300,7 +306,7 @@ final class TimeLineArtist {
                 .findFirst();
     }
 
-    /** The bar that is drawn at this place. A strip of work past the lease stands for the expired hold. */
+    /** Returns the bar that is drawn at the given point. A strip of work past the lease maps to its expired hold. */
     Optional<Bar> at(double x, double y) {
         return overrunAt(x, y).or(() -> barAt(x, y));
     }
@@ -327,12 +333,12 @@ final class TimeLineArtist {
                 .findFirst();
     }
 
-    /** Whether the depth of the queue is drawn at this place. */
+    /** Returns whether the point lies in the chart of the queue depth. */
     boolean isDepthAt(double x, double y) {
         return x >= left && y >= depthTop() && y < lanesTop();
     }
 
-    /** Where a place lies in the span. */
+    /** Converts an x coordinate to a relative position in the span. */
     double shareAt(double x) {
         return (x - left) / Math.max(1, sketch.width() - left);
     }

@@ -10,7 +10,7 @@ import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.Key;
 import java.util.Optional;
 
-/** A time line as a picture for a file. */
+/** Renders a timeline as a picture for export. */
 public final class TimeLinePicture {
     private static final int LOOKS = 200;
     private static final long LOOK_EVERY_MILLIS = 50;
@@ -18,8 +18,8 @@ public final class TimeLinePicture {
     private TimeLinePicture() {}
 
     /**
-     * Of a key until {@code now}, whatever the view shows. Waits for the insights, so not on the JavaFX thread; empty if they do not
-     * answer within ten seconds.
+     * Renders a key's timeline up to {@code now}, regardless of what the view shows. It waits for the insights, so do
+     * not call it on the JavaFX thread. Returns empty if they do not answer within ten seconds.
      */
     public static Optional<Drawing> of(Insights insights, Key key, long spanNanos, Instants now, Names names)
             throws InterruptedException {
@@ -37,7 +37,7 @@ public final class TimeLinePicture {
             }
             return Optional.empty();
         } finally {
-            // The insights follow one subject, and the view needs its own back.
+            // The insights track only one subject, so restore the one that the view was showing.
             before.ifPresent(subject ->
                     insights.query(query -> query.focus().equals(model.subject()) ? query.at(subject) : query));
         }

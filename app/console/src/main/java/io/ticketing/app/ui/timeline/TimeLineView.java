@@ -46,7 +46,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignM;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
-/** What was when, of one key, or of one owner over all its keys? */
+/** Shows the holds and waits over time, for one key or for all keys of one owner. */
 public final class TimeLineView extends BorderPane implements View {
     private static final double ZOOM = 1.6;
     private static final long DRAW_EVERY_NANOS = 100_000_000L;
@@ -75,11 +75,11 @@ public final class TimeLineView extends BorderPane implements View {
     private double draggedFromX;
 
     /**
-     * The view.
+     * Creates the view.
      *
-     * @param pace the clock by which many bars are drawn less often
-     * @param connect what the button of the empty view does without a server
-     * @param findKeys what it does with one: leads to keys that are worth a look
+     * @param pace the real clock, which limits the redraw rate when there are many bars
+     * @param connect the action of the empty view's button while there is no server
+     * @param findKeys the action of that button with a server, which leads to keys worth inspecting
      */
     public TimeLineView(TimeLineViewModel model, Names names, LongSupplier pace, Runnable connect, Runnable findKeys) {
         this.model = model;
@@ -197,7 +197,7 @@ public final class TimeLineView extends BorderPane implements View {
         isDrawDue = true;
     }
 
-    /** Shows the time line of this subject. */
+    /** Shows the timeline of the given subject. */
     public void show(Subject next) {
         model.show(next);
         boolean isOwner = next instanceof Subject.OfOwner;
@@ -207,7 +207,6 @@ public final class TimeLineView extends BorderPane implements View {
         isDrawDue = true;
     }
 
-    /** Shows nobody's time line. */
     public void clear() {
         model.clear();
         subject.clear();
@@ -276,7 +275,7 @@ public final class TimeLineView extends BorderPane implements View {
                 .collect(Collectors.joining("\n")));
     }
 
-    /** What can be exported: the part of time that is shown. */
+    /** Returns the exports of the displayed time range. */
     @Override
     public List<Exportable> exports(Supplier<Instants> now) {
         return List.of(
@@ -298,7 +297,7 @@ public final class TimeLineView extends BorderPane implements View {
         canvas.setVisible(model.subject().isPresent());
     }
 
-    /** Lets time go on; many bars are drawn less often. */
+    /** Advances the timeline. It is redrawn less often when there are many bars. */
     @Override
     public void tick(long nowNanos) {
         isDrawDue |= model.tick(nowNanos);

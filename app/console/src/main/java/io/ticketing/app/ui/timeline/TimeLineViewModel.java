@@ -20,13 +20,13 @@ import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 
 /**
- * Whose time line is shown, over which span, and whether it follows the present. Every instant is monotonic: a wall clock
- * that is set moves the words of the axis and nothing else. On the JavaFX thread.
+ * Holds the timeline's subject, its span and whether it follows the present. All times are monotonic, so setting the
+ * wall clock changes only the axis labels. Use this class only on the JavaFX thread.
  */
 public final class TimeLineViewModel {
     private static final long SECOND = 1_000_000_000L;
 
-    /** The scope of the diagnosis may be this old without the server being silent. */
+    /** The server counts as silent once the diagnosis has heard nothing from it for this long. */
     private static final long SILENCE_NANOS = 2 * SECOND;
 
     private static final long FIRST_LENGTH_NANOS = 60 * SECOND;
@@ -43,23 +43,26 @@ public final class TimeLineViewModel {
     private QueueDepth depth = QueueDepth.NONE;
     private long nowNanos;
 
-    /** Nobody's yet; {@code moment} tells clock times until an event has told the server's. */
+    /**
+     * Creates the model without a subject. {@code moment} supplies wall-clock times until an event has provided the
+     * server's clock.
+     */
     public TimeLineViewModel(Insights insights, Supplier<Instants> moment) {
         this.insights = insights;
         this.moment = moment;
         singleWaits.addListener((_, _, _) -> layOut());
     }
 
-    /** Shows the time line of this subject from now on, following the present. */
+    /** Switches to the timeline of the given subject, and follows the present. */
     public void show(Subject next) {
         subject = Optional.of(next);
         following.set(true);
-        // A client may do nothing but wait.
+        // Show individual waits for a client, because it may have no holds at all.
         singleWaits.set(!isOfKey());
         insights.query(query -> query.at(next));
     }
 
-    /** The key of the holder that has caused the most waiting. */
+    /** Returns the key of the holder that has caused the most waiting. */
     Optional<Subject> worstKey() {
         return insights.newest().blockers().worst().stream()
                 .findFirst()
@@ -70,7 +73,10 @@ public final class TimeLineViewModel {
         subject = Optional.empty();
     }
 
-    /** Shows what was typed: a key, or with this an owner. Returns what is wrong with it, or nothing. */
+    /**
+     * Shows the timeline of the typed key, or of the typed owner if {@code isOwner} is set. Returns the error if the
+     * text is invalid.
+     */
     Optional<Mistake> showTyped(String text, boolean isOwner) {
         return isOwner ? showOwner(text.strip()) : showKey(KeyText.ofField(text));
     }
@@ -89,23 +95,23 @@ public final class TimeLineViewModel {
         return owner.isPresent() ? Optional.empty() : Optional.of(Mistake.NO_OWNER);
     }
 
-    /** What is wrong with what was typed. */
+    /** The ways in which the typed text can be invalid. */
     enum Mistake {
         NO_KEY,
         NO_OWNER
     }
 
-    /** Whose time line is shown. */
+    /** Returns the key or client whose timeline is shown. */
     public Optional<Subject> subject() {
         return subject;
     }
 
-    /** Whether the end of the span is the present. */
+    /** Returns whether the end of the span follows the present. */
     public BooleanProperty followingProperty() {
         return following;
     }
 
-    /** Whether each wait has a bar of its own, besides counting for the depth of the queue. */
+    /** Returns whether each wait gets its own bar, in addition to counting toward the queue depth. */
     BooleanProperty singleWaitsProperty() {
         return singleWaits;
     }
@@ -114,7 +120,7 @@ public final class TimeLineViewModel {
         return subject.filter(Subject.OfKey.class::isInstance).isPresent();
     }
 
-    /** All holds and waits of the span, drawn singly or not. */
+    /** Returns all holds and waits in the span, whether or not they are drawn individually. */
     List<Bar> bars() {
         return bars;
     }
@@ -135,12 +141,12 @@ public final class TimeLineViewModel {
         return nowNanos;
     }
 
-    /** What is known of the subject, or of nobody while that is still being looked up. */
+    /** Returns the newest timeline data. It may not belong to the chosen subject until {@link #isReady} is true. */
     TimeLineSnapshot line() {
         return newest.timeLine();
     }
 
-    /** The times that were not observed, including a silence of the server that goes on. */
+    /** Returns the periods that were not observed, including an ongoing silence of the server. */
     List<Gap> gaps() {
         Scope scope = newest.diagnosis().scope();
         if (scope.sight() != Scope.Sight.INTERRUPTED || newest.atNanos() - scope.heardNanos() < SILENCE_NANOS) {
@@ -150,24 +156,24 @@ public final class TimeLineViewModel {
                 .toList();
     }
 
-    /** Whether what is known is of the one that was chosen. */
+    /** Returns whether the newest data belongs to the chosen subject. */
     boolean isReady() {
         return subject.isPresent() && subject.equals(newest.timeLine().subject());
     }
 
-    /** The server's wall clock at an instant, as it goes now. */
+    /** Converts a monotonic time to the server's wall clock, using the current offset between the two. */
     long wallAt(long nanos) {
         return wallAt().applyAsLong(nanos);
     }
 
-    /** The same for later, as the two clocks stand to each other now. */
+    /** Returns the same conversion as a function, with the offset fixed at its current value. */
     LongUnaryOperator wallAt() {
         Instants now = line().wallMillis() == 0 ? moment.get() : new Instants(line().toNanos(), line().wallMillis());
         return now::wallMillisAt;
     }
 
-    /** Time passes; returns whether anything is to be drawn anew. */
-    @SuppressWarnings("ReferenceEquality") // An unchanged value is the same object, and a large one.
+    /** Advances the time, and returns whether a redraw is needed. */
+    @SuppressWarnings("ReferenceEquality") // The snapshot is large, and is the same object while unchanged.
     boolean tick(long now) {
         InsightSnapshot next = insights.newest();
         boolean isNews = next != newest;
@@ -192,13 +198,16 @@ public final class TimeLineViewModel {
         lanes = subject.map(whose -> Lanes.of(whose, drawn, nowNanos)).orElse(Lanes.NONE);
     }
 
-    /** Longer with a factor above 1; while it follows the present, that stays at the end. */
+    /**
+     * Scales the span; a factor above 1 makes it longer. While the timeline follows the present, the present stays at
+     * the end.
+     */
     void zoom(double factor, double share) {
         span = notAfterNow(span.zoomed(factor, following.get() ? 1 : share));
         layOut();
     }
 
-    /** Earlier or later by this share of the span; that stops following the present. */
+    /** Moves the span by the given fraction of its length, and stops following the present. */
     void move(double share) {
         following.set(false);
         long end = span.endNanos() + Math.round(share * span.lengthNanos());

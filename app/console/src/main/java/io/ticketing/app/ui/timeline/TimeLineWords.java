@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Bars, gaps and spans in words. */
+/** Formats the bars, gaps and spans of a timeline. */
 final class TimeLineWords {
     private static final int LAST_DIGITS = 4;
 
@@ -29,7 +29,10 @@ final class TimeLineWords {
         this.texts = texts;
     }
 
-    /** What may stand inside of a bar, the longest first. Tokens differ in their last digits. */
+    /**
+     * Returns the possible labels of a bar, longest first. A shortened token keeps its last digits, because those are
+     * the ones that differ.
+     */
     List<String> labels(Bar bar) {
         String owner = Formats.shortOwner(bar.owner());
         String client = names.client(bar.address()) + " " + owner;
@@ -41,7 +44,7 @@ final class TimeLineWords {
         return List.of(token + "  " + client, token + " " + owner, token, end);
     }
 
-    /** At the end of a bar: a sign that needs no colour. */
+    /** Returns the symbol for the end of a bar, which shows the outcome without relying on color. */
     String sign(Bar.Ending outcome) {
         return switch (outcome) {
             case LASTS -> "";
@@ -57,7 +60,7 @@ final class TimeLineWords {
         };
     }
 
-    /** All of a bar, with exact times. */
+    /** Describes a bar in full, with exact times. */
     String exact(Bar bar, TimeLineViewModel model) {
         long end = Lanes.end(bar, model.nowNanos());
         String owner = texts.text("owner", Formats.unsigned(bar.owner()));
@@ -77,7 +80,7 @@ final class TimeLineWords {
                 outcome(bar));
     }
 
-    /** A line for the clipboard, its parts apart by tabs. */
+    /** Formats a bar as a tab-separated line for the clipboard. */
     String line(Bar bar, TimeLineViewModel model) {
         long end = Lanes.end(bar, model.nowNanos());
         return String.join(
@@ -109,7 +112,7 @@ final class TimeLineWords {
         return highest == 0 ? texts.text("depth.none") : texts.text("depth", Formats.count(highest));
     }
 
-    /** How many waited at this instant. */
+    /** Describes the number of waiters at the given time. */
     String depthAt(long nanos, TimeLineViewModel model) {
         return nanos < model.line().fromNanos()
                 ? unseen()
@@ -131,7 +134,7 @@ final class TimeLineWords {
         return gap.missed() == 0 ? texts.text("gap.outage") : texts.text("gap", Formats.count(gap.missed()));
     }
 
-    /** What is read when a gap is pointed at. */
+    /** Returns the explanation to show when the pointer is over a gap. */
     String gapExplained(Gap gap) {
         return gap.missed() == 0 ? texts.text("gap.outage.why") : texts.text("gap.why", gap.missed());
     }
@@ -140,7 +143,10 @@ final class TimeLineWords {
         return texts.text("span", Formats.duration(span.lengthNanos()));
     }
 
-    /** What is not drawn, and which times are off; or nothing. */
+    /**
+     * Describes what is not drawn and which times are affected by a clock change. Returns an empty string if neither
+     * applies.
+     */
     String leftOut(TimeLineSnapshot line, Lanes lanes, Span span) {
         String older = line.leftOut() == 0 ? "" : texts.text("leftout.older", Formats.count(line.leftOut()));
         String lower = lanes.leftOut() == 0 ? "" : texts.text("leftout.lanes", Formats.count(lanes.leftOut()));

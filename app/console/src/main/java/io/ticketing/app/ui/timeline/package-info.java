@@ -1,4 +1,4 @@
-/** What was when: the holds and waits of one key, or of one owner over all its keys, as bars over time. */
+/** The timeline, which shows the holds and waits of one key, or of all keys of one owner, as bars over time. */
 @NullMarked
 package io.ticketing.app.ui.timeline;
 

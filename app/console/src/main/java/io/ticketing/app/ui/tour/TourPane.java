@@ -24,8 +24,9 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /**
- * The guided tour: a strip that says what one sees, with Back, Next and Leave, and a frame around what it speaks of. Takes no
- * place while nobody is on it. Everything in the window can be used meanwhile. On the JavaFX thread.
+ * The guided tour. It shows a strip with an explanation and the buttons Back, Next and Leave, and a frame around the
+ * part that it explains. The window stays usable during the tour, and the strip takes no space otherwise. Use it only
+ * on the JavaFX thread.
  */
 public final class TourPane extends HBox {
     private static final int NOWHERE = -1;
@@ -39,7 +40,7 @@ public final class TourPane extends HBox {
     private final Button next = button("next", 1);
     private final Button leave = button("leave", 0);
 
-    /** A tour with these stops, which nobody is on yet. */
+    /** Creates a tour with the given stops, without starting it. */
     public TourPane(List<TourStep> steps) {
         super(12);
         this.steps = List.copyOf(steps);
@@ -66,7 +67,7 @@ public final class TourPane extends HBox {
         explanation.setId("tour-text");
         explanation.textProperty().bind(text(() -> isOn() ? texts.text("step." + step().id() + ".text") : ""));
         Dialogs.wrap(explanation, TEXT_WIDTH);
-        // Whoever listens hears the new step without going to look for it.
+        // This lets a screen reader announce the new step without the user navigating to it.
         explanation.setAccessibleRole(AccessibleRole.TEXT);
         VBox words = new VBox(4, title, explanation);
         HBox.setHgrow(words, Priority.ALWAYS);
@@ -108,7 +109,7 @@ public final class TourPane extends HBox {
         }
     }
 
-    /** Begins it, from the first step. */
+    /** Starts the tour at the first step. */
     public void begin() {
         go(0);
         next.requestFocus();
@@ -136,12 +137,12 @@ public final class TourPane extends HBox {
         return steps.get(at.get());
     }
 
-    /** The frame, to be put over the window's content. */
+    /** Returns the highlight frame, which the caller must add on top of the window's content. */
     public Region frame() {
         return frame;
     }
 
-    /** Keeps the frame where its part is, or away while the part is not shown. */
+    /** Keeps the frame around the current step's part, and hides it while that part is not shown. */
     public void tick() {
         boolean shown =
                 isOn() && step().part().getScene() != null && step().part().isVisible();

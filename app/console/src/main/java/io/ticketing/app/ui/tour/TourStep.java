@@ -5,8 +5,8 @@ import javafx.scene.Node;
 /**
  * A stop of the tour.
  *
- * @param id names its title and text among the strings
- * @param part what it is about, and what is pointed at
- * @param arrive brings that part up
+ * @param id identifies the stop's title and text in the resource strings
+ * @param part the node that the stop explains and highlights
+ * @param arrive navigates to that node
  */
 public record TourStep(String id, Node part, Runnable arrive) {}

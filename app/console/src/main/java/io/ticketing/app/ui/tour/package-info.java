@@ -1,4 +1,4 @@
-/** Three minutes through the console, on real things. */
+/** A three-minute guided tour of the console, on live data. */
 @NullMarked
 package io.ticketing.app.ui.tour;
 

@@ -22,7 +22,10 @@ import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
-/** A cycle of waits: who waits for whom around the cycle, each a link; the lease that ends it soonest, and the release that would now. */
+/**
+ * Shows a wait cycle as a chain of links from waiter to key to holder. It names the lease whose expiry breaks the cycle
+ * first, and offers to release that lock now.
+ */
 final class CycleCard extends VBox {
     private static final PseudoClass PASSING = PseudoClass.getPseudoClass("passing");
 
@@ -80,7 +83,7 @@ final class CycleCard extends VBox {
         return link;
     }
 
-    /** Lets the lease run, and takes names that have become known. */
+    /** Updates the lease countdown and any names that have become known. */
     void tick(long nowNanos, boolean isDeadlock, boolean mayRelease) {
         pseudoClassStateChanged(PASSING, !isDeadlock);
         heading.setText(words.heading(isDeadlock));

@@ -23,7 +23,7 @@ import java.util.function.ObjLongConsumer;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.VBox;
 
-/** A card for each cycle of waits; takes no place without one. On the JavaFX thread. */
+/** Shows a card for each wait cycle, and takes no space if there is none. Use it only on the JavaFX thread. */
 public final class CyclesPane extends ScrollPane implements View {
     private final Insights insights;
     private final WaitWords words;
@@ -31,14 +31,19 @@ public final class CyclesPane extends ScrollPane implements View {
     private final Optional<ObjLongConsumer<Key>> forceRelease;
     private final VBox column = Panes.column("cycle-cards", 8);
 
-    /** A card stays as long as its cycle, or it would be replaced between press and click. */
+    /**
+     * A card is kept for as long as its cycle lasts. Otherwise it could be replaced between a mouse press and its
+     * release.
+     */
     private final Map<List<Long>, CycleCard> cards = new LinkedHashMap<>();
 
     private boolean mayRelease;
 
     /**
-     * @param open leads to the key or client that was clicked
-     * @param forceRelease asks whether to release a key from this token; empty where nothing can be released
+     * Creates the pane.
+     *
+     * @param open navigates to the key or client that was clicked
+     * @param forceRelease asks whether to release a key that the given token holds; empty where nothing can be released
      */
     public CyclesPane(
             Insights insights, Names names, Consumer<Subject> open, Optional<ObjLongConsumer<Key>> forceRelease) {
@@ -61,7 +66,7 @@ public final class CyclesPane extends ScrollPane implements View {
         mayRelease = forceRelease.isPresent() && allowsRelease(frame.state());
     }
 
-    /** Returns whether what is shown is of now, and the server is not marked as read-only. */
+    /** Returns whether the displayed state is live and the server is not marked as read-only. */
     public static boolean allowsRelease(ConsoleState state) {
         return state.link().isLive()
                 && state.target()
@@ -78,7 +83,7 @@ public final class CyclesPane extends ScrollPane implements View {
                 .tick(nowNanos, Deadlocks.include(cycle, now.diagnosis()), mayRelease));
         ShownLists.update(column.getChildren(), List.copyOf(cards.values()));
         setVisible(!cards.isEmpty());
-        // A scroll pane does not ask how high its content is at the width that it has.
+        // A scroll pane does not compute its content's height for its actual width.
         setPrefHeight(Math.ceil(column.prefHeight(getWidth() > 0 ? getWidth() : -1)) + 2);
     }
 

@@ -5,11 +5,14 @@ import io.ticketing.app.diagnosis.FindingKind;
 import io.ticketing.app.insight.blocking.WaitCycle;
 import io.ticketing.app.insight.blocking.WaitLink;
 
-/** Threads that queue behind each other form cycles for a moment, so only the diagnosis may call a cycle a deadlock. */
+/**
+ * Checks whether a wait cycle is a deadlock. Threads that queue behind each other form brief cycles, so only the
+ * diagnosis may call a cycle a deadlock.
+ */
 final class Deadlocks {
     private Deadlocks() {}
 
-    /** Returns whether a finding of a deadlock stands, and is about a key of this cycle. */
+    /** Returns whether an active deadlock finding concerns a key of the cycle. */
     static boolean include(WaitCycle cycle, Diagnosis diagnosis) {
         return diagnosis.standing().stream()
                 .filter(finding -> finding.kind() == FindingKind.DEADLOCK)

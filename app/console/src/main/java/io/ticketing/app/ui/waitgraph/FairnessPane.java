@@ -23,7 +23,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 
-/** Were the queues served in their order? What was checked, and each violation with both its requests. */
+/** Shows whether the queues were served in order: what was checked, and each violation with its two requests. */
 final class FairnessPane extends BorderPane {
     private static final double LEAST_LIST_PIXELS = 80;
 
@@ -46,7 +46,7 @@ final class FairnessPane extends BorderPane {
         list.setId("overtakings");
         list.getStyleClass().add("leader-changes");
         list.setCellFactory(_ -> new ErrorCell());
-        // An empty list leaves its room to the waits.
+        // An empty list leaves its space to the table of waits.
         list.visibleProperty().bind(Bindings.isNotEmpty(model.errors()));
         list.managedProperty().bind(list.visibleProperty());
         maxHeightProperty().bind(list.visibleProperty().map(isShown -> isShown ? Double.MAX_VALUE : USE_PREF_SIZE));
@@ -86,7 +86,7 @@ final class FairnessPane extends BorderPane {
 
         ErrorCell() {
             HBox.setHgrow(what, Priority.ALWAYS);
-            // As wide as the list, rather than scrolling sideways.
+            // This makes the cell as wide as the list, so that the list does not scroll horizontally.
             setPrefWidth(0);
         }
 

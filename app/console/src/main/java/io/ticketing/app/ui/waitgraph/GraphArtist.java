@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Draws who waits for whom: an arrow leads from who waits to the key, and from the key to who holds it. Whoever waits for
- * nobody stands on the left.
+ * Draws the wait graph. Arrows lead from each waiter to its key, and from the key to its holder. Clients that wait for
+ * nothing are on the left.
  */
 final class GraphArtist {
-    /** Sizes in ems of the drawing's text. */
+    /** These sizes are in ems of the drawing's text. */
     private static final double BOX = 16.5;
 
     private static final double GAP = 4;
@@ -33,7 +33,7 @@ final class GraphArtist {
         this.plan = GraphPlan.of(links, isOnCycle);
     }
 
-    /** In pixels, as with the next. */
+    /** Returns the required width in pixels. */
     double width(double em) {
         return (plan.columns() * (BOX + GAP) - GAP + 1) * em;
     }
@@ -53,7 +53,7 @@ final class GraphArtist {
         });
     }
 
-    /** Whose box is at this place, in ems. */
+    /** Returns the key or client whose box is at the given point, in ems. */
     Optional<Subject> at(double x, double y) {
         return plan.places().entrySet().stream()
                 .filter(box -> Math.abs(x - left(box.getValue()) - BOX / 2) <= BOX / 2
@@ -81,7 +81,7 @@ final class GraphArtist {
         sketch.text(left + em / 2, top + BOX_HEIGHT * em / 2, words.party(who.party()), Ink.TEXT, (BOX - 1) * em);
     }
 
-    /** With how many wait for it at the end. */
+    /** Draws a key's box, with the number of its waiters at the right end. */
     private void drawKey(Sketch sketch, Spot.What what, double left, double top) {
         double em = sketch.em();
         double middle = top + BOX_HEIGHT * em / 2;
@@ -93,7 +93,10 @@ final class GraphArtist {
         sketch.text(left + end, middle, waits, Ink.MUTED);
     }
 
-    /** To the left a little higher than to the right, and between the rows where other boxes are on the way. */
+    /**
+     * Draws an arrow. Arrows that point left run slightly above those that point right, and arrows that would cross
+     * other boxes run between the rows.
+     */
     private void draw(Sketch sketch, Arrow arrow, boolean isCircle) {
         Place from = plan.place(arrow.from());
         Place to = plan.place(arrow.to());
@@ -114,7 +117,7 @@ final class GraphArtist {
         pen.arrow(toX - bend, between, toX, toY);
     }
 
-    /** Draws lines between places in ems. */
+    /** Draws lines between points that are given in ems. */
     private record Pen(Sketch sketch, Ink ink, double width) {
         private static final double HEAD = 0.8;
 

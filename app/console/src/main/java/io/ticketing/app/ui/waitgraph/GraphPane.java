@@ -11,7 +11,7 @@ import javafx.scene.control.ScrollPane;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.StackPane;
 
-/** The links as a picture, which may be larger than its place. A click on a box leads to its key or client. */
+/** Shows the wait graph as a scrollable picture. A click on a box opens its key or client. */
 final class GraphPane extends StackPane {
     private final WaitWords words;
     private final WaitGraphViewModel model;
@@ -42,7 +42,7 @@ final class GraphPane extends StackPane {
         return new GraphArtist(words, List.copyOf(model.links()), model::isOnCycle);
     }
 
-    /** Draws what is new; links are told anew once a second at most. */
+    /** Redraws the picture if it has changed. The links change at most once per second. */
     void tick() {
         List<?> now = List.of(List.copyOf(model.links()), List.copyOf(model.cycles()), colours.asText(), colours.em());
         if (!now.equals(drawn)) {

@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds a place for each box: on the left who waits for nobody, and each other one further to the right than what it leads
- * to, about as high as that. Where a circle comes back to who is on the way it is cut.
+ * Assigns a column and a row to each box. Clients that wait for nothing are on the left. Every other box is to the
+ * right of the boxes that it points to, at about their height. A cycle is cut where it returns to a box that is already
+ * being placed.
  */
 final class GraphPlaces {
     private final Map<Spot, Set<Spot>> ahead;
@@ -24,7 +25,11 @@ final class GraphPlaces {
         this.ahead = ahead;
     }
 
-    /** @param ahead what each box leads to */
+    /**
+     * Returns the position of each box.
+     *
+     * @param ahead the boxes that each box points to
+     */
     static Map<Spot, Place> of(Map<Spot, Set<Spot>> ahead) {
         GraphPlaces finder = new GraphPlaces(ahead);
         ahead.keySet().forEach(finder::column);
@@ -63,7 +68,7 @@ final class GraphPlaces {
         }
     }
 
-    /** The row of what it leads to, on the average of those that have one. */
+    /** Returns the average row of the already placed boxes that the given box points to. */
     private double height(Spot spot) {
         return aheadOf(spot).stream()
                 .filter(places::containsKey)

@@ -13,28 +13,28 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Who waits for which key, and who holds it: boxes in their places, and the arrows between them. Immutable.
+ * The immutable layout of the wait graph: the positions of the boxes and the arrows between them.
  *
- * @param arrows in red where they are part of a circle
- * @param waits how many requests wait for a key
+ * @param arrows maps each arrow to whether it is part of a cycle, and so is drawn in red
+ * @param waits the number of requests that wait for each key
  */
 record GraphPlan(Map<Spot, Place> places, Map<Arrow, Boolean> arrows, Map<Spot, Integer> waits) {
     private static final int MOST_LINKS = 80;
 
-    /** What has a box. */
+    /** A vertex of the graph, which is a client or a key and is drawn as a box. */
     sealed interface Spot {
         record Who(Party party) implements Spot {}
 
         record What(Key key) implements Spot {}
     }
 
-    /** From 0, to the right and downwards. */
+    /** A grid position. Columns count from 0 at the left, and rows from 0 at the top. */
     record Place(int column, int row) {}
 
-    /** From who waits to the key, or from the key to who holds it. */
+    /** An edge from a waiter to a key, or from a key to its holder. */
     record Arrow(Spot from, Spot to) {}
 
-    /** Of the cycles and then the first links, as many as can be told apart. */
+    /** Lays out the links that are on cycles and then the others, up to a limit that keeps the picture readable. */
     static GraphPlan of(List<WaitLink> all, Predicate<WaitLink> isOnCycle) {
         Map<Spot, Set<Spot>> ahead = new LinkedHashMap<>();
         Map<Arrow, Boolean> arrows = new LinkedHashMap<>();

@@ -4,7 +4,7 @@ import io.ticketing.app.export.Cell;
 import io.ticketing.app.insight.blocking.Overtaking;
 import io.ticketing.app.table.Columns;
 
-/** Who was overtaken, as it is exported. */
+/** The columns for exporting overtaken waiters. */
 final class OvertakingColumns extends Columns<Overtaking> {
 
     OvertakingColumns() {

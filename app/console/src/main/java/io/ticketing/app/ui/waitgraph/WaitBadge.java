@@ -8,8 +8,8 @@ import javafx.scene.control.Button;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 
 /**
- * Says above every view that clients are in a deadlock, or that a waiter was overtaken on a release since somebody last
- * looked; leads to both. Out of the way while there is neither.
+ * A badge above every view, which reports a deadlock, or that a waiter was overtaken on a release since the user last
+ * looked. It opens the wait graph, and is hidden while there is nothing to report.
  */
 public final class WaitBadge {
     private final Texts texts = Texts.beside(WaitBadge.class);
@@ -17,7 +17,7 @@ public final class WaitBadge {
     private final Button button;
     private long seenErrors;
 
-    /** Shows nothing yet; {@code open} leads to who waits for whom. */
+    /** Creates the badge. {@code open} opens the wait graph. */
     public WaitBadge(Insights insights, Runnable open) {
         this.insights = insights;
         this.button = Buttons.badge("wait-badge", texts.text("badge.hint"), MaterialDesignA.ALERT_OCTAGON, () -> {
@@ -26,16 +26,15 @@ public final class WaitBadge {
         });
     }
 
-    /** To be put above the views. */
     public Button button() {
         return button;
     }
 
-    /** Shows what is known now. */
+    /** Updates the badge. */
     public void tick() {
         InsightSnapshot now = insights.newest();
         long errors = now.fairness().errorsInAll();
-        // Another server counts from the beginning.
+        // The count starts again from zero for another server.
         seenErrors = Math.min(seenErrors, errors);
         button.setText(words(now, errors > seenErrors));
     }

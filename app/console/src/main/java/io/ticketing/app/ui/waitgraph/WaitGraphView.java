@@ -31,7 +31,7 @@ import javafx.scene.layout.StackPane;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignG;
 
-/** Who waits for whom, does it go in a circle, and is it fair? */
+/** Shows who waits for whom, which waits form cycles, and whether the queues are fair. */
 public final class WaitGraphView extends BorderPane implements View {
 
     private final Texts texts = Texts.beside(WaitGraphView.class);
@@ -50,17 +50,17 @@ public final class WaitGraphView extends BorderPane implements View {
     private final Runnable connect;
     private boolean isSeen;
 
-    /** How the links are shown. */
+    /** The ways to show the wait links. */
     enum Look {
         TABLE,
         PICTURE
     }
 
     /**
-     * The view.
+     * Creates the view.
      *
-     * @param open leads to what was clicked
-     * @param connect what the button of the empty view does
+     * @param open navigates to the key or client that was clicked
+     * @param connect the action of the button in the empty view
      */
     public WaitGraphView(
             WaitGraphViewModel model, Names names, WindowClocks clocks, Consumer<Subject> open, Runnable connect) {
@@ -85,7 +85,7 @@ public final class WaitGraphView extends BorderPane implements View {
         table.setPlaceholder(empty);
         table.setAccessibleText(texts.text("title"));
         SplitPane parts = Panes.split(0.72, new StackPane(table, picture), fairness);
-        // A picture of nothing would hide what the empty table says.
+        // An empty picture would hide the empty table's explanation.
         picture.visibleProperty().bind(look.isEqualTo(Look.PICTURE).and(Bindings.isNotEmpty(model.links())));
         table.visibleProperty().bind(picture.visibleProperty().not());
         setTop(bar());

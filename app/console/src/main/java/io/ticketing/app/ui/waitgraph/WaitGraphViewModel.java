@@ -18,8 +18,9 @@ import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 
 /**
- * The links, cycles and violations. Cycles are shown at once; links, which are many, once a second and never while
- * somebody acts on the table. On the JavaFX thread.
+ * Holds the wait links, the cycles and the fairness violations. Cycles are updated at once. Links, of which there are
+ * many, are updated once per second and never while the user interacts with the table. Use this class only on the
+ * JavaFX thread.
  */
 public final class WaitGraphViewModel {
     private static final long SECOND = 1_000_000_000L;
@@ -34,42 +35,40 @@ public final class WaitGraphViewModel {
     private long takenNanos;
     private final RecentTouch touch = new RecentTouch();
 
-    /** Nothing yet. */
     public WaitGraphViewModel(Insights insights) {
         this.insights = insights;
     }
 
-    /** Who waits for whom, the longest wait first. */
+    /** Returns who waits for whom, longest wait first. */
     public ObservableList<WaitLink> links() {
         return links;
     }
 
-    /** The cycles of waits, whether they are deadlocks or not. */
+    /** Returns the wait cycles, whether or not they are deadlocks. */
     public ObservableList<WaitCycle> cycles() {
         return cycles;
     }
 
-    /** Who was overtaken on the release path, newest first. */
+    /** Returns the waiters that were overtaken on the release path, newest first. */
     public ObservableList<Overtaking> errors() {
         return errors;
     }
 
-    /** How many wait in all, and how many of them are not shown. */
+    /** Returns the newest graph, which includes the total number of waits and the number not shown. */
     public WaitGraph graph() {
         return newest.graph();
     }
 
-    /** How the queues were served. */
+    /** Returns the report on whether the queues were served in order. */
     public FairnessReport fairness() {
         return newest.fairness();
     }
 
-    /** Whether a link is part of a cycle. */
     public boolean isOnCycle(WaitLink link) {
         return cycleTest().test(link);
     }
 
-    /** The same for later, as it is now. */
+    /** Returns {@link #isOnCycle} as a predicate that keeps using the current cycles. */
     Predicate<WaitLink> cycleTest() {
         Set<List<Long>> now = onCycles;
         return link -> now.contains(identity(link));
@@ -79,13 +78,13 @@ public final class WaitGraphViewModel {
         return List.of(link.fencingToken(), link.request().sequence());
     }
 
-    /** Somebody acts on the table: its rows stay for a second. */
+    /** Records a user interaction with the table, which freezes its rows for a second. */
     public void touch(long nowNanos) {
         touch.note(nowNanos);
     }
 
-    /** Takes what is new. */
-    @SuppressWarnings("ReferenceEquality") // An unchanged value is the same object, and a large one.
+    /** Updates the lists if there is a new snapshot. */
+    @SuppressWarnings("ReferenceEquality") // The snapshot is large, and is the same object while unchanged.
     public void tick(long nowNanos) {
         InsightSnapshot next = insights.newest();
         if (next == newest) {

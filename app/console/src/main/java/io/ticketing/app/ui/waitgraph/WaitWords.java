@@ -12,7 +12,7 @@ import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
 
-/** Links, cycles and violations in words. */
+/** Formats wait links, cycles and fairness violations. */
 final class WaitWords {
     private final Texts texts;
     private final Names names;
@@ -22,7 +22,7 @@ final class WaitWords {
         this.texts = texts;
     }
 
-    /** By its address, and by how many owners it has if that is more than one. */
+    /** Names a client by its address, followed by its owner or, if it has several, by their number. */
     String party(Party party) {
         String address = party.name(names);
         return party.owners() > 1
@@ -50,7 +50,7 @@ final class WaitWords {
         return texts.text(cycle.certain() ? "cycle.certain.why" : "cycle.possible.why");
     }
 
-    /** What ends it, if nobody does. */
+    /** Describes the lease expiry that breaks the cycle if nobody intervenes. */
     String end(WaitCycle cycle, long nowNanos) {
         WaitLink soonest = cycle.endsSoonest();
         long left = soonest.leaseEndsNanos() - nowNanos;
@@ -68,7 +68,7 @@ final class WaitWords {
         return texts.text("counts", Formats.count(graph.waits()));
     }
 
-    /** What the table does not show, or nothing. */
+    /** Describes what the table omits, or returns an empty string if it is complete. */
     String leftOut(WaitGraph graph) {
         String unseen = graph.unseen() == 0 ? "" : texts.text("unseen", Formats.count(graph.unseen()));
         String more = graph.leftOut() == 0 ? "" : texts.text("more", Formats.count(graph.leftOut()));
@@ -87,7 +87,7 @@ final class WaitWords {
         return report.unchecked() == 0 ? expiry : texts.text("besides", expiry, Formats.count(report.unchecked()));
     }
 
-    /** Both requests of a violation. */
+    /** Describes a violation with its two requests. */
     String error(Overtaking error) {
         String overtaken = texts.text(
                 "request.queued",

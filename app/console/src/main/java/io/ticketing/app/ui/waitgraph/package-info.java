@@ -1,4 +1,4 @@
-/** Who waits for whom, where that goes in a circle, and whether queues are served in their order. */
+/** Shows who waits for whom, which waits form cycles, and whether queues are served in order. */
 @NullMarked
 package io.ticketing.app.ui.waitgraph;
 
