@@ -4,7 +4,7 @@ import io.ticketing.observer.proto.Listener;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 
-/** Addresses as observers are told them. */
+/** Converts listener addresses to the messages that are sent to observers. */
 final class AdvertisedAddresses {
     private AdvertisedAddresses() {}
 

@@ -12,8 +12,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What a node says of itself. It calls itself leader only while it decides: a node that was elected and has not taken over
- * yet is a candidate still. One that does not vote yet names no leader: the cluster cannot count on it.
+ * Reports a cluster node's role and progress to observers and metrics. A node that has won an election is reported as a
+ * candidate until its takeover is complete. A node that may not vote yet reports no leader, because the cluster cannot
+ * count on that node.
  */
 final class ClusterFacts implements NodeFacts {
     private static final long NANOS_PER_MILLI = 1_000_000L;
@@ -22,7 +23,11 @@ final class ClusterFacts implements NodeFacts {
     private final Replica replica;
     private final Supplier<Optional<RaftNode>> log;
 
-    /** @param log empty until the log is open */
+    /**
+     * Creates the reporter.
+     *
+     * @param log supplies the Raft log, or empty until the log is open
+     */
     ClusterFacts(ClusterLoop loop, Replica replica, Supplier<Optional<RaftNode>> log) {
         this.loop = loop;
         this.replica = replica;

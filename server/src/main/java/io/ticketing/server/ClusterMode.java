@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A node of a cluster. */
+/** Runs the server as a node of a cluster. */
 final class ClusterMode implements ServingMode {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMode.class);
 
@@ -72,7 +72,10 @@ final class ClusterMode implements ServingMode {
                 .toList();
     }
 
-    /** As the configuration has it: that is where others reach the nodes. */
+    /**
+     * Advertises the configured addresses rather than the bound ones, because others reach the nodes at the configured
+     * addresses.
+     */
     @Override
     public void introduce(Welcome.Builder welcome, List<Listener> own, Optional<String> ownObserver, boolean tls) {
         welcome.setMode(Mode.MODE_CLUSTER).setSlot(cluster.slot());
@@ -87,7 +90,7 @@ final class ClusterMode implements ServingMode {
     @Override
     public void beforePortsOpen() {}
 
-    /** A node joins the others last: one without client ports must not lead them. */
+    /** Joins the cluster. This comes last, because a node must not become leader before its client ports are open. */
     @Override
     public void afterPortsOpen() throws IOException {
         cluster.self().clients().forEach((wire, address) -> WarmUp.on(wireOf(new Listener(wire, address))));

@@ -11,7 +11,10 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** A single server that keeps its locks in a log with one member. Source: {@code docs/adr/0022-a-single-server-uses-the-clusters-log.md}. */
+/**
+ * Runs a single server that stores its locks in a Raft log with one member. See
+ * {@code docs/adr/0022-a-single-server-uses-the-clusters-log.md}.
+ */
 final class DurableSingleMode extends SingleMode {
     private final LoggedLocks locks;
 
@@ -29,7 +32,10 @@ final class DurableSingleMode extends SingleMode {
         return locks.log().filter(RaftNode::isOpen);
     }
 
-    /** Waits until the locks are back, so that no observer sees an empty table and no client is told to look for a leader. */
+    /**
+     * Waits until the locks are restored, so that no observer sees an empty table and no client is told to look for a
+     * leader.
+     */
     @Override
     public void beforePortsOpen() throws IOException {
         locks.open();

@@ -10,7 +10,7 @@ import io.ticketing.server.single.LockLoop;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** A single server that forgets its locks when it stops. */
+/** Runs a single server that keeps its locks in memory and loses them when it stops. */
 final class InMemorySingleMode extends SingleMode {
     private final LockLoop loop;
 

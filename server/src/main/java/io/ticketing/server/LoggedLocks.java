@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Locks whose every change goes through a Raft log on the disk: those of a node, and of a single server with a data directory. It
- * connects the loop and the log. One thread opens and closes it; any thread may call the rest.
+ * Connects the lock loop to a Raft log on disk, so that every change to the locks is logged. Cluster nodes use it, and
+ * so does a single server with a data directory. One thread opens and closes it; the other methods are thread-safe.
  */
 final class LoggedLocks {
     private static final Logger LOG = LoggerFactory.getLogger(LoggedLocks.class);
@@ -68,23 +68,27 @@ final class LoggedLocks {
         return replica;
     }
 
-    /** Empty until the log has been opened; it may have closed since. */
+    /** Returns the Raft log, or empty if it has not been opened yet. The log may already be closed again. */
     Optional<RaftNode> log() {
         return Optional.ofNullable(raft);
     }
 
-    /** Takes the data directory and opens the log in it. The exception has a sentence for people. */
+    /**
+     * Locks the data directory and opens the log in it.
+     *
+     * @throws IOException with a message for the user
+     */
     void open() throws IOException {
         directory = DataDirectory.open(cluster);
         raft = RaftStart.of(cluster, replica, new Events(), clocks.nanoTime());
     }
 
-    /** Completes when the loop decides for the first time, with all that the log held. */
+    /** Returns a stage that completes when this server first becomes leader, after it has applied the whole log. */
     CompletionStage<Void> firstLeads() {
         return firstLeads;
     }
 
-    /** Completes, with a sentence for people, if the loop or the log cannot go on. */
+    /** Returns a stage that completes with a message for the user if the loop or the log fails fatally. */
     CompletionStage<String> broken() {
         return broken;
     }
@@ -101,9 +105,9 @@ final class LoggedLocks {
         }
     }
 
-    /** Brings what the log says to the loop. */
+    /** Forwards Raft events to the loop's thread. */
     private final class Events implements RaftEvents {
-        /** Who leads is no news for the operator of a single server. */
+        /** Leadership changes are of no interest to the operator of a single server. */
         private final Level leadership = cluster.isSingleServer() ? Level.DEBUG : Level.INFO;
 
         @Override

@@ -11,35 +11,49 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** What differs between the three ways to run a server. Called by one thread, but for what says otherwise. */
+/**
+ * The behaviour that differs between the three ways to run a server: in memory, with a data directory, or in a cluster.
+ * Unless a method says otherwise, only the thread that starts and stops the server calls it.
+ */
 interface ServingMode {
-    /** The loop behind the listeners, from any thread. */
+    /** Returns the lock loop that all listeners share. Any thread may call this. */
     LockService loop();
 
-    /** Called on the loop. */
+    /** Returns the source of this server's role and progress. Use the result only on the loop thread. */
     NodeFacts facts();
 
-    /** Its end of the replicated log; empty without one, and unless it is open. From any thread. */
+    /** Returns the Raft log, or empty if the server has none or it is not open. Any thread may call this. */
     Optional<RaftNode> log();
 
-    /** The wire of a listener. */
+    /** Returns the protocol implementation for a listener. */
     ServerWire wireOf(Listener listener);
 
-    /** Tells an observer where this server and its like are; from any thread. */
+    /** Adds the mode and the addresses of all nodes to an observer's welcome message. Any thread may call this. */
     void introduce(Welcome.Builder welcome, List<Listener> own, Optional<String> ownObserver, boolean tls);
 
-    /** Does what must be done before clients and observers can connect. The exception has a sentence for people. */
+    /**
+     * Runs the startup steps that must finish before clients and observers can connect.
+     *
+     * @throws IOException with a message for the user
+     */
     void beforePortsOpen() throws IOException;
 
-    /** Does what must wait until they can. The exception has a sentence for people. */
+    /**
+     * Runs the startup steps that need the ports to be open.
+     *
+     * @throws IOException with a message for the user
+     */
     void afterPortsOpen() throws IOException;
 
-    /** Leaves to others what others can do, before the ports close. Waits for that a few seconds at most. */
+    /**
+     * Transfers leadership to another node, if this server leads a cluster. It is called before the ports close, and
+     * blocks for a few seconds at most.
+     */
     void handOverLeadership();
 
-    /** When the ports are closed. */
+    /** Closes the log, if there is one. It is called after the server has stopped accepting connections. */
     void close();
 
-    /** Completes, with a sentence for people, if the server cannot go on and must be closed. */
+    /** Returns a stage that completes with a message for the user if the server has failed and must be closed. */
     CompletionStage<String> broken();
 }

@@ -13,7 +13,7 @@ import io.ticketing.server.wire04.ServerWire04;
 import java.util.List;
 import java.util.Optional;
 
-/** A server on its own. Clients and observers see the same server, whether it keeps its locks in memory or on the disk. */
+/** Runs a single server. Clients and observers see the same behaviour whether the locks are in memory or on disk. */
 abstract sealed class SingleMode implements ServingMode permits InMemorySingleMode, DurableSingleMode {
     @Override
     public NodeFacts facts() {

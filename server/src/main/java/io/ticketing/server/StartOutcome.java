@@ -1,15 +1,16 @@
 package io.ticketing.server;
 
-/** What became of a start. */
+/** The result of starting a server. */
 public sealed interface StartOutcome {
-    /** Every listener is bound and served. The caller closes the server. */
+    /** The server is running and all its listeners are bound. The caller must close the server. */
     record Started(TicketingServer server) implements StartOutcome {}
 
     /**
-     * Nothing is bound; what had been bound before the failure is closed again.
+     * The start failed, and any ports that were already bound have been closed.
      *
-     * @param problem one sentence for people: what happened, at which address, and the next move
-     * @param isTransient whether a later start with the same settings and data may succeed, as when a name does not resolve yet
+     * @param problem a message for the user: what happened, at which address, and what to do
+     * @param isTransient whether a later start with the same settings and data may succeed, for example when a host
+     *     name does not resolve yet
      */
     record Failed(String problem, boolean isTransient) implements StartOutcome {}
 }

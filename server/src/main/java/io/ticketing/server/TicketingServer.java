@@ -44,7 +44,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A server, alone or a node of a cluster: its listeners, one loop behind all of them, and the observer port. Thread-safe.
+ * A single server or a cluster node, with its listeners, the lock loop that they share, and the observer port. This
+ * class is thread-safe.
  */
 public final class TicketingServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TicketingServer.class);
@@ -82,15 +83,15 @@ public final class TicketingServer implements AutoCloseable {
                 : new ClusterMode(log.get(), config.limits(), thread, clocks);
     }
 
-    /** Starts a server with the machine's clocks. */
+    /** Starts a server that uses the system clocks. */
     public static StartOutcome start(ServerConfig config) {
         return start(config, Clocks.system(), new SecureRandom());
     }
 
     /**
-     * Starts a server. Returns when every port is open, or none.
+     * Starts a server. When this returns, either all ports are open or none is.
      *
-     * @param random the nonces of handshakes
+     * @param random the source of handshake nonces
      */
     public static StartOutcome start(ServerConfig config, Clocks clocks, SecureRandom random) {
         try {
@@ -111,7 +112,10 @@ public final class TicketingServer implements AutoCloseable {
         }
     }
 
-    /** Metrics come first, so that a long start can be watched, and observers before clients, so that they miss nothing. */
+    /**
+     * Opens the ports. The metrics port opens first, so that a slow start can be monitored. The observer port opens
+     * before the client ports, so that observers miss no events.
+     */
     private StartOutcome open(Clocks clocks, SecureRandom random) throws IOException {
         loop().execute(() -> List.of(rows(), new ConnectionLog()).forEach(loop()::watch));
         loop().keepReserve();
@@ -137,7 +141,10 @@ public final class TicketingServer implements AutoCloseable {
         return new StartOutcome.Started(this);
     }
 
-    /** Netty ends a loop whose own work finds no memory. Only a thread that waits for that already needs none to notice it. */
+    /**
+     * Fails the server if the loop thread ends unexpectedly, which happens when Netty itself runs out of memory. The
+     * watching thread is started in advance, so that it needs no memory to notice.
+     */
     private void breakAtTheEndOf(Thread loopThread) {
         Thread.ofPlatform().daemon().name("ticketing-loop-end").start(() -> {
             try {
@@ -187,58 +194,60 @@ public final class TicketingServer implements AutoCloseable {
                 .build();
     }
 
-    /** From the jar's manifest, which classes alone do not have. */
+    /** Returns the version from the jar's manifest, or "development" when running from class files. */
     public static String version() {
         return Objects.requireNonNullElse(TicketingServer.class.getPackage().getImplementationVersion(), "development");
     }
 
-    /** The listeners in the configuration's order, with the ports that were taken where 0 was asked for. */
+    /** Returns the listeners in configuration order, with port 0 replaced by the port that was bound. */
     public List<Listener> addresses() {
         return List.copyOf(listeners);
     }
 
-    /** Where observers connect, or empty without observer port. */
+    /** Returns the address of the observer port, or empty if it is turned off. */
     public Optional<HostPort> observerAddress() {
         return observerPort.address();
     }
 
-    /** Where metrics and health are served, or empty. */
+    /** Returns the address that serves metrics and health checks, or empty if it is turned off. */
     public Optional<HostPort> metricsAddress() {
         return metricsPort.flatMap(MetricsPort::address);
     }
 
-    /** The loop behind the listeners. */
+    /** Returns the lock loop that all listeners share. */
     public LockService loop() {
         return mode.loop();
     }
 
-    /** What the listeners have seen; to be read on the loop. */
+    /** Returns the connection counters of the client ports. Read them only on the loop thread. */
     public FrontEndFigures figures() {
         return figures.frontEnds();
     }
 
-    /** What it says of its place among others: role, term, leader, indexes, checksum; to be read on the loop. */
+    /** Returns this server's role, term, leader, log indexes and state checksum. Call it only on the loop thread. */
     public NodeFigures.Builder place() {
         return figures.place();
     }
 
-    /** How often each row was carried out; to be read on the loop. */
+    /** Returns how often each row of the specification has been applied. Read the counts only on the loop thread. */
     public RowCounts rows() {
         return figures.rows();
     }
 
     /**
-     * Completes, with a sentence for people, if this server cannot go on: one out of memory, or one whose log cannot be written or read. The
-     * owner closes it then.
+     * Returns a stage that completes with a message for the user if the server fails fatally, because it ran out of
+     * memory or cannot read or write its log. The caller must then close the server.
      */
     public CompletionStage<String> broken() {
         return mode.broken();
     }
 
     /**
-     * Hands leadership over if it leads others, stops accepting, freezes the table (nothing is released or handed over by
-     * a server that ends), tells who waits that nothing was done, sends what is written, closes every connection, and waits for that a few seconds at most. A
-     * second call does nothing. Not to be called on the loop.
+     * Shuts the server down. It transfers leadership if it leads a cluster, stops accepting connections, and freezes
+     * the lock table, so that nothing is released or handed over during shutdown. It then tells waiters that their
+     * requests had no effect, flushes pending replies and closes all connections, waiting a few seconds at most.
+     *
+     * <p>A second call does nothing. Do not call this on the loop thread.
      */
     @Override
     public void close() {
@@ -249,7 +258,8 @@ public final class TicketingServer implements AutoCloseable {
             loop().execute(loop()::stop);
             mode.close();
             if (mode instanceof SingleMode) {
-                // No other node can tell them, and the loop that reads the table ends with the ports.
+                // Observers cannot get the final state from another node, and the loop that reads the table stops when
+                // the ports close.
                 observerPort.sendFinalState();
             }
             loop().dropReserve();

@@ -1,4 +1,7 @@
-/** The Ticketing server: single mode behind any number of listeners, with a read-only observer port. */
+/**
+ * Starts and stops a Ticketing server: a single server or a cluster node, with any number of listeners and a read-only
+ * observer port.
+ */
 @NullMarked
 package io.ticketing.server;
 

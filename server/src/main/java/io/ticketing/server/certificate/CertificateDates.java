@@ -14,23 +14,23 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * When a certificate that a server depends on is valid. Immutable.
+ * The validity period of a certificate that the server depends on. Immutable.
  *
- * @param subject safe to print
- * @param serial in hexadecimal digits
- * @param start the first instant at which it is valid
- * @param end the last one
+ * @param subject the subject, escaped so that it is safe to print
+ * @param serial the serial number in hexadecimal
+ * @param start the first instant at which the certificate is valid
+ * @param end the last instant at which the certificate is valid
  */
 public record CertificateDates(Use use, String subject, String serial, Instant start, Instant end) {
     private static final Duration NOTICE = Duration.ofDays(14);
 
-    /** What the server has it for. */
+    /** What the server uses a certificate for. */
     public enum Use {
-        /** Its own. */
+        /** The server's own certificate. */
         SERVER("The certificate ", "Have it renewed; the server takes the new files up by itself."),
-        /** An authority's, shown together with its own. */
+        /** An issuer's certificate, which the server presents together with its own. */
         CHAIN("The issuer's certificate ", "Put a renewed chain into the certificate file."),
-        /** An authority's, by which it knows the other nodes. */
+        /** A certificate authority that the node uses to verify the other nodes. */
         AUTHORITY(
                 "The nodes' authority ", "Replace it in the file of --raft-tls-ca, and restart the nodes one by one.");
 
@@ -43,7 +43,7 @@ public record CertificateDates(Use use, String subject, String serial, Instant s
         }
     }
 
-    /** Of a chain that has the server's own certificate first. */
+    /** Returns the dates of each certificate in a chain that starts with the server's own certificate. */
     public static List<CertificateDates> ofChain(List<X509Certificate> chain) {
         return IntStream.range(0, chain.size())
                 .mapToObj(i -> of(i == 0 ? Use.SERVER : Use.CHAIN, chain.get(i)))
@@ -51,9 +51,10 @@ public record CertificateDates(Use use, String subject, String serial, Instant s
     }
 
     /**
-     * Of those who vouch for the nodes, as their file has them now; empty without TLS between nodes.
+     * Reads the dates of the authorities that the nodes trust from their file. The list is empty without TLS between
+     * nodes.
      *
-     * @throws IOException with a sentence for people
+     * @throws IOException with a message for the user
      */
     public static List<CertificateDates> ofAuthorities(ServerConfig config) throws IOException {
         Optional<PeerTls> tls = config.cluster().flatMap(ClusterConfig::peerTls);
@@ -73,9 +74,9 @@ public record CertificateDates(Use use, String subject, String serial, Instant s
                 certificate.getNotAfter().toInstant());
     }
 
-    /** What an operator has to know of it at this time; empty while it is valid for 14 more days. */
+    /** Returns a notice for the operator if the certificate is not valid now or expires within 14 days. */
     public Optional<CertificateNotice> noticeAt(Instant now) {
-        // A peer may know another path than that through an authority which has expired.
+        // An invalid issuer need not stop connections, because a peer may know another trust path.
         boolean isOwn = use == Use.SERVER;
         String refused = isOwn ? "; new connections fail. " : "; new connections that depend on it may fail. ";
         if (now.isAfter(end)) {

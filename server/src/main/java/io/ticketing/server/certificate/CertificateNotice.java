@@ -1,9 +1,9 @@
 package io.ticketing.server.certificate;
 
 /**
- * That a certificate ends soon, or is not valid.
+ * A notice that a certificate expires soon or is not valid.
  *
- * @param stopsConnections whether nobody who checks certificates can connect now
- * @param sentence for people, with the next move
+ * @param stopsConnections whether every client that verifies certificates now fails to connect
+ * @param sentence a message for the operator that includes what to do
  */
 public record CertificateNotice(boolean stopsConnections, String sentence) {}

@@ -14,8 +14,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Watches the dates of the certificates that a running server uses. A notice is logged when it is new, which is daily and on the last day
- * hourly, and again each day that it stands. Thread-safe; reads no files.
+ * Monitors the expiry of the certificates that a running server uses. A notice is logged whenever its text changes,
+ * which is daily and, on the last day, hourly. An unchanged notice is repeated once a day. This class is thread-safe
+ * and reads no files.
  */
 public final class CertificateWatch {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateWatch.class);
@@ -27,8 +28,10 @@ public final class CertificateWatch {
     private final Map<CertificateNotice, Long> loggedAtNanos = new HashMap<>();
 
     /**
-     * @param chain the one in use, the server's own certificate first; empty without TLS
-     * @param authorities as they were read at the start
+     * Creates a monitor.
+     *
+     * @param chain supplies the chain in use, with the server's own certificate first; empty without TLS
+     * @param authorities the dates of the authorities as read at startup
      */
     public CertificateWatch(Supplier<List<X509Certificate>> chain, List<CertificateDates> authorities, Clocks clocks) {
         this.chain = chain;
@@ -36,19 +39,19 @@ public final class CertificateWatch {
         this.clocks = clocks;
     }
 
-    /** Of all that are in use now. */
+    /** Returns the dates of all certificates that are currently in use. */
     public List<CertificateDates> dates() {
         return Stream.concat(CertificateDates.ofChain(chain.get()).stream(), authorities.stream())
                 .toList();
     }
 
-    /** What has to be known of them now. */
+    /** Returns a notice for each certificate that is invalid or expires soon. */
     public List<CertificateNotice> notices() {
         Instant now = clocks.wall().instant();
         return dates().stream().flatMap(dates -> dates.noticeAt(now).stream()).toList();
     }
 
-    /** Logs the notices that are due; may be called as often as wanted. */
+    /** Logs the notices that are due. It is safe to call this frequently. */
     public synchronized void logDue() {
         long nowNanos = clocks.nanoTime().getAsLong();
         List<CertificateNotice> notices = notices();

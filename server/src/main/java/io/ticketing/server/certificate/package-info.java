@@ -1,4 +1,4 @@
-/** Tells ahead of time that certificates end. */
+/** Warns before certificates expire. */
 @NullMarked
 package io.ticketing.server.certificate;
 

@@ -8,7 +8,10 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A server's certificate, its chain and the nodes' authorities: their dates, and whether all clients take them. */
+/**
+ * Checks the dates of the server's certificate chain and of the nodes' authorities, and whether all clients accept the
+ * certificate.
+ */
 final class CertificateCheck {
     private static final String WHAT = "certificate";
 
@@ -20,7 +23,7 @@ final class CertificateCheck {
         this.wall = wall;
     }
 
-    /** Nothing without TLS. */
+    /** Returns the findings, or an empty list if TLS is off. */
     List<StartFinding> check() {
         if (config.tls().isEmpty()) {
             return List.of();

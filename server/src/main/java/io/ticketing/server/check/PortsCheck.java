@@ -12,7 +12,7 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Opens each port for a moment. */
+/** Checks that each port is available by binding it briefly. */
 final class PortsCheck {
     private final ServerConfig config;
 

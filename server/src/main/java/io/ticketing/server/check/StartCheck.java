@@ -10,18 +10,22 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tries everything that a start needs and that the settings alone cannot tell. Changes nothing. */
+/** Checks the conditions for a start that the settings alone do not reveal, such as free ports. It changes nothing. */
 public final class StartCheck {
     private final ServerConfig config;
     private final InstantSource wall;
 
-    /** @param wall for the dates of certificates */
+    /**
+     * Creates a check.
+     *
+     * @param wall the clock that certificate dates are compared with
+     */
     public StartCheck(ServerConfig config, InstantSource wall) {
         this.config = config;
         this.wall = wall;
     }
 
-    /** Each thing in the order in which a start needs it. Waits for other nodes some seconds. */
+    /** Runs all checks in the order of a real start. It may wait a few seconds for other nodes. */
     public List<StartFinding> check() {
         List<StartFinding> all = new ArrayList<>(tokens());
         all.addAll(new CertificateCheck(config, wall).check());
@@ -35,7 +39,9 @@ public final class StartCheck {
         return all;
     }
 
-    /** A warning at worst: the server starts without the directory. */
+    /**
+     * Checks the history directory. A problem is only a warning, because the server can start without the directory.
+     */
     private static StartFinding history(Path directory) {
         String what = "history directory";
         return PastDirectory.problemOf(directory)

@@ -1,19 +1,18 @@
 package io.ticketing.server.check;
 
 /**
- * One thing that a start needs.
+ * The result of one startup check.
  *
- * @param what in a few words
- * @param sentence what was found; of a problem with the next move
+ * @param what a short name for the thing that was checked
+ * @param sentence what was found and, for a problem, what to do
  */
 public record StartFinding(String what, Status status, String sentence) {
-    /** What became of it. */
     public enum Status {
-        /** As it should be. */
+        /** The check passed. */
         FINE,
-        /** No reason not to start, but to be known. */
+        /** The server can start, but the operator should know about this. */
         WARNING,
-        /** The server would not start, or not be of use. */
+        /** The server would fail to start, or would be unusable. */
         WRONG
     }
 

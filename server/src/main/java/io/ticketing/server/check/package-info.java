@@ -1,4 +1,4 @@
-/** Finds out whether a server would start, without starting it. Source: {@code docs/service.md}, before the start. */
+/** Checks whether a server would start, without starting it. See {@code docs/service.md}. */
 @NullMarked
 package io.ticketing.server.check;
 

@@ -8,9 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What the leader decided and has not published: its decisions go into one log entry, its effects wait for that. */
+/**
+ * A group of effects that the leader has not published yet. Their decisions go into one log entry, and the effects are
+ * published when that entry has been applied.
+ */
 final class Batch {
-    /** Ratis refuses entries above 4 MB, and the leader that proposed one steps down. So many of the longest keys take 1.3 MB. */
+    /**
+     * A batch is full when its decisions cover this many keys, which take 1.3 MB at the maximum key length. Ratis
+     * rejects entries above 4 MB, and a leader that proposes such an entry steps down.
+     */
     static final int FULL_KEYS = 8_192;
 
     private final List<Happened> effects = new ArrayList<>();
@@ -19,7 +25,7 @@ final class Batch {
     private int ofWaiters;
     private int decidedKeys;
 
-    /** An effect and when it happened at the leader. */
+    /** An effect and the time at which it happened on the leader. */
     record Happened(Effect effect, long atNanos) {}
 
     void add(Effect effect, long atNanos) {
@@ -29,7 +35,7 @@ final class Batch {
         ofWaiters += isOfWaiter(effect) ? 1 : 0;
     }
 
-    /** Whether a wait begins by it, or ends without a grant. */
+    /** Returns whether the effect starts a wait, or ends a wait without a grant. */
     static boolean isOfWaiter(Effect effect) {
         return switch (effect) {
             case Effect.Queued _, Effect.WaiterDropped _ -> true;
@@ -72,8 +78,9 @@ final class Batch {
     }
 
     /**
-     * Whether it must have its place in the log: it decides something, or answers somebody. A refusal decides nothing, but
-     * a leader that was deposed and does not know it yet must not speak for the state as it was.
+     * Returns whether the batch must go through the log, because it contains a decision or a reply. A refusal changes
+     * no state, but it still needs the log: a leader that has been deposed without knowing it must not answer from
+     * stale state.
      */
     boolean needsLog() {
         return answers > 0 || !decisions.isEmpty();
@@ -83,7 +90,7 @@ final class Batch {
         return effects.isEmpty();
     }
 
-    /** Whether what is decided next belongs into another log entry. */
+    /** Returns whether further decisions must go into the next log entry. */
     boolean isFull() {
         return decidedKeys >= FULL_KEYS;
     }
@@ -96,7 +103,7 @@ final class Batch {
         return effects.size();
     }
 
-    /** How many of its effects are {@linkplain #isOfWaiter of waiters}. */
+    /** Returns the number of effects that {@linkplain #isOfWaiter start a wait or end one without a grant}. */
     int ofWaiters() {
         return ofWaiters;
     }

@@ -1,17 +1,22 @@
 package io.ticketing.server.cluster;
 
 /**
- * When a leader's next entry is full enough. Clients that were answered tend to ask again at once; an entry that leaves with the
- * first of them makes all others wait for the one after, and twice as many entries for the same decisions. So it waits until
- * as many requests have come as answers went out, for a moment at most. Where they do not come back, as those of people and of
- * clients that hold what they got, it soon waits hardly ever.
+ * Decides how long the leader waits to fill its next log entry.
+ *
+ * <p>Clients that have just been answered tend to send their next request immediately. If the entry were proposed with
+ * the first of those requests, all the others would wait for the following entry, and the log would need twice as many
+ * entries. So the leader waits briefly, until it has received as many requests as it sent replies. If the requests do
+ * not come, for example because clients hold their locks for a while, the policy backs off and soon hardly ever waits.
  */
 final class BatchingPolicy {
-    /** The moment is as long as the last entry took, since that is what a further one would cost; but no shorter than this, */
+    /**
+     * The minimum time limit for the wait. The limit is normally the latency of the last entry, which is what an extra
+     * entry would cost.
+     */
     static final long MOMENT_NANOS = 1_000_000L;
-    /** and no longer than this. */
+    /** The maximum time limit for the wait. */
     static final long LONGEST_MOMENT_NANOS = 3_000_000L;
-    /** Fewer are not worth a wait. */
+    /** The leader does not wait after an entry with fewer replies than this, because the gain would be too small. */
     static final int WORTHWHILE_ANSWERS = 4;
 
     private static final int MAX_PASSED_OVER = 64;
@@ -23,7 +28,10 @@ final class BatchingPolicy {
     private int passOver;
     private int passed;
 
-    /** So many answers went out, of an entry that had been on its way for so long. */
+    /**
+     * Records that an entry was applied {@code entryNanos} after it was proposed, and that it produced {@code count}
+     * replies.
+     */
     void answered(int count, long entryNanos, long nowNanos) {
         answers = count;
         requests = 0;
@@ -40,12 +48,12 @@ final class BatchingPolicy {
         return false;
     }
 
-    /** A request came. */
+    /** Records that a request arrived. */
     void asked() {
         requests++;
     }
 
-    /** Whether the next entry may leave. */
+    /** Returns whether the wait is over, so that the next entry may be proposed. */
     boolean isDone(long nowNanos) {
         if (!isWaiting) {
             return true;
@@ -60,7 +68,7 @@ final class BatchingPolicy {
         return !isWaiting;
     }
 
-    /** When it will be done at the latest. */
+    /** Returns the time at which the current wait ends at the latest. */
     long untilNanos() {
         return untilNanos;
     }

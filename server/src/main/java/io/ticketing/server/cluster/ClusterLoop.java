@@ -19,20 +19,23 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node of a cluster. While it leads it decides and answers; otherwise it says who leads.
+ * The lock loop of a cluster node. The leader decides and answers requests; any other node redirects clients to the
+ * leader.
  *
- * <p>It learns of its part by {@link #elected}, {@link #leaderReady}, {@link #notLeader}, {@link #leaderIs}, and of the log by {@link #applied}
- * and {@link #replaced}. Made ready by the log, it proposes a take-over, and leads when that has been applied: then the
- * replica holds all that any earlier leader decided, and nothing else of theirs can follow.
+ * <p>Role changes arrive through {@link #elected}, {@link #leaderReady}, {@link #notLeader} and {@link #leaderIs}, and
+ * log progress through {@link #applied} and {@link #replaced}. When Raft reports that this node is ready to lead, the
+ * loop proposes a takeover entry, and it starts to serve when that entry has been applied. At that point the replica
+ * contains every decision of earlier leaders, and no further decision of theirs can take effect.
  *
- * <p><b>When leadership is lost</b>, what was decided and not proposed, and who waits, is told to ask elsewhere. What was
- * proposed is in doubt; the log tells in a moment whether it happened, and until then its clients wait, for ten seconds at
- * most. So a client hears "indeterminate" only from a node that is cut off from the others.
+ * <p><b>When leadership is lost</b>, waiters and clients whose requests were not yet proposed are told to ask another
+ * node. Requests that were already proposed are in doubt. The log soon shows whether they were committed, and their
+ * clients wait for that for up to ten seconds. So a client gets the reply "indeterminate" only from a node that is cut
+ * off from the others.
  */
 public final class ClusterLoop extends LockService {
-    /** How long a client may wait to hear whether its request happened. */
+    /** How long a client waits for the outcome of an in-doubt request before it is told "indeterminate". */
     static final long IN_DOUBT_NANOS = 10_000_000_000L;
-    /** How soon a take-over that failed is tried again, if this node still leads. */
+    /** The delay before a failed takeover is retried, if this node is still the Raft leader. */
     static final long RETRY_NANOS = 50_000_000L;
 
     private static final int UNKNOWN_SLOT = -1;
@@ -53,15 +56,18 @@ public final class ClusterLoop extends LockService {
     private boolean mayLead;
     private boolean stopped;
     private long leaderSinceNanos;
-    /** Tells a take-over or leader term that has ended from the one that stands. */
+    /**
+     * Increases with each takeover and leader term, so that callbacks from an earlier one can be recognized and
+     * ignored.
+     */
     private long attempt;
 
     /**
-     * A follower.
+     * Creates a loop that starts as a follower.
      *
-     * @param slot this node's
-     * @param replica kept up to date by whoever tells {@link #applied}, before it does
-     * @param nanoTime a clock that never goes back
+     * @param slot this node's slot
+     * @param replica the replica, to which the caller applies each entry before calling {@link #applied}
+     * @param nanoTime a monotonic clock
      */
     public ClusterLoop(
             LockLimits limits,
@@ -74,7 +80,10 @@ public final class ClusterLoop extends LockService {
         this(limits, floor, ExpiryRule.AT_ONCE, slot, replica, log, thread, nanoTime);
     }
 
-    /** The same with a choice of the expiry rule, since a single server with a data directory runs this loop too. */
+    /**
+     * Creates a loop with the given expiry rule. A single server with a data directory uses this loop too, with lazy
+     * expiry.
+     */
     public ClusterLoop(
             LockLimits limits,
             TokenFloor floor,
@@ -102,36 +111,42 @@ public final class ClusterLoop extends LockService {
         early.close().forEach(this::decline);
     }
 
-    /** The leader's own table, a moment ahead of the log; at a follower the replica, which has no queues. */
+    /**
+     * Returns the leader's lock table, which is slightly ahead of the log. A follower returns its replica, which has no
+     * queues.
+     */
     @Override
     public LockState state() {
         return term == null ? replica : term.table();
     }
 
-    /** Whether this node decides. */
+    /** Returns whether this node has completed its takeover and serves requests. */
     public boolean isLeading() {
         return term != null;
     }
 
-    /** The node that leads as far as this one knows, or -1. */
+    /** Returns the slot of the leader as far as this node knows, or -1 if no leader is known. */
     public int leaderSlot() {
         return leaderSlot;
     }
 
-    /** When it learnt that. */
+    /** Returns the time at which {@link #leaderSlot} last changed. */
     public long leaderSinceNanos() {
         return leaderSinceNanos;
     }
 
     // ---- leadership
 
-    /** The others chose this node. It is to lead in a moment, when it has applied what earlier leaders decided. */
+    /**
+     * Called when this node has won an election. It starts to serve later, after applying the entries of earlier
+     * leaders.
+     */
     public void elected() {
         leaderIs(UNKNOWN_SLOT);
         early.open();
     }
 
-    /** All entries of earlier leaders are applied, and the log would take ours. */
+    /** Called when all entries of earlier leaders have been applied and the log accepts entries from this node. */
     public void leaderReady() {
         mayLead = true;
         early.open();
@@ -146,14 +161,14 @@ public final class ClusterLoop extends LockService {
         log.propose(new LogEntry.Takeover(slot), failure -> execute(() -> failed(mine, failure)));
     }
 
-    /** The log will not take entries of ours any more. */
+    /** Called when the log no longer accepts entries from this node. */
     public void notLeader() {
         mayLead = false;
         endTerm();
         leaderIs(UNKNOWN_SLOT);
     }
 
-    /** Another node leads, this one, or with -1 none. */
+    /** Called when the leader changes. The slot may be this node's own, or -1 if no leader is known. */
     public void leaderIs(int newLeaderSlot) {
         if (newLeaderSlot != leaderSlot) {
             leaderSlot = newLeaderSlot;
@@ -167,7 +182,10 @@ public final class ClusterLoop extends LockService {
         }
     }
 
-    /** An entry of this attempt may be missing from the log, so nothing after it counts: begin anew if we still may. */
+    /**
+     * Handles a failed proposal. The entry may be missing from the log, and replicas ignore all entries after a gap. So
+     * this ends the leader term, and starts a new one if this node is still the Raft leader.
+     */
     private void failed(long failedAttempt, DecisionLog.Failure failure) {
         if (failedAttempt != attempt) {
             return;
@@ -229,10 +247,10 @@ public final class ClusterLoop extends LockService {
     // ---- the log
 
     /**
-     * This node has applied an entry to the replica.
+     * Called after this node has applied an entry to the replica.
      *
-     * @param index its place in the log
-     * @param counted what {@link Replica#apply} said
+     * @param index the entry's log index
+     * @param counted the result of {@link Replica#apply}
      */
     public void applied(LogEntry entry, long index, boolean counted) {
         if (!counted) {
@@ -256,7 +274,10 @@ public final class ClusterLoop extends LockService {
         }
     };
 
-    /** Ends the leader term of before first, if nobody else has: what it has on its way is settled by this as well. */
+    /**
+     * Handles a takeover entry. Any running leader term is ended first, so that this entry also resolves its in-flight
+     * batches.
+     */
     private void tookOver(LogEntry.Takeover takeover, long index) {
         endTerm();
         inDoubt.applied(takeover, verdict);
@@ -265,7 +286,10 @@ public final class ClusterLoop extends LockService {
         }
     }
 
-    /** The replica may be ahead of what this loop was told; if another leader's take-over is in it, ours is over. */
+    /**
+     * Starts serving as leader, unless another takeover has followed. That is possible because the replica may be ahead
+     * of the events that this loop has processed.
+     */
     private void beginTerm(long index) {
         Replica.Copy copy = replica.copy();
         if (copy.progress().takeoverIndex() != index || stopped) {
@@ -296,7 +320,10 @@ public final class ClusterLoop extends LockService {
         }
     }
 
-    /** A snapshot has replaced the replica: what was in doubt stays unknown. */
+    /**
+     * Called after a snapshot has replaced the replica. The outcome of in-doubt requests can then no longer be
+     * determined.
+     */
     public void replaced() {
         endTerm();
         answerIndeterminate();
@@ -372,7 +399,10 @@ public final class ClusterLoop extends LockService {
         }
     }
 
-    /** Row A5. It tells nothing of the state, so a leader that was deposed may say it as well. */
+    /**
+     * Answers B (row A5) without going through the log. This reply reveals no lock state, so even a deposed leader may
+     * send it.
+     */
     private void refuseAtOnce(Command.Acquire command) {
         super.refuse(command, Effect.Limit.WAITERS);
     }

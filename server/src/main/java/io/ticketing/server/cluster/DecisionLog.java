@@ -3,22 +3,22 @@ package io.ticketing.server.cluster;
 import io.ticketing.server.replica.LogEntry;
 import java.util.function.Consumer;
 
-/** The way of a leader's entries to all nodes. */
+/** Replicates the leader's entries to all nodes. */
 @FunctionalInterface
 public interface DecisionLog {
     /**
-     * Proposes an entry. When it has been committed every node applies it, this one too, and tells its loop. Returns at
-     * once.
+     * Proposes an entry and returns immediately. Once the entry is committed, every node, including this one, applies
+     * it and notifies its loop.
      *
-     * @param failed called once, on any thread, if the entry was not taken or its fate is unknown here
+     * @param failed called once, on any thread, if the entry was rejected or its outcome is unknown
      */
     void propose(LogEntry entry, Consumer<Failure> failed);
 
-    /** What is known of an entry that may be missing from the log. */
+    /** What is known about an entry whose proposal failed. */
     enum Failure {
-        /** It was never in the log, and never will be. */
+        /** The entry was not appended to the log and never will be. */
         REFUSED,
-        /** It may be applied all the same. */
+        /** The entry may still be committed and applied. */
         IN_DOUBT
     }
 }

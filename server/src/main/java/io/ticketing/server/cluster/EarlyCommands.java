@@ -5,8 +5,8 @@ import java.util.ArrayDeque;
 import java.util.List;
 
 /**
- * What comes to a node that was elected and does not lead yet: it waits there for some milliseconds, in order. Told to ask again,
- * its clients would wait longer. Used on the loop only.
+ * Buffers the commands that reach a newly elected leader in the few milliseconds before its takeover completes. Clients
+ * would wait longer if they were told to retry. Use it only on the loop thread.
  */
 final class EarlyCommands {
     private static final int MOST = 16_384;
@@ -14,12 +14,15 @@ final class EarlyCommands {
     private final ArrayDeque<Command> waiting = new ArrayDeque<>();
     private boolean open;
 
-    /** From now on commands wait here. */
+    /** Starts buffering commands. */
     void open() {
         open = true;
     }
 
-    /** Whether the command waits here now; else it is for somebody else. That a client has gone is always noted. */
+    /**
+     * Buffers the command, or returns false if the buffer is closed or full. A disconnect is accepted even when the
+     * buffer is full.
+     */
     boolean take(Command command) {
         boolean hasRoom =
                 switch (command) {
@@ -30,7 +33,7 @@ final class EarlyCommands {
         return open && hasRoom && waiting.add(command);
     }
 
-    /** No more commands wait here; returns those that did. */
+    /** Stops buffering and returns the buffered commands in order. */
     List<Command> close() {
         open = false;
         List<Command> all = List.copyOf(waiting);

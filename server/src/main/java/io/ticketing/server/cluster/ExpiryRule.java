@@ -1,9 +1,9 @@
 package io.ticketing.server.cluster;
 
-/** When a key goes whose lease has ended and for which nobody waits. Source: {@code docs/matrix.md}, when expiry is processed. */
+/** When an expired key without waiters is deleted. See "when expiry is processed" in {@code docs/matrix.md}. */
 public enum ExpiryRule {
-    /** It goes when the lease ends, as in a cluster. */
+    /** The key is deleted as soon as its lease expires. A cluster uses this rule. */
     AT_ONCE,
-    /** It stays until it is acquired or released, or until the next sweep, as in single mode. */
+    /** The key stays until it is acquired, released or swept. A single server uses this rule. */
     LAZY
 }

@@ -5,24 +5,25 @@ import java.util.ArrayDeque;
 import java.util.List;
 
 /**
- * Batches of a leader term that has ended here, whose entries may still be applied. The log tells: an entry of that leader term that
- * is applied has happened, and once another leader's take-over is applied the others never will. Used on the loop only.
+ * The batches that this node proposed in a leader term that has ended, and whose entries may still be committed. The
+ * log resolves them: a batch has happened if its entry is applied, and once the next takeover is applied, the remaining
+ * batches never will. Use it only on the loop thread.
  */
 final class InDoubtBatches {
     private long takeoverIndex;
     private long nextSequence;
     private ArrayDeque<Batch> batches = new ArrayDeque<>();
 
-    /** What becomes of a batch. */
+    /** Receives the outcome of each in-doubt batch. */
     interface Resolution {
-        /** Its entry was applied. */
+        /** Called when the batch's entry has been applied. */
         void happened(Batch batch);
 
-        /** Its entry never will be. */
+        /** Called when the batch's entry can no longer take effect. */
         void didNotHappen(Batch batch);
     }
 
-    /** Of the leader term that ended last. */
+    /** Returns the takeover index of the leader term that ended most recently. */
     long takeoverIndex() {
         return takeoverIndex;
     }
@@ -31,14 +32,17 @@ final class InDoubtBatches {
         return batches.isEmpty();
     }
 
-    /** These batches of this leader term, the first with this sequence, are in doubt. Those of before are settled by then. */
+    /**
+     * Records the in-doubt batches of a leader term that has just ended. Batches of earlier terms are already resolved
+     * by then.
+     */
     void add(long endedIndex, long firstSequence, List<Batch> inDoubt) {
         takeoverIndex = endedIndex;
         nextSequence = firstSequence;
         batches = new ArrayDeque<>(inDoubt);
     }
 
-    /** An entry was applied and counted. */
+    /** Resolves batches from an entry that the replica has applied and not ignored. */
     void applied(LogEntry entry, Resolution verdict) {
         switch (entry) {
             case LogEntry.Decisions decisions -> {
@@ -53,7 +57,7 @@ final class InDoubtBatches {
         }
     }
 
-    /** Nobody will tell any more. */
+    /** Removes and returns all unresolved batches. */
     List<Batch> takeAll() {
         List<Batch> all = List.copyOf(batches);
         batches.clear();

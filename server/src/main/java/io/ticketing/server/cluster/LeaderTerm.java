@@ -11,17 +11,24 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A leader's time from one take-over: the lock table runs ahead of the log, its decisions are proposed in order, many in one entry and
- * one entry at a time, and nothing is published before its entry was applied. Used on the loop only.
+ * The state of a leader from one takeover entry until it stops leading. The lock table runs ahead of the log. Its
+ * decisions are proposed in order, many per entry and one entry at a time, and no effect is published before its entry
+ * has been applied. Use it only on the loop thread.
  */
 final class LeaderTerm {
-    /** With a second one clients fall into two halves, whose entries are half as full and cost the log as much. */
+    /**
+     * A second entry in flight would split the clients into two groups, whose entries are half as full but cost just as
+     * much.
+     */
     private static final int ENTRIES_IN_FLIGHT = 1;
-    /** So much may wait for the log; it bounds what is kept while nothing is committed. */
+    /**
+     * The number of unproposed effects at which acquires are refused. It bounds memory use while nothing is being
+     * committed.
+     */
     static final int MOST_WAITING = 16_384;
 
     private final long takeoverIndex;
-    /** Room for each waiter that there may be to come and to go. */
+    /** The limit on unproposed waiter effects. It allows every possible waiter to join and to leave once. */
     private final long mostOfWaiters;
 
     private final LockTable table;
@@ -38,10 +45,10 @@ final class LeaderTerm {
     private long nowNanos;
 
     /**
-     * Begins with the holders of the replica.
+     * Starts a leader term with the replica's holders.
      *
-     * @param failed called on any thread when an entry may not be applied: the leader term is over
-     * @param committed takes each batch, in order, once it is certain
+     * @param failed called on any thread when a proposal fails, which ends the leader term
+     * @param committed receives each batch, in order, when its effects may be published
      */
     LeaderTerm(
             Replica.Copy replica,
@@ -62,15 +69,15 @@ final class LeaderTerm {
     }
 
     /**
-     * Proposes what is open, which need not hold any decision. A follower hears with the entry after it that the take-over is
-     * committed, and without one only with the next heartbeat. The leader of before is a follower now, where clients wait for
-     * answers in doubt and go on once they have them.
+     * Proposes the current batch even if it is empty. Followers learn that the takeover is committed from the next
+     * entry, and would otherwise have to wait for a heartbeat. This matters for the previous leader, whose clients are
+     * waiting for the outcome of their in-doubt requests.
      */
     void spreadTakeover(long atNanos) {
         propose(atNanos);
     }
 
-    /** The log index of its take-over. */
+    /** Returns the log index of the takeover entry that started this leader term. */
     long takeoverIndex() {
         return takeoverIndex;
     }
@@ -79,12 +86,15 @@ final class LeaderTerm {
         return table;
     }
 
-    /** Whether so much waits for the log that no acquire can be taken. */
+    /** Returns whether the backlog for the log is so large that acquires must be refused. */
     boolean isOverloaded() {
         return unproposed.load() >= MOST_WAITING || unproposed.ofWaiters() >= mostOfWaiters;
     }
 
-    /** Whether no release can be taken either: each may free a key for others, so they go on for longer. */
+    /**
+     * Returns whether releases must be declined too. Their limit is higher because each release may free a key for
+     * others.
+     */
     boolean isFull() {
         return unproposed.load() >= 2 * MOST_WAITING;
     }
@@ -102,7 +112,7 @@ final class LeaderTerm {
         table.apply(command, atNanos);
     }
 
-    /** Something that happened beside the table. */
+    /** Adds an effect that did not come from the lock table, such as a refusal by the connection's limit. */
     void add(Effect effect, long atNanos) {
         nowNanos = atNanos;
         happened(effect);
@@ -112,7 +122,10 @@ final class LeaderTerm {
         unproposed.add(effect, nowNanos);
     }
 
-    /** Proposes what was decided as far as the log keeps up, when it is full enough. */
+    /**
+     * Proposes the next batch if no entry is in flight and the batch need not wait for more requests. A batch that does
+     * not need the log is published directly.
+     */
     void flush(long atNanos) {
         if (inFlight.isEmpty() && !unproposed.needsLog()) {
             publishBatch();
@@ -125,7 +138,10 @@ final class LeaderTerm {
         return unproposed.needsLog() && inFlight.size() < ENTRIES_IN_FLIGHT;
     }
 
-    /** When to flush again at the latest, or {@link Long#MAX_VALUE}: what was decided and could go waits for more. */
+    /**
+     * Returns when {@link #flush} must be called again for a batch that is waiting for more requests, or
+     * {@link Long#MAX_VALUE}.
+     */
     long flushAgainNanos() {
         return mayPropose() ? batching.untilNanos() : Long.MAX_VALUE;
     }
@@ -143,7 +159,7 @@ final class LeaderTerm {
         log.propose(new LogEntry.Decisions(takeoverIndex, ++proposedSequence, batch.decisions()), failed);
     }
 
-    /** The entry of this leader term with this sequence was applied. */
+    /** Publishes the batch whose entry, with this sequence number, has been applied. */
     void applied(long sequence, long atNanos) {
         if (sequence != appliedSequence + 1 || inFlight.isEmpty()) {
             throw new IllegalStateException(
@@ -156,22 +172,28 @@ final class LeaderTerm {
         committed.accept(batch);
     }
 
-    /** Entries that were proposed and not yet applied, in order: whether they will be is for the log to tell. */
+    /**
+     * Returns the batches that were proposed but not yet applied, in order. Only the log can show whether they take
+     * effect.
+     */
     List<Batch> inDoubt() {
         return List.copyOf(inFlight);
     }
 
-    /** The log refused the last entry that was proposed: it is not in doubt, and what it decided has not happened. */
+    /**
+     * Removes and returns the last proposed batch after the log has rejected it. Its decisions have certainly not taken
+     * effect.
+     */
     Batch takeRefused() {
         return inFlight.removeLast();
     }
 
-    /** The sequence of the first entry in doubt. */
+    /** Returns the sequence number of the first in-doubt entry. */
     long nextSequence() {
         return appliedSequence + 1;
     }
 
-    /** What was decided and not proposed: it has not happened. */
+    /** Returns the batches that were never proposed. Their decisions have not taken effect. */
     List<Batch> notProposed() {
         return unproposed.batches();
     }

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Expiry behind a log: when a lease begins, when the leader looks for ended leases and waits, and what it does then. Only the
- * leader expires; the others apply its decision. Source: {@code docs/matrix.md}, expiry. Used on the loop only.
+ * Schedules expiry on a leader: it starts leases, and decides when to process expired leases and waits. Only the leader
+ * expires leases; followers apply its decisions. See {@code docs/matrix.md}. Use it only on the loop thread.
  */
 final class LeaseExpiry {
     private static final long SWEEP_UNDER_LOAD_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -27,7 +27,7 @@ final class LeaseExpiry {
         this.unproposed = unproposed;
     }
 
-    /** A lease begins when its grant is committed, so a slow log takes nothing from it. */
+    /** Starts a grant's lease when the grant is committed, so that a slow log does not shorten the lease. */
     void committed(Decision decision, long nowNanos) {
         switch (decision) {
             case Decision.Granted granted -> table.beginLease(granted.keys(), granted.fencingToken(), nowNanos);
@@ -36,8 +36,9 @@ final class LeaseExpiry {
     }
 
     /**
-     * When something is due next. While half of what may wait for the log is taken, that is once a second at most, so that requests have
-     * the other half; and never beyond what acquires can take, so that releases have the rest.
+     * Returns when expiry should run next. Once the backlog for the log is half full, expiry runs at most once a
+     * second, which leaves the other half to requests. Beyond the limit for acquires it does not run at all, which
+     * leaves the rest to releases.
      */
     long nextNanos() {
         int load = unproposed.load();
@@ -56,12 +57,12 @@ final class LeaseExpiry {
         };
     }
 
-    /** A sweep clears only so many keys at a time. */
+    /** Returns whether expired keys remain, since one sweep deletes only a limited number. */
     private boolean isSweepUnfinished() {
         return isSweeping && table.lapsedCount() > 0;
     }
 
-    /** The command that is due, if any. */
+    /** Returns the expiry command that is due now, if any. */
     Optional<Command> takeDue(long nowNanos) {
         if (nextNanos() > nowNanos) {
             return Optional.empty();

@@ -3,26 +3,29 @@ package io.ticketing.server.cluster;
 import io.ticketing.server.loop.Clocks;
 
 /**
- * What a new leader's fencing tokens lie above, besides all that its log knows of. A log that was restored from a backup, or lost,
- * does not know the tokens that were handed out since. A single server without a log knows none of those before its start.
+ * Gives a lower bound for a new leader's fencing tokens. The highest token in the log is not enough: a log that was
+ * lost or restored from a backup lacks the latest tokens, and a single server without a log knows no tokens from before
+ * its start.
  */
 @FunctionalInterface
 public interface TokenFloor {
-    /** Tokens go on where the log ends. */
+    /** Adds no bound, so tokens continue from the highest token in the log. */
     TokenFloor NONE = highestInLog -> highestInLog;
 
-    /** The token before the leader's first; no lower than the one given. Both are unsigned. */
+    /**
+     * Returns the value just below the leader's first token. It is at least {@code highestInLog}; both are unsigned.
+     */
     long above(long highestInLog);
 
-    /** The floor that the setting {@code --consecutive-tokens} asks for. */
+    /** Returns the floor that the setting {@code --consecutive-tokens} selects. */
     static TokenFloor of(boolean consecutiveTokens, Clocks clocks) {
         return consecutiveTokens ? NONE : byTimeOfDay(clocks);
     }
 
     /**
-     * The microseconds since 2026 began. No cluster grants a million times a second, so they are ahead of every earlier token, and
-     * for centuries they stay below 2^53, which every JSON reader takes exactly. A clock that is behind costs this protection and
-     * nothing else.
+     * Returns a floor that is the number of microseconds since the start of 2026. No cluster makes a million grants a
+     * second, so this number is above every earlier token. For centuries it also stays below 2^53, which every JSON
+     * parser reads exactly. If the clock is behind, this protection is lost but nothing else breaks.
      */
     static TokenFloor byTimeOfDay(Clocks clocks) {
         return highestInLog -> {

@@ -4,7 +4,10 @@ import io.ticketing.server.lock.Effect;
 import java.util.ArrayDeque;
 import java.util.List;
 
-/** What a leader decided and has not proposed yet, each batch as much as one log entry may carry. Used on the loop only. */
+/**
+ * The batches that the leader has not proposed yet, each small enough for one log entry. Use it only on the loop
+ * thread.
+ */
 final class UnproposedBatches {
     private final ArrayDeque<Batch> batches = new ArrayDeque<>(List.of(new Batch()));
     private int size;
@@ -19,7 +22,10 @@ final class UnproposedBatches {
         ofWaiters += Batch.isOfWaiter(effect) ? 1 : 0;
     }
 
-    /** Both halves of a reclaim go into one entry: if the log kept only the end of the old grant, the key would be free too early. */
+    /**
+     * Returns whether the effect is the second half of a reclaim. Both halves must go into one entry: if only the end
+     * of the old grant were committed, the key would become free too early.
+     */
     private static boolean completesAReclaim(Effect effect) {
         return effect instanceof Effect.Granted granted && granted.isReclaim();
     }
@@ -28,27 +34,30 @@ final class UnproposedBatches {
         return batches.getFirst().isEmpty();
     }
 
-    /** How many effects are in it, but for those of waiters: they take no room in the log, and a failover brings all of them at once. */
+    /**
+     * Returns the number of effects, excluding waiter effects. Those take no space in the log, and after a failover
+     * they all arrive at once.
+     */
     int load() {
         return size - ofWaiters;
     }
 
-    /** How many waits begin in it, or end without a grant. */
+    /** Returns the number of effects that start a wait, or end a wait without a grant. */
     int ofWaiters() {
         return ofWaiters;
     }
 
-    /** Whether any of it must have its place in the log. */
+    /** Returns whether the next batch must go through the log. */
     boolean needsLog() {
         return batches.getFirst().needsLog();
     }
 
-    /** Whether the next entry has no room for more. */
+    /** Returns whether the next batch is full. */
     boolean isNextFull() {
         return batches.getFirst().isFull();
     }
 
-    /** Takes out the oldest batch, which may be empty. */
+    /** Removes and returns the oldest batch, which may be empty. */
     Batch take() {
         Batch oldest = batches.remove();
         size -= oldest.size();
@@ -59,7 +68,7 @@ final class UnproposedBatches {
         return oldest;
     }
 
-    /** All of it, in order; it stays. */
+    /** Returns all batches in order, without removing them. */
     List<Batch> batches() {
         return List.copyOf(batches);
     }

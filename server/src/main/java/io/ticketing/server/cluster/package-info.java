@@ -1,6 +1,6 @@
 /**
- * Cluster mode: the leader decides ahead of the replicated log and answers when the log has the decision; the other nodes
- * say who leads. Knows nothing of how the log is replicated.
+ * The lock loop of a cluster node. The leader decides ahead of the replicated log and replies once the decision is
+ * committed; the other nodes redirect clients to the leader. This package does not depend on how the log is replicated.
  */
 @NullMarked
 package io.ticketing.server.cluster;

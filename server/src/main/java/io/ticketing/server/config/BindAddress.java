@@ -5,16 +5,16 @@ import io.ticketing.protocol.HostPort;
 import java.net.InetAddress;
 import java.util.Optional;
 
-/** Reads and judges an address to listen on. No name is looked up. */
+/** Parses and classifies listen addresses without any DNS lookup. */
 final class BindAddress {
     private BindAddress() {}
 
-    /** What the text leaves out is taken from {@code usual}. As a host, 0 is short for 0.0.0.0. */
+    /** Parses an address, taking a missing host or port from {@code usual}. The host "0" is short for 0.0.0.0. */
     static HostPort read(String text, HostPort usual) {
         return AddressText.read(text.equals("0") ? "0.0.0.0" : text, usual);
     }
 
-    /** No name but "localhost" is trusted. */
+    /** Returns whether the host is a loopback IP address or "localhost". No other host name counts as loopback. */
     static boolean isLoopback(HostPort address) {
         return literal(address).map(InetAddress::isLoopbackAddress).orElseGet(() -> address.host()
                 .equalsIgnoreCase("localhost"));

@@ -17,18 +17,19 @@ import java.util.Optional;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * A certificate chain and the key that goes with it.
+ * A certificate chain and its private key.
  *
- * @param chain the server's own certificate first, each followed by its issuer; at least one
+ * @param chain at least one certificate: the server's own first, each followed by its issuer
  */
 public record CertificatePair(List<X509Certificate> chain, PrivateKey key) {
     private static final String SUBJECT_ALT_NAME = "2.5.29.17";
     private static final byte[] PROBE = "a key that goes with its certificate".getBytes(StandardCharsets.UTF_8);
 
     /**
-     * Reads both, which may be one file. The own certificate is the one that goes with the key, wherever it stands.
+     * Reads the chain and the key, which may be in the same file. The server's own certificate is the one that matches
+     * the key, wherever it appears in the file.
      *
-     * @throws IOException with a sentence for people
+     * @throws IOException with a message for the user
      */
     public static CertificatePair read(TlsFiles files) throws IOException {
         List<X509Certificate> all = PemFile.read(files.certificate()).certificates();
@@ -43,7 +44,9 @@ public record CertificatePair(List<X509Certificate> chain, PrivateKey key) {
                 + ", or is damaged; name the two files that were made together.");
     }
 
-    /** Why the published Rust clients refuse this certificate though others take it, as a sentence; empty if they have no such reason. */
+    /**
+     * Returns a warning if the published Rust clients would reject this certificate, although other clients accept it.
+     */
     public Optional<String> incompatibility() {
         X509Certificate own = chain.getFirst();
         String advice = ", so the published Rust clients refuse it. Make one as the manual's page on TLS shows.";
@@ -55,7 +58,7 @@ public record CertificatePair(List<X509Certificate> chain, PrivateKey key) {
                 : Optional.empty();
     }
 
-    /** Its subject, safe to print. */
+    /** Returns the certificate's subject, escaped so that it is safe to print. */
     public static String nameOf(X509Certificate certificate) {
         return KeyText.escaped(certificate.getSubjectX500Principal().getName());
     }
@@ -91,7 +94,7 @@ public record CertificatePair(List<X509Certificate> chain, PrivateKey key) {
                         + " \"openssl pkcs8 -topk8 -nocrypt -in OLD -out NEW\"."));
     }
 
-    /** The key, if it is that of the certificate. */
+    /** Returns the decoded private key if it matches the certificate's public key. */
     private static Optional<PrivateKey> keyOf(X509Certificate certificate, PKCS8EncodedKeySpec encoded) {
         try {
             PrivateKey key = KeyFactory.getInstance(certificate.getPublicKey().getAlgorithm())

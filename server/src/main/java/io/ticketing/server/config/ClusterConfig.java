@@ -10,18 +10,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * This server's place in a cluster. Immutable.
+ * The configuration of a cluster and of this node in it. Immutable.
  *
  * @param slot this node's index in {@code nodes}
- * @param nodes 3 or 5, in slot order; one for a {@linkplain #ofSingleServer single server}
- * @param raftListener where this node's raft port listens; behind NAT that is not where the others reach it
- * @param dataDirectory of this node alone
- * @param fingerprint the same on all nodes and their clients
- * @param peerTls of the nodes' logs, or empty for plain text
- * @param logsVia where this node reaches the others' logs if not where they listen, in slot order with one entry for each node, its
- *     own without a meaning; or empty
- * @param joins whether it waits, at its first start, to be taken in by a cluster that is running without it
- * @param consecutiveTokens whether as a new leader it counts on from the last fencing token, instead of from the time of day
+ * @param nodes the 3 or 5 nodes in slot order, or one node for a {@linkplain #ofSingleServer single server}
+ * @param raftListener the address that this node's raft port binds to; behind NAT the other nodes use a different one
+ * @param dataDirectory a directory that no other node uses
+ * @param fingerprint the cluster's identity, which is the same for all nodes and clients
+ * @param peerTls the TLS settings of the raft port, or empty for plain text
+ * @param logsVia the addresses to dial instead of the nodes' raft addresses, in slot order, or an empty list; this
+ *     node's own entry is ignored
+ * @param joins whether the node waits, on its first start, to be added to a running cluster
+ * @param consecutiveTokens whether a new leader continues from the last fencing token instead of from the current time
  */
 public record ClusterConfig(
         int slot,
@@ -34,16 +34,18 @@ public record ClusterConfig(
         List<HostPort> logsVia,
         boolean joins,
         boolean consecutiveTokens) {
-    /** The name of a single server's data directory, where nobody has named one. */
+    /** The name of a single server's default data directory. */
     public static final String DIRECTORY_OF_SINGLE_SERVER = "single";
 
-    /** Copies the lists. */
     public ClusterConfig {
         nodes = List.copyOf(nodes);
         logsVia = List.copyOf(logsVia);
     }
 
-    /** A single server keeps its locks in a cluster's log that has one member. That log listens nowhere. */
+    /**
+     * Returns the configuration of a single server that stores its locks in a Raft log with one member. It opens no
+     * raft port.
+     */
     static ClusterConfig ofSingleServer(Path dataDirectory, boolean consecutiveTokens) {
         HostPort nowhere = HostPort.DEFAULT.withPort(0);
         return new ClusterConfig(
@@ -59,22 +61,27 @@ public record ClusterConfig(
                 consecutiveTokens);
     }
 
-    /** Whether this is the log of a single server. A cluster that has only one member for now is not. */
+    /**
+     * Returns whether this configures a single server. A cluster that currently has only one member is not a single
+     * server.
+     */
     public boolean isSingleServer() {
         return nodes.size() == 1;
     }
 
-    /** Of a data directory that nobody has named: after the node's address in the first list of peers. */
+    /**
+     * Returns the name of a node's default data directory, which is derived from its address in the first list of
+     * peers.
+     */
     public static String directoryNameOf(HostPort self) {
         return self.host().replaceAll("[^A-Za-z0-9._-]", "_") + "-" + self.port();
     }
 
-    /** Where this node reaches the log of the node at this slot. */
+    /** Returns the address that this node dials to reach the raft port of the node in the given slot. */
     public HostPort logFromHere(int other) {
         return logsVia.isEmpty() || other == slot ? nodes.get(other).raft() : logsVia.get(other);
     }
 
-    /** This node. */
     public ClusterNode self() {
         return nodes.get(slot);
     }

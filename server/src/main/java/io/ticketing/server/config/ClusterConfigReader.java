@@ -23,15 +23,15 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Reads which cluster is meant, and a node's place in it. */
+/** Reads the cluster settings and finds this node's slot. */
 public final class ClusterConfigReader {
     private ClusterConfigReader() {}
 
     /**
-     * For whoever looks after a cluster without being a node of it: the cluster as its first node sees it.
+     * Reads the cluster settings for an admin command, which is not a node itself. The result uses slot 0.
      *
-     * @param environment such as {@link System#getenv()}
-     * @throws IOException with a line for people for each problem
+     * @param environment the environment variables, such as {@link System#getenv()}
+     * @throws IOException with one line for the user per problem
      */
     public static ClusterConfig read(Map<String, String> environment, ServerFlags flags) throws IOException {
         ConfigCheck check = new ConfigCheck(Optional.empty(), environment, flags);
@@ -44,7 +44,7 @@ public final class ClusterConfigReader {
                         check.problems().stream().map(ConfigProblem::toString).collect(Collectors.joining("\n"))));
     }
 
-    /** Empty in single mode, and where the place cannot be told. */
+    /** Returns this node's cluster configuration, or empty for a single server or after reporting a problem. */
     static Optional<ClusterConfig> ofThisNode(ConfigCheck check) {
         if (check.isNamed(SELF) && check.isNamed(PEERS)) {
             return cluster(check, lists -> check.find(SELF, own -> slotOf(own, lists)));
@@ -105,7 +105,7 @@ public final class ClusterConfigReader {
         return all.indexOf(own) % lists.getFirst().addresses().size();
     }
 
-    /** With this node's observer port where it really is. */
+    /** Replaces this node's conventional observer port with the configured one, if there is one. */
     private static List<ClusterNode> withOwnObserver(ConfigCheck check, List<ClusterNode> byConvention, int slot) {
         List<ClusterNode> nodes = new ArrayList<>(byConvention);
         ClusterNode self = nodes.get(slot);
@@ -117,7 +117,10 @@ public final class ClusterConfigReader {
         return nodes;
     }
 
-    /** Clients of wire 0.4 check it. Where there are none, the nodes' addresses tell their cluster from another. */
+    /**
+     * Returns the configured fingerprint, which wire 0.4 requires because its clients check it. A cluster with only
+     * wire 0.3 may omit the fingerprint and is then identified by a hash of its nodes' addresses.
+     */
     private static IdentityFingerprint fingerprint(ConfigCheck check, List<PeerList> lists) {
         if (!check.isNamed(IDENTITY) && lists.stream().anyMatch(list -> list.wire() == WireVersion.V0_4)) {
             check.report(

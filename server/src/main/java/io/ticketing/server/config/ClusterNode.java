@@ -5,17 +5,16 @@ import io.ticketing.protocol.WireVersion;
 import java.util.Map;
 
 /**
- * One node of a cluster, as clients and the other nodes reach it. Immutable.
+ * The addresses of one cluster node. Immutable.
  *
- * @param clients by wire, letter for letter as clients have it; at least one
- * @param raft where its log listens
- * @param observer where its observer port is
+ * @param clients the client address for each wire (at least one), spelled exactly as in the clients' configuration
+ * @param raft the address that the other nodes use
+ * @param observer the address of the observer port
  */
 public record ClusterNode(Map<WireVersion, HostPort> clients, HostPort raft, HostPort observer) {
-    /** How far the log's port lies above the client port when none is named. */
+    /** The default raft port is the client port plus this offset. */
     public static final int RAFT_PORT_OFFSET = 200;
 
-    /** Copies the map. */
     public ClusterNode {
         clients = Map.copyOf(clients);
     }

@@ -1,10 +1,10 @@
 package io.ticketing.server.config;
 
 /**
- * When a node takes its leader for lost.
+ * The timing of Raft elections. A follower starts an election when it has not heard from a leader for a random time
+ * between the minimum and the maximum election timeout.
  *
- * @param heartbeatMillis as configured; it only bounds the time-out, since Ratis sends heartbeats at half of the shortest one
- * @param electionTimeoutMinMillis a follower that hears nothing for a random time between this
- * @param electionTimeoutMaxMillis and this stands for election
+ * @param heartbeatMillis the configured heartbeat interval; it only sets a lower limit for the timeout, because Ratis
+ *     sends heartbeats at half of the minimum election timeout
  */
 public record ClusterTiming(int heartbeatMillis, int electionTimeoutMinMillis, int electionTimeoutMaxMillis) {}

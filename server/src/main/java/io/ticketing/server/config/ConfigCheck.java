@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * One check of a configuration: hands out the values that can be read, and collects what is wrong, so that all is told at once.
- * Whatever reads or checks a value refuses it by an {@link IllegalArgumentException} with a sentence for people.
+ * Provides parsed setting values and collects all problems, so that the user sees them together. A parser or validator
+ * rejects a value by throwing an {@link IllegalArgumentException} with a message for the user.
  */
 final class ConfigCheck {
     private final List<ConfigProblem> problems = new ArrayList<>();
@@ -24,7 +24,7 @@ final class ConfigCheck {
                 file.map(path -> ConfigFile.read(path, problems)).orElse(Map.of()));
     }
 
-    /** For what is no setting: tokens, and the user's folders. */
+    /** Returns the environment, for values that are not settings: the tokens and the user's directories. */
     Map<String, String> environment() {
         return environment;
     }
@@ -37,7 +37,7 @@ final class ConfigCheck {
         return !values.texts(setting).isEmpty();
     }
 
-    /** What the highest source says; what cannot be read is reported and left out. */
+    /** Returns the values from the source with the highest precedence. Invalid values are reported and left out. */
     <T> List<SourcedValue<T>> all(Setting<T> setting) {
         return values.texts(setting).stream()
                 .filter(text -> text.origin() == values.origin(setting))
@@ -45,12 +45,15 @@ final class ConfigCheck {
                 .toList();
     }
 
-    /** Empty if it is not named, or is refused. */
+    /** Returns the setting's value, or empty if it is not set or is invalid. */
     <T> Optional<T> find(Setting<T> setting) {
         return find(setting, value -> value);
     }
 
-    /** The same, read further or checked against other settings; a refusal is reported where the setting is named. */
+    /**
+     * Returns the setting's value after {@code reader} has converted or validated it. If the reader rejects the value,
+     * the problem is reported at the setting's source and the result is empty.
+     */
     <T, U> Optional<U> find(Setting<T> setting, Function<T, U> reader) {
         return all(setting).stream()
                 .findFirst()
@@ -67,7 +70,7 @@ final class ConfigCheck {
         }
     }
 
-    /** At the place where it is named, or else at its flag or variable. */
+    /** Reports a problem at the setting's source or, if it is not set, under the name of its flag or variable. */
     void report(Setting<?> setting, String sentence) {
         String name = setting.flag().isEmpty() ? setting.variable() : setting.flag();
         problems.add(new ConfigProblem(
@@ -78,12 +81,12 @@ final class ConfigCheck {
         problems.add(new ConfigProblem(stated.source(), sentence));
     }
 
-    /** Rises with each report, so that a step can tell whether it went well. */
+    /** Returns the number of reports so far. A step compares it before and after to find out whether it failed. */
     int reports() {
         return problems.size();
     }
 
-    /** Each one once, however often its setting was read. */
+    /** Returns the problems without duplicates, which arise when a setting is read several times. */
     List<ConfigProblem> problems() {
         return problems.stream().distinct().toList();
     }

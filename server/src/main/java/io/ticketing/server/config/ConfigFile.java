@@ -30,7 +30,7 @@ import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
-/** The configuration file as a source: YAML, read strictly, every problem with its line. */
+/** Parses the YAML configuration file strictly, and reports each problem with its line number. */
 final class ConfigFile {
     private static final int MAX_BYTES = 1 << 20;
     private static final Pattern BEFORE_VALUE = Pattern.compile("(?m)^[\\p{Zs}-]*+(?:[\\w.-]+\\p{Zs}*:\\p{Zs}*)?");
@@ -44,7 +44,7 @@ final class ConfigFile {
         this.problems = problems;
     }
 
-    /** What the file says; what cannot be read is added to the problems. */
+    /** Returns the unparsed values in the file, and adds any errors to {@code problems}. */
     static Map<Setting<?>, List<SourcedValue<String>>> read(Path file, List<ConfigProblem> problems) {
         ConfigFile source = new ConfigFile(file.toString(), problems);
         try {
@@ -65,13 +65,17 @@ final class ConfigFile {
                     place(notYaml.getProblemMark()),
                     "This is not YAML (" + notYaml.getProblem() + "); correct the line."));
         } catch (YamlEngineException | NumberFormatException | StackOverflowError notYaml) {
-            // The last two are the parser's answers to an escape beyond Unicode, and to thousands of levels.
+            // The parser throws NumberFormatException for an escape outside Unicode, and overflows the stack on
+            // thousands of nested levels.
             problems.add(
                     new ConfigProblem(fileName, "This is not YAML (" + Problem.from(notYaml) + "); correct the file."));
         }
     }
 
-    /** Text from a web page has no-break spaces, which YAML takes for letters. Those within a value stay. */
+    /**
+     * Replaces no-break spaces in indentation and after keys. Text copied from a web page contains them, and YAML
+     * treats them as letters. No-break spaces inside a value are kept.
+     */
     private static String withPlainBlanks(String text) {
         return BEFORE_VALUE.matcher(text).replaceAll(start -> start.group().replaceAll("\\p{Zs}", " "));
     }
@@ -95,7 +99,7 @@ final class ConfigFile {
         });
     }
 
-    /** As flags would have them. */
+    /** Converts a YAML value to the strings that the setting's flag would take. */
     private Stream<SourcedValue<String>> textsOf(Node value, SettingType<?> type) {
         return switch (type.shape()) {
             case TEXT, SWITCH -> scalar(value, type);
@@ -107,7 +111,7 @@ final class ConfigFile {
         };
     }
 
-    /** A path that is not absolute starts where this file stands, from wherever the server is started. */
+    /** Resolves a relative path against the directory of the configuration file, not the working directory. */
     private SourcedValue<String> resolved(SourcedValue<String> path, BiFunction<String, Path, Path> reader) {
         try {
             Path folder = Path.of(fileName).resolveSibling("");
@@ -117,7 +121,7 @@ final class ConfigFile {
         }
     }
 
-    /** A list has an entry for each node, or one for each wire; under the name of a wire stand its nodes. */
+    /** Accepts three forms: a list of nodes, a list with one entry per wire, or a map from each wire to its nodes. */
     private Stream<SourcedValue<String>> addressesByWire(Node value, SettingType<?> type) {
         if (value instanceof MappingNode) {
             List<SourcedValue<String>> lists = new ArrayList<>();
@@ -149,7 +153,7 @@ final class ConfigFile {
         return value instanceof SequenceNode sequence ? sequence.getValue().stream() : Stream.of(value);
     }
 
-    /** Calls back with each known name; unknown and repeated ones are problems. */
+    /** Calls {@code entry} for each known key of a mapping, and reports unknown and repeated keys. */
     private void eachOf(Node node, List<String> known, BiConsumer<String, Node> entry) {
         if (!(node instanceof MappingNode mapping)) {
             problem(node, "Here stand names with values, one a line, such as \"" + known.getFirst() + ": …\".");

@@ -2,11 +2,11 @@ package io.ticketing.server.config;
 
 import java.util.List;
 
-/** What became of reading a configuration. */
+/** The result of reading a configuration. */
 public sealed interface ConfigOutcome {
-    /** Everything that was said can be followed. */
+    /** The configuration is usable, possibly with warnings. */
     record Valid(ServerConfig config, List<ConfigProblem> warnings) implements ConfigOutcome {}
 
-    /** At least one thing cannot; all of them are named. */
+    /** The configuration has at least one error. The list contains all of them. */
     record Invalid(List<ConfigProblem> problems) implements ConfigOutcome {}
 }

@@ -1,13 +1,13 @@
 package io.ticketing.server.config;
 
 /**
- * Something in the configuration that cannot be followed or, as a warning, that people should know.
+ * An error or a warning about the configuration.
  *
- * @param source where it stands: "server.yaml:3", a variable's name, or a flag
- * @param sentence what is wrong, and the next move
+ * @param source where the value comes from: a position such as "server.yaml:3", a variable's name, or a flag
+ * @param sentence what is wrong and what to do about it
  */
 public record ConfigProblem(String source, String sentence) {
-    /** One line for people: the source, a colon and the sentence. */
+    /** Returns "source: sentence", for printing. */
     @Override
     public String toString() {
         return source + ": " + sentence;

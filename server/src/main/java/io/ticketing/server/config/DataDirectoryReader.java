@@ -7,23 +7,26 @@ import io.ticketing.protocol.HostPort;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Reads where a server keeps its locks. */
+/** Determines a server's data directory. */
 final class DataDirectoryReader {
     private DataDirectoryReader() {}
 
-    /** Empty for a server that keeps its locks in memory, and after a problem. */
+    /** Returns the data directory, or empty if the server keeps its locks in memory or a problem was reported. */
     static Optional<Path> ofSingleServer(ConfigCheck check) {
         return check.isNamed(DATA_DIRECTORY) || check.values().get(ServerSettings.KEEP_LOCKS)
                 ? read(check, ClusterConfig.DIRECTORY_OF_SINGLE_SERVER)
                 : Optional.empty();
     }
 
-    /** A node always has one. Empty after a problem. */
+    /** Returns the data directory, which every node has. The result is empty only if a problem was reported. */
     static Optional<Path> ofNode(ConfigCheck check, HostPort self) {
         return read(check, ClusterConfig.directoryNameOf(self));
     }
 
-    /** Several servers may be started with one environment, so each gets a folder of its own unless a flag or a file names one. */
+    /**
+     * Returns the configured or default directory. Several servers may share one environment, so each gets its own
+     * subdirectory unless the directory comes from a flag or the configuration file.
+     */
     private static Optional<Path> read(ConfigCheck check, String ownFolder) {
         if (check.isNamed(DATA_DIRECTORY)) {
             boolean isShared = check.values().origin(DATA_DIRECTORY) == SourcedValue.Origin.ENVIRONMENT;

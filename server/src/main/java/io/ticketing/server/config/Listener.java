@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One client port. Port 0 takes a free one.
+ * The configuration of one client port. Port 0 picks a free port.
  *
- * @param options where the port departs from the specification; a port of wire 0.4 never does
+ * @param options the port's deviations from the specification; a wire 0.4 port has none
  */
 public record Listener(WireVersion wire, HostPort address, Options options) {
     static final List<String> WIRE_LABELS =
@@ -19,39 +19,45 @@ public record Listener(WireVersion wire, HostPort address, Options options) {
     private static final String RETRY = "retry=";
     private static final String EXAMPLE = "write it like 0.3=127.0.0.1:" + HostPort.DEFAULT_CLIENT_PORT + ".";
 
-    /** What an acquire with wait 0 means. */
+    /** What an acquire with a wait of 0 means. */
     public enum WaitZero {
-        /** It is answered at once: rows A1 to A3. */
+        /** The acquire is answered immediately (rows A1 to A3). */
         SPECIFICATION,
-        /** It waits for ever, as 0.3 applications rely on. Source: {@code docs/wire.md}, published clients. */
+        /**
+         * The acquire waits forever, which wire 0.3 applications rely on. See "published clients" in
+         * {@code docs/wire.md}.
+         */
         FOREVER
     }
 
-    /** What happens to an acquire that has the owner and the key of the current grant. */
+    /** What happens to an acquire that has the same owner and key as the current grant. */
     public enum Retry {
-        /** It is treated like any other acquire. */
+        /** The acquire is treated like any other. */
         SPECIFICATION,
-        /** It replaces that grant, if an earlier leader made it. Source: {@code docs/matrix.md}, reclaiming a grant. */
+        /**
+         * The acquire replaces the grant if an earlier leader made that grant. See "reclaiming a grant" in
+         * {@code docs/matrix.md}.
+         */
         RECLAIM
     }
 
-    /** The options of a port of wire 0.3. */
+    /** The options of a wire 0.3 port. */
     public record Options(WaitZero waitZero, Retry retry) {
-        /** The default. */
+        /** The default options, which follow the specification. */
         public static final Options SPECIFICATION = new Options(WaitZero.SPECIFICATION, Retry.SPECIFICATION);
     }
 
-    /** A port that follows the specification. */
+    /** Creates a listener with the default options. */
     public Listener(WireVersion wire, HostPort address) {
         this(wire, address, Options.SPECIFICATION);
     }
 
-    /** The same with the port that was taken. */
+    /** Returns a copy with the port that was actually bound. */
     public Listener boundTo(int port) {
         return new Listener(wire, address.withPort(port), options);
     }
 
-    /** As in the configuration: "0.3=127.0.0.1:5225", followed by the options that are not the default. */
+    /** Formats the listener as in the configuration: "0.3=127.0.0.1:5225", followed by any non-default options. */
     @Override
     public String toString() {
         return wire.label() + "=" + address
@@ -59,7 +65,7 @@ public record Listener(WireVersion wire, HostPort address, Options options) {
                 + (options.retry() == Retry.RECLAIM ? ",retry=reclaim" : "");
     }
 
-    /** Reads {@code WIRE=HOST:PORT}, then options, each {@code ,NAME=VALUE}. */
+    /** Parses {@code WIRE=HOST:PORT}, followed by any number of options in the form {@code ,NAME=VALUE}. */
     static Listener parse(String text) {
         String[] parts = TypedText.plain(text).replaceFirst(",$", "").split(",", -1);
         int equals = parts[0].indexOf('=');
@@ -75,7 +81,11 @@ public record Listener(WireVersion wire, HostPort address, Options options) {
         return new Listener(wire, address, options);
     }
 
-    /** @param example ends the sentence about a wire that does not exist */
+    /**
+     * Parses a wire's label, such as "0.3".
+     *
+     * @param example the text that ends the error message for an unknown wire
+     */
     static WireVersion wire(String label, String example) {
         return Stream.of(WireVersion.values())
                 .filter(wire -> wire.label().equals(label.trim()))

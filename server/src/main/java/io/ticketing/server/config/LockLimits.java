@@ -1,18 +1,18 @@
 package io.ticketing.server.config;
 
 /**
- * How much the server takes on before it answers B (row A5). All at least 1.
+ * The limits beyond which the server answers an acquire with B (busy, row A5). Each limit is at least 1.
  *
- * @param waitersPerKey places in one key's wait queue
- * @param waiters places in all wait queues
- * @param keys registered keys
- * @param connections client connections; one more is closed
- * @param pipelinedPerConnection requests of one connection that wait for their reply
+ * @param waitersPerKey the maximum number of waiters for one key
+ * @param waiters the maximum number of waiters for all keys together
+ * @param keys the maximum number of registered keys
+ * @param connections the maximum number of client connections; further connections are closed
+ * @param pipelinedPerConnection the maximum number of unanswered requests on one connection
  */
 public record LockLimits(int waitersPerKey, int waiters, int keys, int connections, int pipelinedPerConnection) {
     /**
-     * What a server has when nothing else is said. Published clients of wire 0.3 send any number of requests at once, and pause
-     * after each B: their own benchmark has 40,000 on four keys and two connections.
+     * The default limits. They are high because the published wire 0.3 clients send any number of requests at once and
+     * pause after each B reply. Their own benchmark sends 40,000 requests for four keys over two connections.
      */
     public static final LockLimits DEFAULT = new LockLimits(16_384, 262_144, 1_000_000, 10_000, 32_768);
 }

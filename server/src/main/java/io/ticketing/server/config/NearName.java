@@ -4,13 +4,13 @@ import io.ticketing.problem.Problem;
 import java.util.Collection;
 import java.util.Comparator;
 
-/** Finds what somebody probably meant by a misspelt name. */
+/** Suggests a correction for a misspelled name. */
 public final class NearName {
     private static final int FARTHEST = 3;
 
     private NearName() {}
 
-    /** " Did you mean …?" with the nearest of the known names, or all of them when none is near. */
+    /** Returns a "did you mean" hint with the closest known name, or a list of all known names if none is close. */
     public static Problem hint(String name, Collection<String> known) {
         return known.stream()
                 .filter(candidate -> distance(name, candidate) <= Math.min(FARTHEST, candidate.length() / 2))
@@ -20,7 +20,7 @@ public final class NearName {
                         "near.known", String.join(", ", known.stream().sorted().toList())));
     }
 
-    /** The least number of letters to insert, delete or replace. */
+    /** Returns the Levenshtein distance between the strings. */
     static int distance(String one, String other) {
         int[] row = new int[other.length() + 1];
         for (int j = 0; j <= other.length(); j++) {

@@ -16,11 +16,16 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Reads the nodes of a cluster: their client addresses, and the others as named, or by convention above those of the first wire. */
+/**
+ * Reads the addresses of a cluster's nodes. Raft and observer ports default to fixed offsets from the first wire's
+ * client ports.
+ */
 final class NodesReader {
     private NodesReader() {}
 
-    /** In slot order; none after a problem. The peers must be named. */
+    /**
+     * Returns the nodes in slot order, or an empty list if a problem was reported. The peers setting must be present.
+     */
     static List<ClusterNode> read(ConfigCheck check) {
         int before = check.reports();
         List<SourcedValue<PeerList>> lists = check.all(PEERS);
@@ -80,7 +85,9 @@ final class NodesReader {
                 .get(slot)));
     }
 
-    /** Two nodes of one machine whose ports lie 100 or 200 apart would take each other's. */
+    /**
+     * Reports port collisions, which occur when two nodes on one machine have client ports that are 100 or 200 apart.
+     */
     private static void checkPorts(ConfigCheck check, List<ClusterNode> nodes) {
         Map<HostPort, String> uses = new HashMap<>();
         BiConsumer<HostPort, String> claim = (address, use) -> {

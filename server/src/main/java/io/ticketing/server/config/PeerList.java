@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The addresses of a cluster's nodes for the clients of one wire.
+ * The client addresses of a cluster's nodes for one wire.
  *
- * @param addresses in slot order
+ * @param addresses the addresses in slot order
  */
 record PeerList(WireVersion wire, List<HostPort> addresses) {
     private static final String EXAMPLE = "write it like 0.4=10.0.0.1:5225,10.0.0.2:5225,10.0.0.3:5225.";
 
-    /** Reads {@code [WIRE=]HOST:PORT,HOST:PORT,...}; without a wire it is 0.3, as deployed clusters are. */
+    /** Parses {@code [WIRE=]HOST:PORT,HOST:PORT,...}. The wire defaults to 0.3, which existing deployments use. */
     static PeerList parse(String typed) {
         String text = TypedText.plain(typed);
         int equals = text.indexOf('=');
@@ -51,7 +51,10 @@ record PeerList(WireVersion wire, List<HostPort> addresses) {
                 .toList();
     }
 
-    /** Where the logs of these nodes listen: a port alone is on its node's host, a host alone has the conventional port. */
+    /**
+     * Parses the raft addresses of these nodes. A missing host defaults to the node's client host, and a missing port
+     * to the conventional raft port.
+     */
     List<HostPort> logs(String text) {
         List<String> parts = AddressText.splitFor(text, addresses.size());
         if (parts.size() != addresses.size()) {

@@ -3,9 +3,9 @@ package io.ticketing.server.config;
 import java.nio.file.Path;
 
 /**
- * The TLS between the nodes' logs, both sides showing a certificate.
+ * The settings for mutual TLS between nodes.
  *
- * @param authorities who vouches for nodes, in PEM form; nobody else does
- * @param own what this one shows, as server and as client
+ * @param authorities the PEM file with the only certificate authorities that nodes trust
+ * @param own the certificate and key that this node presents, both as a server and as a client
  */
 public record PeerTls(Path authorities, TlsFiles own) {}

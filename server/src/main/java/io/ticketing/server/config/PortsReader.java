@@ -21,9 +21,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Reads where a server listens, and checks that no port without a token is open to other machines. */
+/** Reads the addresses that a server listens on, and checks that no port is open to other machines without a token. */
 final class PortsReader {
-    /** Of wire 0.4. Source: {@code docs/wire.md}. */
+    /** The minimum length of a client token on wire 0.4. See {@code docs/wire.md}. */
     private static final int SHORTEST_TOKEN_BYTES = 16;
 
     private final ConfigCheck check;
@@ -43,7 +43,10 @@ final class PortsReader {
         }
     }
 
-    /** The two variables of deployed 0.3 servers name one listener together; the one that is missing has its default. */
+    /**
+     * Builds one listener from {@code socket_bind} and {@code server_port}, the variables that existing 0.3 deployments
+     * use. If only one of them is set, the other takes its default.
+     */
     private Optional<SourcedValue<Listener>> ofEnvironment() {
         HostPort own =
                 cluster.map(node -> node.self().clients().get(WireVersion.V0_3)).orElse(HostPort.DEFAULT);
@@ -57,7 +60,9 @@ final class PortsReader {
                         new Listener(WireVersion.V0_3, address), source, SourcedValue.Origin.ENVIRONMENT));
     }
 
-    /** A node listens at its own address on every wire of its cluster, unless it is told another one for that wire. */
+    /**
+     * Adds a listener at the node's own peer address for each of the cluster's wires that has no configured listener.
+     */
     private void addOwnAddresses(ClusterConfig node) {
         for (SourcedValue<Listener> named : listeners) {
             WireVersion wire = named.value().wire();
@@ -77,7 +82,7 @@ final class PortsReader {
         }
     }
 
-    /** The client ports; the token is empty where it could not be taken, which is a problem of its own. */
+    /** Validates and returns the listeners. The token is empty if it could not be read, which is reported elsewhere. */
     List<Listener> listeners(Optional<ClientToken> token) {
         Set<HostPort> seen = new HashSet<>();
         for (SourcedValue<Listener> listener : listeners) {
@@ -107,7 +112,10 @@ final class PortsReader {
         }
     }
 
-    /** Its peers are as close as its clients: the log's port knows no token. */
+    /**
+     * Checks that a node without a client token uses only loopback addresses. That includes the raft port, which never
+     * asks for a token.
+     */
     private void checkLoopback(ClusterConfig node) {
         ClusterNode self = node.self();
         Stream.of(clientPorts(), self.clients().values().stream(), Stream.of(self.raft(), node.raftListener()))
@@ -140,14 +148,20 @@ final class PortsReader {
         return named;
     }
 
-    /** The convention, on loopback: a client port that others reach does not open the observer port to them. */
+    /**
+     * Returns the default observer address. It is always on loopback, so that exposing a client port does not expose
+     * the observer port.
+     */
     private static HostPort observerBeside(HostPort client) {
         HostPort local = isLoopback(client) ? client : new HostPort("127.0.0.1", client.port());
         boolean isFree = client.port() == 0 || client.port() + HostPort.OBSERVER_PORT_OFFSET > 65_535;
         return isFree ? local.withPort(0) : local.observerByConvention();
     }
 
-    /** Metrics tell nothing of keys, tokens, owners and clients, so an address that is open to others needs no token. */
+    /**
+     * Returns the metrics address. It may be public without a token, because metrics reveal no keys, tokens, owners or
+     * clients.
+     */
     Optional<HostPort> metrics(Optional<HostPort> observer) {
         Optional<HostPort> metrics = check.values().get(METRICS);
         metrics.filter(address -> address.port() != 0)

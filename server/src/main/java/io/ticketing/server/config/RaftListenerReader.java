@@ -6,17 +6,18 @@ import static io.ticketing.server.config.ServerSettings.RAFT_LISTEN;
 import io.ticketing.protocol.HostPort;
 import java.util.Optional;
 
-/** Reads where a node's raft port listens. Source: {@code docs/clusters.md}, behind NAT. */
+/** Determines the address that a node's raft port binds to. See "behind NAT" in {@code docs/clusters.md}. */
 final class RaftListenerReader {
     private RaftListenerReader() {}
 
     /**
-     * The raft port follows {@code socket_bind} where the client port does, with two exceptions. A raft address on another host than the client address is a
-     * network of its own, to which the port stays confined. And a client port that was moved to loopback has a proxy before it, which
-     * the other nodes do not go through.
+     * Returns the bind address. If {@code socket_bind} applies to the client port, it also applies to the raft port,
+     * with two exceptions. First, a raft address on a different host than the client address means a separate network,
+     * and the port stays confined to that network. Second, a client port that was moved to loopback is behind a proxy,
+     * which the other nodes do not use.
      *
-     * @param client where clients reach this node
-     * @param raft where the other nodes reach it
+     * @param client the address that clients use for this node
+     * @param raft the address that the other nodes use for this node
      */
     static HostPort read(ConfigCheck check, HostPort client, HostPort raft) {
         return check.find(RAFT_LISTEN, text -> BindAddress.read(text, raft))
@@ -27,7 +28,10 @@ final class RaftListenerReader {
                 .orElse(raft);
     }
 
-    /** The raft port asks for no token, and whoever sets {@code socket_bind} thinks of the client port, which does. */
+    /**
+     * Returns a warning if {@code socket_bind} has exposed the raft port on all interfaces. Users who set that variable
+     * think of the client port, which requires a token. The raft port does not.
+     */
     static Optional<ConfigProblem> warning(ConfigCheck check, ClusterConfig node) {
         return !check.isNamed(RAFT_LISTEN) && node.peerTls().isEmpty() && BindAddress.isWildcard(node.raftListener())
                 ? Optional.of(new ConfigProblem(

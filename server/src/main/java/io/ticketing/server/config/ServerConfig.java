@@ -9,16 +9,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Everything a server is told. Immutable.
+ * The complete configuration of a server. Immutable.
  *
  * @param listeners the client ports, at least one
- * @param observer the observer port, or empty for none
- * @param clientToken what clients must know, on every listener
- * @param observerToken what observers must know
- * @param log the log that keeps its locks, which is its cluster's or its own; empty if it keeps them in memory
- * @param tls the certificate of all ports, or empty for plain text
- * @param metrics where metrics and health are served, in plain HTTP, or empty for nowhere
- * @param settings for those that need no more than their row, and are not among the above
+ * @param observer the address of the observer port, or empty for none
+ * @param clientToken the secret that clients must know, on every listener
+ * @param observerToken the secret that observers must know
+ * @param log the configuration of the Raft log, for a cluster node or a single server with a data directory; empty if
+ *     the locks are kept only in memory
+ * @param tls the certificate of the client and observer ports, or empty for plain text
+ * @param metrics the address that serves metrics and health checks over plain HTTP, or empty for none
+ * @param settings the values of the simple settings that have no component of their own
  */
 public record ServerConfig(
         List<Listener> listeners,
@@ -31,9 +32,9 @@ public record ServerConfig(
         Optional<HostPort> metrics,
         SettingValues settings) {
     /**
-     * Copies the list.
+     * Validates the configuration.
      *
-     * @throws IllegalArgumentException without listeners
+     * @throws IllegalArgumentException if there is no listener
      */
     public ServerConfig {
         listeners = List.copyOf(listeners);
@@ -43,8 +44,8 @@ public record ServerConfig(
     }
 
     /**
-     * For a server inside another program, such as the demo: it has no observer token, keeps its locks in memory, and counts its
-     * tokens from 1 so that people can read them aloud.
+     * Creates the configuration of an embedded server, such as the demo's. The server has no observer token, keeps its
+     * locks in memory, and numbers fencing tokens from 1 so that they are easy to read aloud.
      */
     public ServerConfig(
             List<Listener> listeners, Optional<HostPort> observer, LockLimits limits, ClientToken clientToken) {
@@ -60,47 +61,41 @@ public record ServerConfig(
                 SettingValues.of(ServerFlags.NONE.with(ServerSettings.CONSECUTIVE_TOKENS, "on"), Map.of()));
     }
 
-    /** A server for this process alone: free ports on loopback. */
+    /** Returns a configuration that listens on free loopback ports, for use within this process. */
     public static ServerConfig sandbox() {
         HostPort free = new HostPort("127.0.0.1", 0);
         return new ServerConfig(
                 List.of(new Listener(WireVersion.V0_3, free)), Optional.of(free), LockLimits.DEFAULT, ClientToken.NONE);
     }
 
-    /** Its place in a cluster, or empty for a single server. */
+    /** Returns the cluster configuration, or empty for a single server. */
     public Optional<ClusterConfig> cluster() {
         return log.filter(place -> !place.isSingleServer());
     }
 
-    /** The same with other limits. */
     public ServerConfig withLimits(LockLimits otherLimits) {
         return new ServerConfig(
                 listeners, observer, otherLimits, clientToken, observerToken, log, tls, metrics, settings);
     }
 
-    /** The same with another client token. */
     public ServerConfig withClientToken(ClientToken otherToken) {
         return new ServerConfig(listeners, observer, limits, otherToken, observerToken, log, tls, metrics, settings);
     }
 
-    /** The same with another observer token. */
     public ServerConfig withObserverToken(ObserverToken otherToken) {
         return new ServerConfig(listeners, observer, limits, clientToken, otherToken, log, tls, metrics, settings);
     }
 
-    /** The same as a node of a cluster. */
     public ServerConfig withCluster(ClusterConfig place) {
         return new ServerConfig(
                 listeners, observer, limits, clientToken, observerToken, Optional.of(place), tls, metrics, settings);
     }
 
-    /** The same with this certificate. */
     public ServerConfig withTls(TlsFiles files) {
         return new ServerConfig(
                 listeners, observer, limits, clientToken, observerToken, log, Optional.of(files), metrics, settings);
     }
 
-    /** The same with metrics and health served there. */
     public ServerConfig withMetrics(HostPort address) {
         return new ServerConfig(
                 listeners, observer, limits, clientToken, observerToken, log, tls, Optional.of(address), settings);

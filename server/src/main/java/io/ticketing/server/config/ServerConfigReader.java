@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads a server's configuration: flags before the environment, the environment before the file, then the defaults. */
+/** Reads a server's configuration. The order of precedence is flags, environment, configuration file, defaults. */
 public final class ServerConfigReader {
     private final ConfigCheck check;
     private final List<ConfigProblem> warnings = new ArrayList<>();
@@ -25,17 +25,17 @@ public final class ServerConfigReader {
     }
 
     /**
-     * Checks each of the {@link ServerSettings} by itself, and against the others.
+     * Reads all {@link ServerSettings} and validates them, both individually and against each other.
      *
-     * @param file the configuration file, if one was named
-     * @param environment such as {@link System#getenv()}
+     * @param file the configuration file, if there is one
+     * @param environment the environment variables, such as {@link System#getenv()}
      */
     public static ConfigOutcome read(Optional<Path> file, Map<String, String> environment, ServerFlags flags) {
         return new ServerConfigReader(new ConfigCheck(file, environment, flags)).read();
     }
 
     private ConfigOutcome read() {
-        // The file's listeners may give way to two variables, which PortsReader knows.
+        // PortsReader checks the listeners, because socket_bind and server_port may override those in the file.
         ServerSettings.all().stream()
                 .filter(setting -> !setting.equals(ServerSettings.LISTEN))
                 .forEach(this::checkAlone);
@@ -85,7 +85,7 @@ public final class ServerConfigReader {
             var _ = check.all(setting);
             return;
         }
-        // What the environment says of a cluster without naming one may be meant for other servers.
+        // Cluster variables in the environment are ignored here, because they may be meant for other servers.
         check.values().texts(setting).stream()
                 .filter(text -> text.origin() != SourcedValue.Origin.ENVIRONMENT)
                 .forEach(text -> check.report(
@@ -103,7 +103,7 @@ public final class ServerConfigReader {
                 values.get(ServerSettings.PIPELINED_PER_CONNECTION));
     }
 
-    /** From the environment or from its file; empty after a problem. */
+    /** Reads a token from the environment or from its file. Returns empty if a problem was reported. */
     private Optional<String> token(SecretName name, Setting<String> fileSetting) {
         Optional<SecretFile> file =
                 check.all(fileSetting).stream().findFirst().map(path -> new SecretFile(path.value(), path.source()));

@@ -1,16 +1,17 @@
 package io.ticketing.server.config;
 
 /**
- * One row of {@link ServerSettings}. A text is empty where the setting has no such thing.
+ * One row of {@link ServerSettings}. The flag, variable, key and default are empty strings if the setting has none.
  *
- * @param flag such as "--listen", or "--limit keys" for one that shares its option with others
- * @param variable of the environment
- * @param key in the file, with a dot after its section
- * @param byDefault as people would write it; a default that follows from other settings is told by the help
- * @param help a sentence without its full stop
+ * @param flag a flag such as "--listen", or "--limit keys" for a setting that shares its option with others
+ * @param variable the name of the environment variable
+ * @param key the key in the configuration file, as "section.name" if it is in a section
+ * @param byDefault the default as a user would type it; a default that depends on other settings is described in the
+ *     help instead
+ * @param help the help text, without a final period
  */
 public record Setting<T>(String flag, String variable, String key, SettingType<T> type, String byDefault, String help) {
-    /** Its value where nobody names it; only for a setting that has a default. */
+    /** Returns the parsed default. Call it only for a setting that has a default. */
     T defaultValue() {
         return type.read(byDefault);
     }

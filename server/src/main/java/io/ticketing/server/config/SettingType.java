@@ -13,27 +13,27 @@ import java.util.OptionalInt;
 import java.util.function.Function;
 
 /**
- * How the value of a setting is written, read and checked by itself.
+ * Defines how a setting's value is written, parsed and validated on its own.
  *
- * @param label stands for the value in help and manual
- * @param expected ends the sentence "Here stands ..." about a file that has something else
+ * @param label the placeholder for the value in the help and the manual
+ * @param expected a description of a valid value, for error messages
  */
 public record SettingType<T>(String label, String expected, Shape shape, Function<String, T> reader) {
-    /** What a source has to know of a value before it is read. */
+    /** The structure of a value, which the command line and the configuration file need to know before parsing it. */
     public enum Shape {
-        /** One text. */
+        /** A single string. */
         TEXT,
-        /** Its flag needs no value. */
+        /** An on/off setting, whose flag needs no value. */
         SWITCH,
-        /** A path, which in the configuration file starts at that file's folder. */
+        /** A file path. In the configuration file it is relative to that file's directory. */
         FILE,
-        /** Likewise, of a data directory. */
+        /** The path of a data directory. In the configuration file it is relative to that file's directory. */
         DIRECTORY,
-        /** Its flag may be repeated, and the file may have a list. */
+        /** A setting whose flag may be repeated, and which may be a list in the configuration file. */
         REPEATED,
-        /** One address for each node, which the file may have as a list. */
+        /** One address per node. The configuration file may give them as a list. */
         ADDRESSES,
-        /** Such addresses, repeated for each wire. */
+        /** One list of node addresses per wire. */
         ADDRESSES_BY_WIRE
     }
 
@@ -46,7 +46,7 @@ public record SettingType<T>(String label, String expected, Shape shape, Functio
             "WIRE=HOST:PORT", "a listener such as 0.3=127.0.0.1:5225", Shape.REPEATED, Listener::parse);
     static final SettingType<PeerList> PEER_LISTS =
             new SettingType<>("[WIRE=]HOST:PORT,...", AN_ADDRESS, Shape.ADDRESSES_BY_WIRE, PeerList::parse);
-    /** Read later, with the peers, which supply what an address leaves out. */
+    /** Raft addresses stay unparsed here, because a missing host or port is filled in later from the peers. */
     static final SettingType<String> LOG_ADDRESSES =
             new SettingType<>("HOST:PORT,...", AN_ADDRESS, Shape.ADDRESSES, text -> text);
 
@@ -58,9 +58,9 @@ public record SettingType<T>(String label, String expected, Shape shape, Functio
             "DIR", "the path of a directory", Shape.DIRECTORY, text -> PathText.readDataDirectory(text, Path.of("")));
 
     /**
-     * The value of this text.
+     * Parses and validates a value.
      *
-     * @throws IllegalArgumentException with a sentence for people
+     * @throws IllegalArgumentException with a message for the user
      */
     public T read(String text) {
         try {
@@ -75,7 +75,7 @@ public record SettingType<T>(String label, String expected, Shape shape, Functio
         return new SettingType<>(label, "one value", Shape.TEXT, reader);
     }
 
-    /** One of these words, typed in any case. */
+    /** Returns a type that accepts one of the given words, ignoring case. */
     static SettingType<String> oneOf(String what, List<String> words) {
         String choice = String.join(", ", words.subList(0, words.size() - 1)) + " or " + words.getLast();
         return text(String.join("|", words), text -> words.stream()
@@ -84,7 +84,7 @@ public record SettingType<T>(String label, String expected, Shape shape, Functio
                 .orElseThrow(() -> new IllegalArgumentException(what + " is " + choice + ", not \"" + text + "\".")));
     }
 
-    /** A whole number of at least 1. */
+    /** Returns a type that accepts an integer of at least 1. */
     static SettingType<Integer> count(String what, int byDefault) {
         return number("COUNT", what, 1, byDefault);
     }
@@ -97,14 +97,14 @@ public record SettingType<T>(String label, String expected, Shape shape, Functio
                     return value;
                 }
             } catch (NumberFormatException notANumber) {
-                // said below, with the range
+                // The exception below covers this case too.
             }
             throw new IllegalArgumentException(what + " is a whole number from " + least + " to " + Integer.MAX_VALUE
                     + ", not \"" + text + "\"; the default is " + byDefault + ".");
         });
     }
 
-    /** A duration with its unit, from a minute to a year. */
+    /** Returns a type that accepts a duration with a unit, from one minute to one year. */
     static SettingType<Duration> age(String what) {
         return text("DURATION", text -> DurationText.read(text)
                 .filter(age -> age.toMinutes() >= 1 && age.toDays() <= 366)
@@ -112,7 +112,10 @@ public record SettingType<T>(String label, String expected, Shape shape, Functio
                         what + " is from a minute to a year, such as 90min or 24h, not \"" + text + "\".")));
     }
 
-    /** Where to listen, or empty for off. Without a usual port, one has to be named. */
+    /**
+     * Returns a type that accepts a listen address, or "off" for an empty value. The port is required unless there is a
+     * default port.
+     */
     static SettingType<Optional<HostPort>> portOrOff(OptionalInt usualPort) {
         return new SettingType<>("[HOST:]PORT|off", A_PORT, Shape.TEXT, text -> {
             try {
@@ -131,7 +134,7 @@ public record SettingType<T>(String label, String expected, Shape shape, Functio
         return address;
     }
 
-    /** Not 0, which as a port takes a free one. */
+    /** Returns whether the text means "off". "0" does not, because port 0 picks a free port. */
     private static boolean isOff(String text) {
         return TypedText.plain(text).matches("(?i)off|no|false|none");
     }

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What flags, environment and file say of each setting. A setting is taken whole from the highest source that names it. Immutable. */
+/**
+ * The values that flags, the environment and the configuration file give for each setting. Sources are never merged: a
+ * setting comes entirely from the highest-precedence source that sets it. Immutable.
+ */
 public final class SettingValues {
     private final Map<Setting<?>, List<SourcedValue<String>>> texts = new HashMap<>();
 
@@ -25,17 +28,20 @@ public final class SettingValues {
         }
     }
 
-    /** Without a file. */
+    /** Returns the values from flags and the environment, without a configuration file. */
     public static SettingValues of(ServerFlags flags, Map<String, String> environment) {
         return new SettingValues(flags, environment, Map.of());
     }
 
-    /** Of a setting that has a default. */
+    /** Returns the setting's value or else its default. The setting must have a default. */
     public <T> T get(Setting<T> setting) {
         return find(setting).orElseGet(setting::defaultValue);
     }
 
-    /** Empty if nobody names it, or if it cannot be read, which {@link ServerConfigReader} reports. */
+    /**
+     * Returns the setting's value, or empty if it is not set or is invalid. {@link ServerConfigReader} reports invalid
+     * values.
+     */
     public <T> Optional<T> find(Setting<T> setting) {
         try {
             return texts(setting).stream().findFirst().map(SourcedValue::value).map(setting.type()::read);
@@ -44,12 +50,12 @@ public final class SettingValues {
         }
     }
 
-    /** Of all sources, the highest first. */
+    /** Returns the unparsed values from all sources, highest precedence first. */
     List<SourcedValue<String>> texts(Setting<?> setting) {
         return texts.getOrDefault(setting, List.of());
     }
 
-    /** The source that counts. */
+    /** Returns the highest-precedence source that sets the setting. */
     SourcedValue.Origin origin(Setting<?> setting) {
         return texts(setting).stream().findFirst().map(SourcedValue::origin).orElse(SourcedValue.Origin.DEFAULT);
     }

@@ -1,12 +1,12 @@
 package io.ticketing.server.config;
 
 /**
- * A value, and where somebody wrote it.
+ * A configuration value together with its source.
  *
- * @param source as in {@link ConfigProblem}
+ * @param source a file position, a variable's name or a flag, as in {@link ConfigProblem}
  */
 record SourcedValue<T>(T value, String source, Origin origin) {
-    /** From the one that counts most. */
+    /** The kinds of source, from highest to lowest precedence. */
     enum Origin {
         FLAG,
         ENVIRONMENT,

@@ -8,16 +8,22 @@ import io.ticketing.protocol.TypedText;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
-/** Reads a cluster's times. Where only one of the two is said, the other one keeps its distance. */
+/**
+ * Reads the heartbeat interval and the election timeout. If only one of them is set, the other's default adjusts to
+ * fit.
+ */
 final class TimingReader {
     private static final int LONGEST_MILLIS = 600_000;
-    /** The election time-out is at least this many heartbeats, or one late heartbeat would cost the leader its place. */
+    /**
+     * The election timeout must be at least this many heartbeat intervals, or one late heartbeat would depose the
+     * leader.
+     */
     private static final int FEWEST_HEARTBEATS = 2;
 
     private static final int USUAL_HEARTBEATS = 3;
 
     record Range(int min, int max) {
-        /** Nodes that stand for election at different times elect somebody: the longest wait is twice the shortest. */
+        /** Returns the range from {@code min} to twice that. The spread makes split votes unlikely. */
         static Range from(int min) {
             return new Range(min, 2 * min);
         }
@@ -62,7 +68,7 @@ final class TimingReader {
             return millis(text).map(Range::from);
         }
         Optional<Integer> max = millis(ends[1]);
-        // In 1..2s the unit is that of both ends.
+        // In "1..2s" the unit applies to both ends.
         String unit = ends[0].chars().anyMatch(Character::isLetter) ? "" : ends[1].replaceAll("\\P{L}", "");
         return millis(ends[0] + unit)
                 .flatMap(min -> max.filter(end -> end > min).map(end -> new Range(min, end)));

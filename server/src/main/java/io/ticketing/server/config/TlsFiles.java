@@ -7,13 +7,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Where a server's certificate is.
+ * The files that hold a server's certificate and key.
  *
- * @param certificate its chain in PEM form, in any order
- * @param key its private key in PEM form (PKCS #8), without a password; may be the same file
+ * @param certificate the certificate chain in PEM format, in any order
+ * @param key the unencrypted private key in PEM format (PKCS #8); it may be the same file
  */
 public record TlsFiles(Path certificate, Path key) {
-    /** Differs from an earlier result once one of the files was written or, where the system tells it, got other permissions. */
+    /**
+     * Returns the files' timestamps. The result changes when either file is written or, on Unix, its permissions
+     * change.
+     */
     public List<Map<String, Object>> changeTimes() {
         return List.of(timesOf(certificate), timesOf(key));
     }

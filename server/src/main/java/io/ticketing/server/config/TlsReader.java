@@ -15,17 +15,23 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
 
-/** Reads the certificates that settings name, and checks that they can be used. Results are empty without TLS, and after a problem. */
+/**
+ * Reads the TLS settings and checks that the certificates are usable. The methods return empty if TLS is off or a
+ * problem was reported.
+ */
 final class TlsReader {
     private static final String BOTH_FLAGS = TLS_CERTIFICATE.flag() + " and " + TLS_KEY.flag();
     private static final String NEEDS_BOTH = "TLS needs a certificate and its key; name the files of both, with "
             + BOTH_FLAGS + ", or one that holds both with " + TLS_CERTIFICATE.flag() + ".";
-    /** What a handshake of TLS 1.3 says of the key's kind. */
+    /** The authentication type that a TLS 1.3 handshake passes to a trust manager. */
     private static final String ANY_KIND = "UNKNOWN";
 
     private TlsReader() {}
 
-    /** Certificate and key are one setting: a key of one source never goes with another's chain. */
+    /**
+     * Returns the server's certificate and key. They count as one setting: a key from one source, such as a flag, is
+     * never combined with a certificate from another source.
+     */
     static Optional<TlsFiles> own(ConfigCheck check) {
         int keyRank = check.values().origin(TLS_KEY).compareTo(check.values().origin(TLS_CERTIFICATE));
         if (keyRank < 0) {
@@ -56,7 +62,7 @@ final class TlsReader {
         }
     }
 
-    /** What the nodes' logs speak. */
+    /** Returns the TLS settings of the raft port. */
     static Optional<PeerTls> betweenPeers(ConfigCheck check) {
         if (check.isNamed(RAFT_TLS_CA) && !check.isNamed(TLS_CERTIFICATE) && !check.isNamed(TLS_KEY)) {
             check.report(

@@ -1,6 +1,7 @@
 /**
- * What a server is told before it starts: {@link io.ticketing.server.config.ServerSettings} is the table, and a row's type checks its value alone.
- * {@link io.ticketing.server.config.ServerConfigReader} and the readers that it calls check the values against each other.
+ * Reads and validates a server's configuration. {@link io.ticketing.server.config.ServerSettings} is the table of
+ * settings, and each row's type validates that row's value. {@link io.ticketing.server.config.ServerConfigReader} and
+ * its helpers check the values against each other.
  */
 @NullMarked
 package io.ticketing.server.config;

@@ -15,8 +15,9 @@ import io.ticketing.server.net.Ports;
 import java.util.function.Consumer;
 
 /**
- * A connection behind its handshake: requests become commands, and what one read brought is answered in one flush. While
- * the peer does not read its replies, none of its requests are read either. Used on the loop only.
+ * A client connection that has completed its handshake. It turns requests into commands, and sends the replies to one
+ * socket read in one flush. It stops reading requests while the client does not read its replies. Use it only on the
+ * loop thread.
  */
 public final class ClientConnection extends ChannelInboundHandlerAdapter {
     private static final long NANOS_A_SECOND = 1_000_000_000L;
@@ -38,7 +39,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
         this.requests = wire.requests(this);
     }
 
-    /** One behind its handshake. */
+    /** Registers a connection that has completed its handshake with the lock loop. */
     public static ClientConnection open(FrontEndContext frontEnd, ServerWire wire, Channel channel) {
         ReplyWriter replies = new ReplyWriter(frontEnd.loop(), channel, wire);
         ConnectionInfo info = frontEnd.loop().connect(Ports.remoteOf(channel), wire.version(), replies);
@@ -46,18 +47,18 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
         return new ClientConnection(frontEnd, wire, channel, replies, info);
     }
 
-    /** The server's number for it, from 1. */
+    /** Returns the number that the server assigned to this connection, starting at 1. */
     public long number() {
         return info.number();
     }
 
     /**
-     * Carries out an acquire; the reply comes by {@link ServerWire#encode}, now or later.
+     * Submits an acquire. The reply is written through {@link ServerWire#encode}, now or later.
      *
-     * @param correlation comes back with the reply
-     * @param owner unsigned
-     * @param waitNanos 0 never queues
-     * @param mayReclaim whether the acquire replaces an inherited grant that has its owner and key
+     * @param correlation a value that is returned with the reply
+     * @param owner the unsigned owner
+     * @param waitNanos how long the request may wait; with 0 it is never queued
+     * @param mayReclaim whether the acquire replaces an inherited grant that has the same owner and key
      */
     public void acquire(
             long correlation, KeySet keys, long owner, long waitNanos, int leaseSeconds, boolean mayReclaim) {
@@ -74,22 +75,25 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Carries out a release.
+     * Submits a release.
      *
-     * @param correlation comes back with the reply
-     * @param fencingToken unsigned
+     * @param correlation a value that is returned with the reply
+     * @param fencingToken the unsigned token of the grant
      */
     public void release(long correlation, KeySet keys, long fencingToken) {
         frontEnd.loop().apply(new Command.Release(new Requester(info.number(), correlation), keys, fencingToken));
     }
 
-    /** Answers a request that breaks a rule; the connection stays. */
+    /** Sends an error reply to an invalid request and keeps the connection open. */
     public void decline(String reason, Consumer<ByteBuf> reply) {
         complain(reason);
         replies.write(reply);
     }
 
-    /** The peer does not speak this wire: what was asked before is answered unless it waits for a log, the last reply follows, then the end. */
+    /**
+     * Closes the connection after a fatal protocol error. Earlier requests are answered first, unless they are waiting
+     * for the log, and {@code lastReply} is sent after them.
+     */
     public void end(String reason, Consumer<ByteBuf> lastReply) {
         ended = true;
         complain(reason);
@@ -124,7 +128,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
         context.fireChannelReadComplete();
     }
 
-    /** Bounds what a peer that does not read can make the server keep. */
+    /** Stops reading while the client does not read, which bounds the replies that the server has to buffer. */
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
         channel.config().setAutoRead(channel.isWritable());

@@ -9,8 +9,8 @@ import io.ticketing.server.net.ServerTls;
 import java.util.Optional;
 
 /**
- * Prepares each connection of a client port: turns it away beyond the connection limit, or lets the handshake begin.
- * Everything of it runs on the lock loop's thread.
+ * Initializes each new connection on a client port. It closes the connection if the connection limit is reached, and
+ * otherwise starts the handshake. It runs on the lock loop's thread.
  */
 @Sharable
 public final class FrontEnd extends ChannelInitializer<Channel> {
@@ -18,7 +18,7 @@ public final class FrontEnd extends ChannelInitializer<Channel> {
     private final ServerWire wire;
     private final Optional<ServerTls> tls;
 
-    /** A front end for any number of listeners of this wire, with TLS if there is any. */
+    /** Creates an initializer that any number of listeners of this wire can share. */
     public FrontEnd(FrontEndContext context, ServerWire wire, Optional<ServerTls> tls) {
         this.context = context;
         this.wire = wire;

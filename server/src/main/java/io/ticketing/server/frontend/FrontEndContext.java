@@ -14,11 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What all client ports of a server share. Used on the lock loop's thread.
+ * The state that all client ports of a server share. Use it only on the lock loop's thread.
  *
- * @param random the nonces
- * @param channels every admitted connection is in here while it is open
- * @param log what unknown peers do
+ * @param random the source of handshake nonces
+ * @param channels all accepted connections that are still open
+ * @param log the log for events that unauthenticated peers can cause
  */
 public record FrontEndContext(
         LockService loop,
@@ -30,7 +30,10 @@ public record FrontEndContext(
         RateLimitedLog log) {
     private static final Logger LOG = LoggerFactory.getLogger(FrontEndContext.class);
 
-    /** A reset and the like are an everyday end, which the figures tell; anything else is a bug and is logged as one. */
+    /**
+     * Closes a connection after an exception. I/O errors such as resets are routine and are not logged. Running out of
+     * memory stops the server, and any other exception is logged as a bug.
+     */
     void closeAfter(Throwable cause, Channel channel) {
         if (cause instanceof OutOfMemoryError exhausted) {
             loop.ranOutOfMemory(exhausted);

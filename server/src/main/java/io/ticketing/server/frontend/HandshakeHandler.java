@@ -17,8 +17,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Conducts a handshake: says hello, checks the one answer that comes back within ten seconds, and makes way for the
- * requests, which may stand right behind it. Source: {@code docs/wire.md}, both handshakes.
+ * Performs the server's side of a handshake. It sends the hello and checks the client's answer, which must arrive
+ * within ten seconds. It then installs the request handlers; requests may directly follow the answer. See
+ * {@code docs/wire.md}.
  */
 final class HandshakeHandler extends ChannelInboundHandlerAdapter {
     private static final int LIMIT_SECONDS = 10;
@@ -43,7 +44,10 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
         limit = context.executor().schedule(() -> timeOut(context), LIMIT_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Without a refusal: that would say "wrong token", after which a client that was only slow never comes back. */
+    /**
+     * Closes the connection without a refusal. A refusal means "wrong token", and a client that was merely slow would
+     * never reconnect.
+     */
     private void timeOut(ChannelHandlerContext context) {
         note(context, "no handshake within " + LIMIT_SECONDS + " seconds");
         var _ = context.close();
@@ -67,7 +71,10 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** The decoder goes last: what it still holds are requests, and by then the next handlers are there. */
+    /**
+     * Switches the pipeline to requests. The handshake decoder is removed last, because it may have buffered requests
+     * for the new handlers.
+     */
     private void accept(ChannelHandlerContext context) {
         stopLimit();
         var _ = context.write(written(context, handshake::writeAcceptance), context.voidPromise());
@@ -100,7 +107,9 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** TLS ends a connection itself when no handshake comes about; of one that only hangs up nobody needs to hear. */
+    /**
+     * Logs a failed TLS handshake, unless the peer merely disconnected. The TLS handler closes the connection itself.
+     */
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof SslHandshakeCompletionEvent ended

@@ -6,17 +6,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The replies of one flush in one buffer, and which grants are among them, so that after a failed write it can be told
- * which ones had not left: the transport moves the buffer's reader index as it hands bytes to the socket.
+ * A buffer with the replies of one flush, and the positions of the grants in it. After a failed write, the buffer's
+ * reader index shows which grants were not sent, because the transport advances it as the socket accepts bytes.
  */
 final class ReplyBatch {
     private final ByteBuf bytes;
     private final List<BufferedGrant> grants = new ArrayList<>();
 
-    /** A grant and where its reply ends in the buffer. */
+    /** A grant and the buffer offset at which its reply ends. */
     private record BufferedGrant(Effect.Granted effect, int end) {}
 
-    /** Owns the buffer from now on. A direct one: the transport would copy another, and its reader index would stand. */
+    /**
+     * Takes ownership of the buffer. It must be a direct buffer: the transport copies any other kind, so its reader
+     * index would not advance.
+     */
     ReplyBatch(ByteBuf bytes) {
         this.bytes = bytes;
     }
@@ -33,12 +36,14 @@ final class ReplyBatch {
         return !grants.isEmpty();
     }
 
-    /** All of them. */
     List<Effect.Granted> grants() {
         return grants.stream().map(BufferedGrant::effect).toList();
     }
 
-    /** After a failed write in plain text, or before any: the grants whose reply was not handed to the socket whole. */
+    /**
+     * Returns the grants whose replies the socket has not completely accepted. This is valid before a write, or after a
+     * failed write without TLS.
+     */
     List<Effect.Granted> undelivered() {
         int sent = bytes.readerIndex();
         return grants.stream()

@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a connection's replies, those of a batch of commands into one buffer, and gives back the grants that could not
- * be delivered. A reply counts as delivered when the socket has taken its last byte. Used on the loop only.
+ * Writes a connection's replies, using one buffer per batch of commands, and returns undeliverable grants to the lock
+ * table. A reply counts as delivered when the socket has accepted its last byte. Use it only on the loop thread.
  */
 final class ReplyWriter implements ReplySink {
     private static final int FIRST_BYTES = 512;
@@ -25,7 +25,7 @@ final class ReplyWriter implements ReplySink {
     private final LockService loop;
     private final Channel channel;
     private final ServerWire wire;
-    /** None in plain text. */
+    /** Null if the connection does not use TLS. */
     private final @Nullable TlsRecords records;
 
     private @Nullable ConnectionInfo connection;
@@ -45,12 +45,12 @@ final class ReplyWriter implements ReplySink {
         connection = newConnection;
     }
 
-    /** An acquire goes to the table; its reply will count it down. */
+    /** Counts an acquire as unanswered until its reply is written. */
     void expectReply() {
         waiting++;
     }
 
-    /** Acquires whose reply is still open. */
+    /** Returns the number of unanswered acquires. */
     int waiting() {
         return waiting;
     }
@@ -75,7 +75,8 @@ final class ReplyWriter implements ReplySink {
         if (isAcquire) {
             waiting--;
         }
-        // On wire 0.3 a refusal names no request, and a client that has had no reply takes it for all that it has sent.
+        // On wire 0.3 a refusal does not identify its request. A client that has had no reply yet would apply it to all
+        // its requests, including one that may have been granted.
         boolean wouldMislead = wire.version() == WireVersion.V0_3 && mayHaveServed && !hasReplied;
         if (!wire.encode(requester, wouldMislead ? new NotServed.Indeterminate() : why, batch().bytes())) {
             loop.execute(() -> {
@@ -94,7 +95,7 @@ final class ReplyWriter implements ReplySink {
         wire.encodeLeader(slot, batch().bytes());
     }
 
-    /** Writes what answers no command: an error. */
+    /** Writes an error reply that does not come from a command. */
     void write(Consumer<ByteBuf> reply) {
         reply.accept(batch().bytes());
     }
@@ -120,7 +121,9 @@ final class ReplyWriter implements ReplySink {
         }
     }
 
-    /** Holds the buffer until the write has ended, to see how far it came. */
+    /**
+     * Sends the batch and retains its buffer until the write completes, to see how much was sent if the write fails.
+     */
     private void sendWatched(ReplyBatch sent) {
         ByteBuf bytes = sent.bytes().retain();
         long recordsBefore = records == null ? 0 : records.begun();
@@ -133,8 +136,9 @@ final class ReplyWriter implements ReplySink {
     }
 
     /**
-     * TLS has read the buffer to its end before the socket takes a byte, so there it counts which records left. A batch longer than
-     * one may have arrived in part, and a grant that may have is none to give back: there would be two holders.
+     * Returns the grants that certainly did not reach the client. TLS consumes the whole buffer before the socket
+     * accepts a byte, so with TLS this counts records instead. If any record of the batch was sent, no grant is
+     * returned: returning a grant that may have arrived could create two holders.
      */
     private List<Effect.Granted> undelivered(ReplyBatch sent, long recordsBefore) {
         if (records == null) {
@@ -143,7 +147,7 @@ final class ReplyWriter implements ReplySink {
         return records.tookNoneAfter(recordsBefore) ? sent.grants() : List.of();
     }
 
-    /** The connection has closed: what was not sent will not be. */
+    /** Handles the closing of the connection, and returns any unsent grants to the lock table. */
     void closed() {
         ReplyBatch unsent = batch;
         batch = null;
@@ -155,7 +159,10 @@ final class ReplyWriter implements ReplySink {
         }
     }
 
-    /** First the connection's waiters go, or the returned grants would be handed to them. */
+    /**
+     * Returns grants to the lock table. The connection's waiters are dropped first, so that they do not receive the
+     * freed keys.
+     */
     private void giveUp(List<Effect.Granted> undelivered) {
         if (connection != null) {
             loop.disconnect(connection);

@@ -3,20 +3,23 @@ package io.ticketing.server.frontend;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandler;
 
-/** The server's side of one connection's handshake: it speaks first, and the client answers once. */
+/** The server's side of one connection's handshake. The server sends a hello, and the client answers once. */
 public interface ServerHandshake {
-    /** Passes on one message, the client's answer; keeps what follows until it is removed from the pipeline. */
+    /**
+     * Returns a decoder that emits the client's answer, and buffers any further bytes until it is removed from the
+     * pipeline.
+     */
     ChannelHandler decoder();
 
-    /** Writes what the server says first. */
+    /** Writes the server's first message. */
     void writeHello(ByteBuf out);
 
-    /** Whether the answer proves that the client knows the token; takes the same time wherever it is wrong. */
+    /** Returns whether the answer proves that the client knows the token. The comparison takes constant time. */
     boolean isRight(Object answer, byte[] clientToken);
 
-    /** Writes what tells the client that it may go on; nothing where the wire has no such word. */
+    /** Writes the message that accepts the client, or nothing if the wire has no such message. */
     void writeAcceptance(ByteBuf out);
 
-    /** Writes what tells the client that it may not. */
+    /** Writes the message that rejects the client. */
     void writeRefusal(ByteBuf out);
 }

@@ -8,33 +8,33 @@ import io.ticketing.server.lock.Requester;
 import io.ticketing.server.loop.NotServed;
 import java.security.SecureRandom;
 
-/** A wire as a server speaks it. Source: {@code docs/wire.md}. Without state: one serves all connections. */
+/** The server's side of one wire protocol. One stateless instance serves all connections. See {@code docs/wire.md}. */
 public interface ServerWire {
-    /** Which wire. */
     WireVersion version();
 
-    /** The handshake of one connection, with a nonce of its own. */
+    /** Creates the handshake for one connection, with a fresh nonce. */
     ServerHandshake handshake(SecureRandom random);
 
-    /** Bytes to request messages, for one connection. */
+    /** Creates the decoder that turns one connection's bytes into request messages. */
     ChannelHandler requestDecoder();
 
-    /** What becomes of one connection's request messages. */
+    /** Creates the handler for one connection's request messages. */
     Requests requests(ClientConnection connection);
 
-    /** Writes the reply. */
     void encode(Effect.Reply reply, ByteBuf out);
 
-    /** Writes that a request is not carried out here. False, and nothing written, if only closing the connection says it. */
+    /**
+     * Writes a reply saying that the request was not served. Returns false, and writes nothing, if the wire can express
+     * the reason only by closing the connection.
+     */
     boolean encode(Requester requester, NotServed why, ByteBuf out);
 
-    /** Writes which node leads now; nothing where the node has no address on this wire. */
+    /** Writes a leader-change notification, or nothing if the leader has no address on this wire. */
     void encodeLeader(int slot, ByteBuf out);
 
-    /** Takes the messages of the request decoder. */
+    /** Handles the messages that the request decoder emits. */
     @FunctionalInterface
     interface Requests {
-        /** One message. */
         void accept(Object request);
     }
 }

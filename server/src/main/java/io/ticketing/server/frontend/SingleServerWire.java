@@ -8,7 +8,10 @@ import io.ticketing.server.lock.Requester;
 import io.ticketing.server.loop.NotServed;
 import java.security.SecureRandom;
 
-/** A wire as a single server speaks it: it never mentions a leader, although a server with a data directory leads its own log. */
+/**
+ * Wraps a wire for a single server so that it never mentions a leader, even though a server with a data directory leads
+ * its own log.
+ */
 public record SingleServerWire(ServerWire wire) implements ServerWire {
     @Override
     public WireVersion version() {

@@ -6,19 +6,19 @@ import io.netty.channel.ChannelPromise;
 import io.netty.util.concurrent.Future;
 
 /**
- * Counts the records of a TLS connection, from below: each is one write here, and its peer can read nothing of one that it did not get
- * whole. Used on the connection's event loop only.
+ * Counts the outgoing records of a TLS connection. It sits between the TLS handler and the socket, where each record is
+ * one write. The peer cannot decrypt any part of an incomplete record. Use it only on the connection's event loop.
  */
 final class TlsRecords extends ChannelOutboundHandlerAdapter {
     private long begun;
     private long taken;
 
-    /** So many have been begun. */
+    /** Returns the number of records whose write has started. */
     long begun() {
         return begun;
     }
 
-    /** Whether the socket took none whole but the first so many. */
+    /** Returns whether the socket has completely accepted no more than the first {@code first} records. */
     boolean tookNoneAfter(long first) {
         return taken <= first;
     }

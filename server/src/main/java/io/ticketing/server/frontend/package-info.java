@@ -1,7 +1,7 @@
 /**
- * What a client port does on either wire: admits connections, conducts the handshake, turns requests into commands,
- * writes replies, and gives back the grants that could not be delivered. What differs is a {@link
- * io.ticketing.server.frontend.ServerWire}.
+ * The client ports. This package accepts connections, performs the handshake, turns requests into commands, writes
+ * replies, and returns undeliverable grants to the lock table. Each wire's specifics are in a
+ * {@link io.ticketing.server.frontend.ServerWire}.
  */
 @NullMarked
 package io.ticketing.server.frontend;

@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the table keeps of an acquire that holds or waits. There may be millions, so it has the command's values and none of its
- * objects, which would take more memory than all the rest.
+ * The data that the table keeps for an acquire that holds or waits. There may be millions, so this copies the command's
+ * values and keeps none of its objects, which would more than double the memory needed.
  */
 abstract class AcceptedAcquire extends Timed {
     private final long connection;
@@ -14,7 +14,7 @@ abstract class AcceptedAcquire extends Timed {
     private final long owner;
     private final long leaseNanos;
     private final KeyEntry first;
-    /** Null for a single key. */
+    /** The entries of all keys, or null if the acquire is for a single key. */
     private final @Nullable List<KeyEntry> set;
 
     AcceptedAcquire(Command.Acquire request, List<KeyEntry> entries) {

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Rows A1 to A5: what becomes of an acquire. Source: {@code docs/matrix.md}, A. */
+/** Implements rows A1 to A5 of {@code docs/matrix.md}, which define the outcome of an acquire. */
 final class AcquireRules {
     private final LockLimits limits;
     private final Registry registry;
@@ -33,13 +33,13 @@ final class AcquireRules {
         }
     }
 
-    /** What the keys of a request are, as one. */
+    /** The combined state of a request's keys. */
     private enum State {
-        /** One at least has a valid holder, or is reserved for its head waiter. */
+        /** At least one key has a valid holder or is reserved for its first waiter. */
         TAKEN,
-        /** Nobody knows any of them. */
+        /** None of the keys is registered. */
         UNREGISTERED,
-        /** One at least has an expired holder, and the others are unregistered. */
+        /** At least one key has an expired holder, and the other keys are unregistered. */
         EXPIRED
     }
 
@@ -112,7 +112,7 @@ final class AcquireRules {
         sink.accept(new Effect.Busy(request.requester(), request.keys(), request.owner(), limit));
     }
 
-    /** Ends the expired grants that hold keys of the request; all keys of those grants are free then. */
+    /** Ends the expired grants on the request's keys, and returns all keys that those grants held. */
     private List<KeyEntry> endExpired(Command.Acquire request, long nowNanos) {
         List<KeyEntry> freed = new ArrayList<>();
         for (Key key : request.keys().keys()) {
@@ -159,7 +159,7 @@ final class AcquireRules {
         for (Key key : request.keys().keys()) {
             needed += registry.find(key) == null ? 1 : 0;
         }
-        // A new leader may inherit more keys than its limit; who needs none is served all the same.
+        // A new leader may inherit more keys than its limit allows. A request that adds no key is still served.
         return needed > 0 && registry.keys() + needed > limits.keys();
     }
 }

@@ -2,62 +2,63 @@ package io.ticketing.server.lock;
 
 import io.ticketing.protocol.KeySet;
 
-/** What can be asked of the lock table. Times are durations; the instant comes in beside the command. */
+/** An input to the lock table. All times in a command are durations; the current time is passed separately. */
 public sealed interface Command {
-    /** What a client asks for: it gets exactly one {@link Effect.Reply}. */
+    /** A command from a client. It gets exactly one {@link Effect.Reply}. */
     sealed interface Request extends Command {
-        /** Who asks. */
         Requester requester();
 
-        /** The keys concerned. */
         KeySet keys();
     }
 
     /**
-     * Rows A1 to A5.
+     * A request to acquire keys (rows A1 to A5).
      *
-     * @param owner unsigned
-     * @param waitNanos 0 or more, far less than 2^63; 0 never queues
-     * @param leaseNanos more than 0, far less than 2^63; counted from the grant
-     * @param mayReclaim whether the request replaces an inherited grant that has its owner and key
+     * @param owner the unsigned owner
+     * @param waitNanos how long the request may wait, from 0 (never queue) to far below 2^63
+     * @param leaseNanos the lease, counted from the grant; above 0 and far below 2^63
+     * @param mayReclaim whether the request replaces an inherited grant that has the same owner and key
      */
     record Acquire(Requester requester, KeySet keys, long owner, long waitNanos, long leaseNanos, boolean mayReclaim)
             implements Request {
-        /** A request that follows the specification. */
+        /** Creates a request that never reclaims a grant, as the specification defines. */
         public Acquire(Requester requester, KeySet keys, long owner, long waitNanos, long leaseNanos) {
             this(requester, keys, owner, waitNanos, leaseNanos, false);
         }
     }
 
-    /** Rows R1 to R4. The token is unsigned. */
+    /** A request to release keys (rows R1 to R4). The token is unsigned. */
     record Release(Requester requester, KeySet keys, long fencingToken) implements Request {}
 
-    /** The connection closed: its waiters are dropped. What it holds stays until released or expired. */
+    /** Drops the waiters of a closed connection. Its grants stay until they are released or expire. */
     record Disconnect(long connection) implements Command {}
 
     /**
-     * A grant could not be delivered: it is released if still current.
+     * Releases a grant that could not be delivered, if it is still current.
      *
-     * @param reclaimed whether it replaced an inherited grant; such a grant is not released, and can be reclaimed again
+     * @param reclaimed whether the grant replaced an inherited one; such a grant is not released, and can be reclaimed
+     *     again
      */
     record ReturnGrant(KeySet keys, long fencingToken, boolean reclaimed) implements Command {
-        /** For a grant that replaced no other. */
+        /** Creates the command for a grant that was not reclaimed. */
         public ReturnGrant(KeySet keys, long fencingToken) {
             this(keys, fencingToken, false);
         }
 
-        /** The command for a reply that did not reach its client. */
+        /** Creates the command for a grant whose reply did not reach the client. */
         public static ReturnGrant of(Effect.Granted undelivered) {
             return new ReturnGrant(undelivered.keys(), undelivered.fencingToken(), undelivered.isReclaim());
         }
     }
 
     /**
-     * Does what is due: waits that ended are answered, keys whose lease ended are handed over to their waiters. When very many
-     * leases have ended, some stay due.
+     * Processes deadlines: it answers waits that have timed out, and hands keys with expired leases to their waiters.
+     * If very many leases have expired, some are left for the next command.
      */
     record Advance() implements Command {}
 
-    /** Does what {@link Advance} does, and deletes expired keys that nobody waits for: thousands at once, not all of a million. */
+    /**
+     * Does the same as {@link Advance}, and also deletes expired keys without waiters, up to a few thousand at a time.
+     */
     record Sweep() implements Command {}
 }

@@ -4,23 +4,29 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Deadlines in the order in which they fall due. Each item knows its index, so it leaves from the middle without a search. One writer. */
+/**
+ * A min-heap of items ordered by deadline. Each item stores its index, so it can be removed without a search. This
+ * class is not thread-safe.
+ */
 final class DeadlineHeap<T extends Timed> {
-    /** The instant of what never comes. */
+    /** The deadline that means "never". */
     static final long NEVER = Long.MAX_VALUE;
 
-    /** Half as many levels as with two: to move an item costs more than to compare it, since the garbage collector follows each move. */
+    /**
+     * Four children halve the depth of a binary heap. Moving an item costs more than comparing it, because the garbage
+     * collector tracks each reference write.
+     */
     private static final int CHILDREN = 4;
 
     private final List<T> items = new ArrayList<>();
 
-    /** Takes an item that is in no heap. */
+    /** Adds an item, which must not be in any heap. */
     void add(T item) {
         items.add(item);
         siftUp(items.size() - 1, item);
     }
 
-    /** Takes the item out; false if it was not in this heap. */
+    /** Removes the item. Returns false if it was not in this heap. */
     @SuppressWarnings("ReferenceEquality")
     boolean remove(T item) {
         int index = item.heapIndex;
@@ -39,18 +45,18 @@ final class DeadlineHeap<T extends Timed> {
         return true;
     }
 
-    /** The item that ends first; there must be one. */
+    /** Returns the item with the earliest deadline. The heap must not be empty. */
     T first() {
         return items.getFirst();
     }
 
-    /** The first item if it has ended, or null. It stays in the heap. */
+    /** Returns the first item without removing it if its deadline has been reached, or else null. */
     @Nullable
     T firstEnded(long nowNanos) {
         return nextNanos() <= nowNanos ? first() : null;
     }
 
-    /** The earliest end, {@link #NEVER} when there is none. */
+    /** Returns the earliest deadline, or {@link #NEVER} if the heap is empty. */
     long nextNanos() {
         return items.isEmpty() ? NEVER : first().endNanos();
     }

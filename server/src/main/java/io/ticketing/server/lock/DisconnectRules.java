@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What the end of a connection does. Source: {@code docs/wire.md}, how published clients behave. */
+/**
+ * Handles the waiters and undelivered grants of a closed connection. See "published clients" in {@code docs/wire.md}.
+ */
 final class DisconnectRules {
     private final Registry registry;
     private final HandOver handOver;
@@ -18,8 +20,8 @@ final class DisconnectRules {
     }
 
     /**
-     * Drops the connection's waiters. All are gone before any key that they kept reserved is offered, so none of them
-     * can be granted. What the connection holds stays.
+     * Drops the connection's waiters and keeps its grants. All of the waiters are removed before any key that they
+     * reserved is offered, so that none of them can be granted a key.
      */
     void dropWaiters(long connection, long nowNanos) {
         List<KeyEntry> left = new ArrayList<>();

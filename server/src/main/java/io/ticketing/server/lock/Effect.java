@@ -5,23 +5,24 @@ import io.ticketing.protocol.MatrixRow;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a command did, in the order in which it happened. Every effect names the matrix row that it belongs to; a
- * {@link Reply} also goes back to whom it answers.
+ * Something that a command caused. Effects are emitted in the order in which they happen, and each names its row of the
+ * specification. A {@link Reply} is also sent to the client whose request it answers.
  */
 public sealed interface Effect {
-    /** The row of the request that this belongs to. */
+    /** Returns the row of {@code docs/matrix.md} that produced this effect. */
     MatrixRow row();
 
-    /** The keys concerned. */
     KeySet keys();
 
-    /** An effect that answers a request: each request gets exactly one, at once or later. */
+    /** An effect that answers a request. Each request gets exactly one, immediately or later. */
     sealed interface Reply extends Effect {
-        /** Whose request. */
         Requester requester();
     }
 
-    /** A4: the request waits; {@code position} 1 is the head (of a set: the worst of its queues). */
+    /**
+     * The request was queued (row A4). Position 1 is the head; for a key set it is the position in the longest of its
+     * queues.
+     */
     record Queued(Requester requester, KeySet keys, long owner, long waitNanos, long leaseNanos, int position)
             implements Effect {
         @Override
@@ -31,12 +32,12 @@ public sealed interface Effect {
     }
 
     /**
-     * A1, A2, or A4 with the cause that freed the keys.
+     * The keys were granted, either immediately (rows A1 and A2) or from the queue (row A4).
      *
-     * @param cause of a grant from the queue, what let it through: R1, EXPIRY, DISCONNECT, or A4 when the wait of a set
-     *     ahead of it ended; null at once, except for a {@linkplain #isReclaim reclaim}
-     * @param previousToken the token that this one follows on the keys (of a set: the highest), 0 for none
-     * @param waitedNanos 0 at once
+     * @param cause for a grant from the queue, what freed the keys: R1, EXPIRY, DISCONNECT, or A4 if a key set ahead in
+     *     the queue timed out; null for an immediate grant, except for a {@linkplain #isReclaim reclaim}
+     * @param previousToken the token of the keys' previous grant (the highest, for a key set), or 0 if there was none
+     * @param waitedNanos the time spent in the queue, or 0 for an immediate grant
      */
     record Granted(
             Requester requester,
@@ -49,16 +50,21 @@ public sealed interface Effect {
             long leaseNanos,
             long waitedNanos)
             implements Reply {
-        /** Whether this grant replaces an inherited one, which the {@link GrantReturned} just before it has ended. */
+        /**
+         * Returns whether this grant replaces an inherited grant, which the preceding {@link GrantReturned} has ended.
+         */
         public boolean isReclaim() {
             return row == MatrixRow.A2 && cause == MatrixRow.DISCONNECT;
         }
     }
 
-    /** A3 at once, A4 when the wait ended. */
+    /**
+     * The keys were not granted, either because the request would not wait (row A3) or because its wait timed out (row
+     * A4).
+     */
     record TimedOut(Requester requester, MatrixRow row, KeySet keys, long owner, long waitedNanos) implements Reply {}
 
-    /** A5: a limit is reached. */
+    /** The acquire was refused because a limit was reached (row A5). */
     record Busy(Requester requester, KeySet keys, long owner, Limit limit) implements Reply {
         @Override
         public MatrixRow row() {
@@ -67,18 +73,24 @@ public sealed interface Effect {
     }
 
     /**
-     * R1 (somebody waits: a {@link Granted} follows, unless all who wait need other keys of their sets too) or R2 (the
-     * keys are gone).
+     * The keys were released. In row R2 they are deleted. In row R1 they have waiters, and a {@link Granted} follows
+     * unless all the waiters still need other keys.
      */
     record Released(Requester requester, MatrixRow row, KeySet keys, long owner, long fencingToken, long heldNanos)
             implements Reply {}
 
-    /** R3 or R4; {@code currentToken} and {@code currentOwner} tell who holds the key now, 0 for nobody. */
+    /**
+     * The release had no effect (row R3 or R4). {@code currentToken} and {@code currentOwner} identify the current
+     * holder, or are 0 if there is none.
+     */
     record NotCurrent(
             Requester requester, MatrixRow row, KeySet keys, long fencingToken, long currentToken, long currentOwner)
             implements Reply {}
 
-    /** The token is current, for another set of keys. Row R3; wire 0.4 tells it apart, wire 0.3 answers N. */
+    /**
+     * The release named a current token but the wrong set of keys (row R3). Wire 0.4 has an error for this; wire 0.3
+     * answers N.
+     */
     record OtherKeySet(Requester requester, KeySet keys, long fencingToken, KeySet granted) implements Reply {
         @Override
         public MatrixRow row() {
@@ -86,7 +98,7 @@ public sealed interface Effect {
         }
     }
 
-    /** A lease ended and its keys were taken away: by take-over (A2), hand-over or sweep. */
+    /** An expired grant was ended by a new acquire (row A2), a handover or the sweep. */
     record Expired(KeySet keys, long owner, long fencingToken, long heldNanos) implements Effect {
         @Override
         public MatrixRow row() {
@@ -94,7 +106,7 @@ public sealed interface Effect {
         }
     }
 
-    /** A lease ended and nobody waits: the key stays, expired, until it is taken over, released or swept. */
+    /** A lease expired and the key has no waiters. The key stays registered until it is acquired, released or swept. */
     record Lapsed(KeySet keys, long owner, long fencingToken) implements Effect {
         @Override
         public MatrixRow row() {
@@ -102,7 +114,7 @@ public sealed interface Effect {
         }
     }
 
-    /** The connection of a waiter closed. */
+    /** A waiter was removed because its connection closed. */
     record WaiterDropped(Requester requester, KeySet keys, long owner, long waitedNanos) implements Effect {
         @Override
         public MatrixRow row() {
@@ -110,7 +122,10 @@ public sealed interface Effect {
         }
     }
 
-    /** A grant that did not reach its client has ended: it could not be delivered, or the client has reclaimed it. */
+    /**
+     * A grant that never reached its client has ended, because it could not be delivered or because the client
+     * reclaimed it.
+     */
     record GrantReturned(KeySet keys, long owner, long fencingToken) implements Effect {
         @Override
         public MatrixRow row() {
@@ -118,7 +133,7 @@ public sealed interface Effect {
         }
     }
 
-    /** Which limit made the answer B. */
+    /** The limit that caused a {@link Busy} reply. */
     enum Limit {
         WAITERS_PER_KEY,
         WAITERS,

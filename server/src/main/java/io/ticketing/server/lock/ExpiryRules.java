@@ -5,9 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** What time does: waits end, leases end. Source: {@code docs/matrix.md}, A4 and when expiry is processed. */
+/** Times out waits and expires leases. See row A4 and "when expiry is processed" in {@code docs/matrix.md}. */
 final class ExpiryRules {
-    /** So many leases end at once at most, or requests would wait until a million had; the others are due at once again. */
+    /**
+     * The maximum number of leases that one command expires, so that requests do not wait behind a million expiries.
+     * The remaining leases are due again immediately.
+     */
     static final int MOST_AT_ONCE = 4_096;
 
     private final Registry registry;
@@ -21,8 +24,8 @@ final class ExpiryRules {
     }
 
     /**
-     * Answers T to the waiters whose wait has ended. All are gone before any key that they kept reserved is offered, so
-     * none of them can be granted.
+     * Answers T to the waiters that have timed out. All of them are removed before any key that they reserved is
+     * offered, so that none of them can be granted a key.
      */
     void endWaits(long nowNanos) {
         Waiter waiter = registry.pollEndedWait(MatrixRow.A4, nowNanos);
@@ -44,8 +47,8 @@ final class ExpiryRules {
     }
 
     /**
-     * Takes the keys from holders whose lease has ended while somebody waits, and hands them over. Expired keys that
-     * nobody waits for stay for the next acquire (A2), their release (R2) or the sweep.
+     * Ends expired grants that have waiters, and hands their keys over. An expired key without waiters stays until the
+     * next acquire (A2), its release (R2) or the sweep.
      */
     void endLeases(long nowNanos) {
         List<KeyEntry> freed = new ArrayList<>();
@@ -65,7 +68,7 @@ final class ExpiryRules {
         handOver.offer(freed, MatrixRow.EXPIRY, nowNanos);
     }
 
-    /** Deletes expired keys that nobody waits for; those that somebody waits for were handed over before. */
+    /** Deletes expired keys without waiters. Expired keys with waiters have already been handed over. */
     void sweep(long nowNanos) {
         for (int i = 0; i < MOST_AT_ONCE && registry.lapsedKeys() > 0; i++) {
             Grant grant = registry.firstLapsed();

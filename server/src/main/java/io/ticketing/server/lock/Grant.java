@@ -3,7 +3,7 @@ package io.ticketing.server.lock;
 import io.ticketing.protocol.MatrixRow;
 import java.util.List;
 
-/** A holder: one fencing token over one key or a whole set of keys. It ends once, for all its keys. */
+/** A grant of one key or a set of keys under one fencing token. It ends for all its keys at once. */
 sealed class Grant extends AcceptedAcquire permits InheritedGrant {
     private final long token;
     private long grantedNanos;
@@ -18,7 +18,7 @@ sealed class Grant extends AcceptedAcquire permits InheritedGrant {
         return token;
     }
 
-    /** The lease counts from now, as if granted now. */
+    /** Starts the lease now, as if the grant had just been made. */
     void beginLease(long nowNanos) {
         grantedNanos = nowNanos;
     }
@@ -27,7 +27,6 @@ sealed class Grant extends AcceptedAcquire permits InheritedGrant {
         return grantedNanos;
     }
 
-    /** How long it has been held. */
     long heldNanos(long nowNanos) {
         return nowNanos - grantedNanos;
     }
@@ -37,7 +36,7 @@ sealed class Grant extends AcceptedAcquire permits InheritedGrant {
         return leaseEndNanos(grantedNanos, leaseNanos());
     }
 
-    /** The deadline of a lease, for the table and for what observers are shown. */
+    /** Computes when a lease expires. Both the table and the views for observers use this. */
     static long leaseEndNanos(long grantedNanos, long leaseNanos) {
         return grantedNanos + leaseNanos;
     }
@@ -47,7 +46,7 @@ sealed class Grant extends AcceptedAcquire permits InheritedGrant {
         return token;
     }
 
-    /** Whether somebody waits for one of its keys. */
+    /** Returns whether any of the grant's keys has a waiter. */
     boolean hasWaiters() {
         for (KeyEntry entry : entries()) {
             if (entry.waiterCount() > 0) {
@@ -57,7 +56,9 @@ sealed class Grant extends AcceptedAcquire permits InheritedGrant {
         return false;
     }
 
-    /** Begins: the keys are held. Returns the highest token that it follows on them, 0 for none. */
+    /**
+     * Marks the keys as held by this grant. Returns the highest token of their previous grants, or 0 if there was none.
+     */
     long begin(MatrixRow row) {
         long highest = 0;
         for (KeyEntry entry : entries()) {
@@ -68,7 +69,7 @@ sealed class Grant extends AcceptedAcquire permits InheritedGrant {
         return highest;
     }
 
-    /** Ends: nobody holds the keys. */
+    /** Marks the keys as free. */
     void end(MatrixRow row, long nowNanos) {
         for (KeyEntry entry : entries()) {
             entry.freed();

@@ -7,9 +7,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes keys that have come free to those who wait for them, in the order of arrival; a key that nobody waits for
- * vanishes, one whose head still waits for other keys of its set stays reserved. One pass is enough: a waiter that is
- * granted holds its keys, so its going can make nobody else's turn.
+ * Grants freed keys to their waiters in order of arrival. A key without waiters is deleted, and a key whose first
+ * waiter still needs other keys stays reserved. One pass is enough: a waiter that leaves the queues with a grant holds
+ * its keys, so it cannot unblock another waiter.
  */
 final class HandOver {
     private final Registry registry;
@@ -20,7 +20,10 @@ final class HandOver {
         this.sink = sink;
     }
 
-    /** Offers these keys, held or free, named once or more; {@code cause} is what freed them. */
+    /**
+     * Offers the keys to their first waiters. The list may contain held keys and duplicates. {@code cause} is the row
+     * that freed the keys.
+     */
     void offer(List<KeyEntry> keys, MatrixRow cause, long nowNanos) {
         if (keys.size() == 1) {
             Waiter head = headOf(keys.getFirst());
@@ -50,7 +53,7 @@ final class HandOver {
         return heads;
     }
 
-    /** Who is first in the queue of this key; without anybody it vanishes, unless it is held. */
+    /** Returns the key's first waiter. If there is none, returns null and deletes the key unless it is held. */
     private @Nullable Waiter headOf(KeyEntry entry) {
         Waiter head = entry.head();
         if (head == null && entry.isIdle()) {

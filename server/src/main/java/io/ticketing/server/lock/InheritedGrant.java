@@ -13,7 +13,7 @@ final class InheritedGrant extends Grant {
         super(request, entries, token, grantedNanos);
     }
 
-    /** Whether this table has given the token to a client, or has been shown it by one. */
+    /** Returns whether this table has given the token to a client, or a client has presented it. */
     boolean isHolderSeen() {
         return holderSeen;
     }

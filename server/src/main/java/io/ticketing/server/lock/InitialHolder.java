@@ -3,14 +3,14 @@ package io.ticketing.server.lock;
 import io.ticketing.protocol.KeySet;
 
 /**
- * A holder that a table begins with, whose connection is none of its own.
+ * A holder that a lock table starts with. It has no connection to this server.
  *
- * @param owner unsigned
- * @param fencingToken unsigned
- * @param grantedNanos by the clock of the table's commands; the lease ends {@code leaseNanos} later
+ * @param owner the unsigned owner
+ * @param fencingToken the unsigned token
+ * @param grantedNanos the time of the grant on the table's clock; the lease expires {@code leaseNanos} later
  */
 public record InitialHolder(KeySet keys, long owner, long fencingToken, long grantedNanos, long leaseNanos) {
-    /** Stands for a requester whose connection another server or an earlier process had. */
+    /** A placeholder for a requester that was connected to another node or to an earlier process. */
     public static final Requester GONE = new Requester(0, 0);
 
     Command.Acquire asRequest() {

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A registered key: who holds it and who waits for it. Without a grant it is reserved for the head of its queue. */
+/** A registered key with its holder and its waiters. If it has no holder, it is reserved for its first waiter. */
 final class KeyEntry {
     final Key key;
-    /** Null while nobody waits, as for most keys. */
+    /** Null while the key has no waiters, which is the usual case. */
     private @Nullable WaitQueue queue;
 
     private @Nullable Grant grant;
@@ -21,23 +21,22 @@ final class KeyEntry {
         this.key = key;
     }
 
-    /** Who holds the key, though the lease may have ended; null when nobody does. */
+    /** Returns the current grant, whose lease may have expired, or null if the key is not held. */
     @Nullable
     Grant grant() {
         return grant;
     }
 
-    /** While nobody holds it: the token of its last holder since it was registered, 0 for none. */
+    /** Returns the token of a free key's last holder, or 0 if it has had no holder since it was registered. */
     long previousToken() {
         return previous == null ? 0 : previous.token();
     }
 
-    /** The matrix row of the last change. */
+    /** Returns the row of the specification that last changed this key. */
     MatrixRow lastRow() {
         return lastRow;
     }
 
-    /** When the last change was. */
     long changedNanos() {
         return changedNanos;
     }
@@ -70,13 +69,12 @@ final class KeyEntry {
         return queue == null ? 0 : queue.size();
     }
 
-    /** Who has waited longest. */
     @Nullable
     Waiter head() {
         return queue == null ? null : queue.head();
     }
 
-    /** The first waiters in order, at most {@code limit}. */
+    /** Returns up to {@code limit} waiters from the head of the queue. */
     List<Waiter> waiters(int limit) {
         return queue == null ? List.of() : queue.first(limit);
     }
@@ -94,12 +92,12 @@ final class KeyEntry {
         return grant != null && grant.token() == token;
     }
 
-    /** Whether its holder's lease has ended, so that the next acquire may take it over. */
+    /** Returns whether the holder's lease has expired, so that the next acquire may take the key. */
     boolean isExpired(long nowNanos) {
         return grant != null && grant.hasEnded(nowNanos);
     }
 
-    /** Whether nobody holds it and nobody waits: it need not be registered. */
+    /** Returns whether the key has neither a holder nor waiters, so that it can be deleted. */
     boolean isIdle() {
         return grant == null && queue == null;
     }

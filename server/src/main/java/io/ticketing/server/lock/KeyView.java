@@ -6,13 +6,13 @@ import io.ticketing.protocol.MatrixRow;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One registered key as it stands. Instants are of the table's clock.
+ * An immutable view of one registered key. Times are on the table's clock.
  *
- * @param holder null when nobody holds it and its waiters wait for other keys of their sets
- * @param waiters in its queue
- * @param oldestWaiterSinceNanos meaningless without waiters
- * @param changedNanos when holder or queue last changed
- * @param lastRow the row of that change
+ * @param holder the holder, or null if the key is reserved for a waiter that still needs other keys
+ * @param waiters the length of the key's queue
+ * @param oldestWaiterSinceNanos when the first waiter was queued; undefined if there are no waiters
+ * @param changedNanos when the holder or the queue last changed
+ * @param lastRow the row of the specification that made that change
  */
 public record KeyView(
         Key key,
@@ -22,15 +22,13 @@ public record KeyView(
         long changedNanos,
         MatrixRow lastRow) {
     /**
-     * Who holds a key.
+     * The holder of a key. The owner and the fencing token are unsigned.
      *
      * @param keys all keys of the grant
-     * @param owner unsigned
-     * @param fencingToken unsigned
      */
     public record HolderView(
             Requester requester, KeySet keys, long owner, long fencingToken, long grantedNanos, long leaseNanos) {
-        /** When the lease ends; from this instant on the holder is expired. */
+        /** Returns the first instant at which the lease is expired. */
         public long leaseEndNanos() {
             return Grant.leaseEndNanos(grantedNanos, leaseNanos);
         }
@@ -47,10 +45,9 @@ public record KeyView(
     }
 
     /**
-     * One place in a wait queue.
+     * A waiter in a key's queue. The owner is unsigned.
      *
-     * @param owner unsigned
-     * @param keys all keys that it waits for
+     * @param keys all keys that the request waits for
      */
     public record WaiterView(
             Requester requester, KeySet keys, long owner, long queuedNanos, long waitEndNanos, long leaseNanos) {
@@ -65,7 +62,7 @@ public record KeyView(
         }
     }
 
-    /** Whether it is held by somebody whose lease has ended. */
+    /** Returns whether the key has a holder whose lease has expired. */
     public boolean isExpired(long nowNanos) {
         return holder != null && nowNanos >= holder.leaseEndNanos();
     }

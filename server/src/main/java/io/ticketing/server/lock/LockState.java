@@ -6,40 +6,40 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Who holds and who waits, to be read. By whom and on which thread, its owner tells. */
+/** Read-only access to the holders and waiters. The provider of the state defines which thread may read it. */
 public interface LockState {
-    /** How many keys are registered: held, expired or reserved. */
+    /** Returns the number of registered keys, whether held, expired or reserved. */
     int keyCount();
 
-    /** How many keys have a holder, also one whose lease has ended. */
+    /** Returns the number of keys that have a holder, including expired holders. */
     int grantedKeyCount();
 
-    /** How many of those wait for the sweep: their lease was found ended, and nobody waits. */
+    /** Returns the number of keys that were found expired without waiters and now await the sweep. */
     int lapsedCount();
 
-    /** How many grants are current, also those whose lease has ended; one of a set counts once. */
+    /** Returns the number of current grants, including expired ones. A grant of a key set counts once. */
     int holderCount();
 
-    /** How many requests wait; one for a set counts once. */
+    /** Returns the number of waiting requests. A request for a key set counts once. */
     int waiterCount();
 
-    /** The token of the latest grant, unsigned; 0 while there was none. */
+    /** Returns the unsigned token of the latest grant, or 0 if there has been none. */
     long highestToken();
 
-    /** The key as it stands, or empty when it is not registered. */
+    /** Returns the key's current state, or empty if it is not registered. */
     Optional<KeyView> view(Key key);
 
     /**
-     * The wait queue of a key in order, the head first; empty if the key is not registered.
+     * Returns the key's waiters in queue order, or an empty list if the key is not registered.
      *
-     * @param limit the most waiters to show, 0 or more
+     * @param limit the maximum number of waiters to return, 0 or more
      */
     List<WaiterView> queue(Key key, int limit);
 
-    /** The registered keys of one shard of a {@link KeyMap}, in no order; a copy. */
+    /** Returns an unordered copy of the registered keys in one shard of a {@link KeyMap}. */
     List<Key> keys(int shard);
 
-    /** All registered keys, in no order; a copy, which takes too long for the loop of a server. */
+    /** Returns an unordered copy of all registered keys. This is too slow to call on a server's loop. */
     default List<Key> keys() {
         List<Key> all = new ArrayList<>();
         for (int shard = 0; shard < KeyMap.SHARDS; shard++) {
@@ -48,9 +48,9 @@ public interface LockState {
         return all;
     }
 
-    /** The keys of one shard that somebody waits for, in no order; a copy. */
+    /** Returns an unordered copy of the keys in one shard that have waiters. */
     List<Key> contendedKeys(int shard);
 
-    /** Whether a current grant was made to this connection, open or closed. */
+    /** Returns whether the connection, which may be closed, has a current grant. */
     boolean holdsAny(long connection);
 }

@@ -10,38 +10,40 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Who holds which key and who waits for it: the specification ({@code docs/matrix.md}) as a pure state machine. No
- * clock, no threads, no I/O: a command goes in with the instant, what it did comes out as {@link Effect}s, in the order
- * in which it happened, before {@link #apply} returns.
+ * The holders and waiters of all keys: the specification ({@code docs/matrix.md}) as a pure state machine. It has no
+ * clock, threads or I/O. The caller passes in a command and the current time, and the resulting {@link Effect}s are
+ * emitted in order before {@link #apply} returns.
  *
- * <p><b>Time.</b> Instants are those of one clock that never goes back from one command to the next and stays far below
- * {@link Long#MAX_VALUE}. A command sees the state as it is at its instant. A wait has ended when the instant has reached
- * its end: the waiter gets T with the first command at or after that, whichever it is, and is never granted. A lease
- * ends likewise, but its keys stay with the holder until somebody takes them: the next acquire (A2, which may so
- * overtake the waiters; the expiry path is not FIFO), {@link Command.Advance} for the head waiter, or
- * {@link Command.Sweep} when nobody waits. Until then the holder may still release them (R1, R2).
+ * <p><b>Time.</b> All times come from one clock that never goes back between commands and stays far below
+ * {@link Long#MAX_VALUE}. A wait times out when the time reaches its deadline: the next command of any kind answers the
+ * waiter with T, and the waiter is never granted. A lease expires in the same way, but the keys stay with the holder
+ * until something takes them. That is the next acquire (A2, which may overtake the waiters because the expiry path is
+ * not FIFO), {@link Command.Advance} on behalf of the first waiter, or {@link Command.Sweep} if there are no waiters.
+ * Until then the holder may still release the keys (R1, R2).
  *
- * <p><b>Tokens</b> rise strictly over all keys and grants, unsigned, and are never 0.
+ * <p><b>Tokens</b> are unsigned, are never 0, and increase strictly across all keys and grants.
  *
- * <p><b>Owners</b> get no special treatment, except that an acquire that {@linkplain Command.Acquire#mayReclaim may reclaim} replaces
- * an inherited grant of the same owner and key.
+ * <p><b>Owners</b> get no special treatment, except that an acquire that {@linkplain Command.Acquire#mayReclaim may
+ * reclaim} replaces an inherited grant of the same owner and key.
  *
- * <p><b>Key sets.</b> A request for several keys is granted whole, under one token, or not at all.
+ * <p><b>Key sets.</b> A request for several keys is granted completely, under one token, or not at all.
  *
  * <ul>
- *   <li>It is granted at once when every key is unregistered (A1), or expired or unregistered (A2).
- *   <li>Otherwise it waits in the queue of each of its keys. All queues have one order, that of arrival. It is granted
- *       when nobody holds its keys and it is at the head of all its queues. The waiter that came first of all is always
- *       at the head of its queues, so no order of keys can deadlock.
- *   <li>A key that nobody holds but that somebody waits for is reserved: it counts as held for every arrival (A3, A4,
- *       A5), so single requests cannot starve a set.
- *   <li>Keys that come free together are offered in the order of arrival of those who wait for them.
- *   <li>The lease of a set ends as one. When an acquire takes over one of its keys (A2), or somebody waits for one of
- *       them at its end, the whole grant ends and its other keys go to their waiters or vanish.
- *   <li>It is released by naming exactly its keys. A current token with other keys is {@link Effect.OtherKeySet}.
+ * <li>The set is granted immediately if every key is unregistered (A1), or every key is expired or unregistered (A2).
+ * <li>Otherwise the request waits in the queue of each key. It is granted when all its keys are free and it is at the
+ * head of all its queues. All queues are in order of arrival, so the oldest waiter is always at the head of its queues,
+ * and no order of keys can deadlock.
+ * <li>A free key that has waiters is reserved. New requests treat it as held (A3, A4, A5), so requests for single keys
+ * cannot starve a set.
+ * <li>Keys that become free together are offered to their waiters in order of arrival.
+ * <li>A set has one lease. After it expires, the whole grant ends when an acquire takes one of its keys (A2) or one of
+ * its keys has a waiter. The other keys then go to their waiters or are deleted.
+ * <li>A release must name exactly the keys of the set. A current token with other keys results in
+ * {@link Effect.OtherKeySet}.
  * </ul>
  *
- * <p>Not safe for use by several threads: one thread applies, and reads. The sink must not call back.
+ * <p>This class is not thread-safe: one thread applies commands and reads the state. The sink must not call back into
+ * the table.
  */
 public final class LockTable implements LockState {
     private final Registry registry;
@@ -52,21 +54,22 @@ public final class LockTable implements LockState {
     private final DisconnectRules disconnectRules;
 
     /**
-     * An empty table.
+     * Creates an empty table whose leases start when they are granted.
      *
-     * @param highestToken unsigned; the first grant gets the next one. 0 for a new server
-     * @param sink takes every effect as it happens
+     * @param highestToken the unsigned token just below the first grant's, or 0 to start at 1
+     * @param sink receives every effect as it happens
      */
     public LockTable(LockLimits limits, long highestToken, Consumer<? super Effect> sink) {
         this(limits, new Registry(highestToken, true), sink);
     }
 
     /**
-     * That of a leader whose grants are certain only once others know of them: their leases begin with {@link #beginLease},
-     * or not at all. It begins with these holders, whose leases run, and nobody waiting.
+     * Creates a table for a cluster leader, with the given holders and no waiters. The leases of those holders are
+     * already running. A new grant's lease starts only when {@link #beginLease} is called, after the grant is
+     * committed.
      *
-     * @param highestToken unsigned, not lower than any of theirs
-     * @throws IllegalArgumentException if two of them hold the same key
+     * @param highestToken an unsigned token that is at least as high as every holder's
+     * @throws IllegalArgumentException if two holders have the same key
      */
     public LockTable(
             LockLimits limits, long highestToken, Collection<InitialHolder> holders, Consumer<? super Effect> sink) {
@@ -85,7 +88,7 @@ public final class LockTable implements LockState {
     }
 
     /**
-     * Applies a command at an instant.
+     * Applies a command at the given time.
      *
      * @throws IllegalStateException if a grant is due and all tokens have been issued
      */
@@ -108,7 +111,7 @@ public final class LockTable implements LockState {
         }
     }
 
-    /** A grant of this table is certain: its lease begins. Nothing when the grant has ended already. */
+    /** Starts the lease of a grant that has been committed. Does nothing if the grant has already ended. */
     public void beginLease(KeySet keys, long fencingToken, long nowNanos) {
         Grant grant = registry.findGrant(keys, fencingToken);
         if (grant != null) {
@@ -117,14 +120,14 @@ public final class LockTable implements LockState {
     }
 
     /**
-     * When {@link Command.Advance} has something to do next, if nothing else comes before: in the past when that is now,
-     * {@link Long#MAX_VALUE} when nothing is due ever.
+     * Returns when {@link Command.Advance} next has work to do. The time may be in the past, and is
+     * {@link Long#MAX_VALUE} if there are no deadlines.
      */
     public long nextDeadlineNanos() {
         return registry.nextDeadlineNanos();
     }
 
-    /** How many deadlines are kept. */
+    /** Returns the number of pending lease and wait deadlines. */
     int deadlineEntries() {
         return registry.deadlineEntries();
     }
@@ -182,7 +185,7 @@ public final class LockTable implements LockState {
         return registry.contendedKeysOf(shard);
     }
 
-    /** Shows every request that waits, each once, in no order. The visitor must not apply commands. */
+    /** Visits every waiting request once, in no particular order. The visitor must not apply commands. */
     public void forEachWaiting(Consumer<Command.Acquire> visitor) {
         registry.forEachWaiter(waiter -> visitor.accept(waiter.request()));
     }

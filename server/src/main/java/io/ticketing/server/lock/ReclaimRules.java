@@ -5,11 +5,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happens when a client repeats an acquire whose reply was lost with an earlier leader. Source: {@code docs/matrix.md}, reclaiming
- * a grant.
+ * Handles a client that repeats an acquire because the reply was lost with an earlier leader. See "reclaiming a grant"
+ * in {@code docs/matrix.md}.
  *
- * <p>The table cannot tell a retry from an abandoned attempt that arrives late, while its client works under the grant of a later
- * attempt. So a reclaim must never free the key before the replaced lease would have ended.
+ * <p>The table cannot distinguish a retry from an abandoned attempt that arrives late, while its client works under the
+ * grant of a later attempt. So a reclaim must never free the key before the replaced lease would have expired.
  */
 final class ReclaimRules {
     private final Registry registry;

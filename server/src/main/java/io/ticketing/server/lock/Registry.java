@@ -11,9 +11,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who holds and who waits, kept consistent in all its indexes: keys, queues, connections, deadlines, counts. It decides
- * nothing; the rules do. A current grant whose lease has begun is in exactly one of two places: in the lease heap, or
- * among the lapsed.
+ * Stores the holders and waiters, and keeps the indexes by key, connection and deadline consistent. The rule classes
+ * make all decisions. Once its lease has started, a current grant is in exactly one of the heaps {@code leases} and
+ * {@code lapsed}. A grant is lapsed if it was found expired without waiters.
  */
 final class Registry {
     private final KeyMap<KeyEntry> entries = new KeyMap<>();
@@ -31,9 +31,9 @@ final class Registry {
     private int lapsedKeys;
 
     /**
-     * An empty one.
+     * Creates an empty registry.
      *
-     * @param leasesBeginAtOnce whether with the grant, and not with {@link #beginLease}
+     * @param leasesBeginAtOnce whether a lease starts with its grant, rather than with {@link #beginLease}
      */
     Registry(long highestToken, boolean leasesBeginAtOnce) {
         this.highestToken = highestToken;
@@ -55,7 +55,7 @@ final class Registry {
         return contended.keys(shard);
     }
 
-    /** The entries of these keys in their order; those that are missing are made. */
+    /** Returns the entries of the keys in order, creating those that are missing. */
     List<KeyEntry> register(KeySet keys) {
         if (keys.isSingle()) {
             return List.of(register(keys.first()));
@@ -76,7 +76,7 @@ final class Registry {
         return entry;
     }
 
-    /** Forgets a key that nobody holds and nobody waits for. */
+    /** Deletes a key that has neither a holder nor waiters. */
     void unregister(KeyEntry idle) {
         entries.remove(idle.key);
     }
@@ -87,7 +87,7 @@ final class Registry {
 
     // ---- grants
 
-    /** The current grant with this token that covers one at least of these keys. */
+    /** Returns the current grant that has this token and covers at least one of the keys, or null. */
     @Nullable
     Grant findGrant(KeySet keys, long token) {
         for (Key key : keys.keys()) {
@@ -99,7 +99,10 @@ final class Registry {
         return null;
     }
 
-    /** Gives the free keys of the request to it, under the next token. The cause is null, and the wait 0, unless it was queued. */
+    /**
+     * Grants the free keys to the request under the next token. For a request that was not queued, the cause is null
+     * and the wait is 0.
+     */
     Effect.Granted grant(
             Command.Acquire request,
             List<KeyEntry> free,
@@ -110,7 +113,10 @@ final class Registry {
         return begin(new Grant(request, free, nextToken(), nowNanos), request, row, cause, waitedNanos);
     }
 
-    /** Gives the key of an inherited grant that has just been ended to the retry that reclaims it, under the next token. */
+    /**
+     * Grants a key to the retry that reclaims it, under the next token. The key's inherited grant must just have been
+     * ended.
+     */
     Effect.Granted grantAgain(Command.Acquire retry, List<KeyEntry> free, long nowNanos) {
         InheritedGrant grant = new InheritedGrant(retry, free, nextToken(), nowNanos);
         grant.setHolderSeen(true);
@@ -142,13 +148,13 @@ final class Registry {
         grantsByConnection.merge(grant.connection(), change, (had, more) -> had + more == 0 ? null : had + more);
     }
 
-    /** Once for each grant. */
+    /** Starts the grant's lease. Call it only once per grant. */
     void beginLease(Grant grant, long nowNanos) {
         grant.beginLease(nowNanos);
         leases.add(grant);
     }
 
-    /** Takes in a holder of before. */
+    /** Adds a holder that was inherited from an earlier leader. */
     void restore(InitialHolder held) {
         List<KeyEntry> keys = register(held.keys());
         if (keys.stream().anyMatch(KeyEntry::isHeld)) {
@@ -171,7 +177,7 @@ final class Registry {
         return highestToken;
     }
 
-    /** Takes the keys away from their holder; they stay registered until unregistered or granted anew. */
+    /** Ends the grant. Its keys stay registered until the caller deletes them or grants them again. */
     void end(Grant grant, MatrixRow row, long nowNanos) {
         grant.end(row, nowNanos);
         count(grant, -1);
@@ -179,13 +185,13 @@ final class Registry {
         removeLapsed(grant);
     }
 
-    /** The first grant whose lease has ended and that is not among the lapsed; null when there is none. */
+    /** Returns the earliest expired grant that has not been marked as lapsed, or null. */
     @Nullable
     Grant firstEndedLease(long nowNanos) {
         return leases.firstEnded(nowNanos);
     }
 
-    /** Its lease has ended and nobody waits: it is due no more, and stays for the sweep. */
+    /** Marks an expired grant without waiters as lapsed. It no longer has a deadline, and stays until the sweep. */
     void lapse(Grant grant) {
         leases.remove(grant);
         lapsed.add(grant);
@@ -198,7 +204,7 @@ final class Registry {
         return wasLapsed;
     }
 
-    /** Of the lapsed, the one whose lease ended first; there must be one. */
+    /** Returns the lapsed grant that expired first. There must be one. */
     Grant firstLapsed() {
         return lapsed.first();
     }
@@ -221,7 +227,7 @@ final class Registry {
 
     // ---- waiters
 
-    /** Queues the request behind its keys. A lapsed lease among them is due again. */
+    /** Adds the request to the queues of its keys. A lapsed grant on any of those keys becomes due for expiry again. */
     Waiter enqueue(Command.Acquire request, List<KeyEntry> keys, long nowNanos) {
         WaitQueue own = waitersByConnection.computeIfAbsent(request.requester().connection(), _ -> new WaitQueue());
         Waiter waiter = new Waiter(request, keys, own, ++arrivals, nowNanos);
@@ -240,7 +246,7 @@ final class Registry {
         }
     }
 
-    /** Takes the waiter out of all its queues. */
+    /** Removes the waiter from all its queues. */
     void dequeue(Waiter waiter, MatrixRow row, long nowNanos) {
         waits.remove(waiter);
         waiter.leave(row, nowNanos);
@@ -254,7 +260,7 @@ final class Registry {
         }
     }
 
-    /** Takes out the first waiter whose wait has ended; null when there is none. */
+    /** Removes and returns the first waiter that has timed out, or returns null. */
     @Nullable
     Waiter pollEndedWait(MatrixRow row, long nowNanos) {
         Waiter waiter = waits.firstEnded(nowNanos);
@@ -264,7 +270,7 @@ final class Registry {
         return waiter;
     }
 
-    /** The waiters of a connection in the order of their arrival. */
+    /** Returns a connection's waiters in order of arrival. */
     List<Waiter> waitersOf(long connection) {
         WaitQueue own = waitersByConnection.get(connection);
         return own == null ? List.of() : own.first(Integer.MAX_VALUE);
@@ -280,12 +286,12 @@ final class Registry {
 
     // ---- deadlines
 
-    /** The earliest end of a lease or a wait, {@link DeadlineHeap#NEVER} for none. */
+    /** Returns the earliest deadline of any lease or wait, or {@link DeadlineHeap#NEVER}. */
     long nextDeadlineNanos() {
         return Math.min(leases.nextNanos(), waits.nextNanos());
     }
 
-    /** How many deadlines are kept. */
+    /** Returns the number of pending lease and wait deadlines. */
     int deadlineEntries() {
         return leases.size() + waits.size();
     }

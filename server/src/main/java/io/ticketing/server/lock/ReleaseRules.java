@@ -6,7 +6,7 @@ import io.ticketing.protocol.MatrixRow;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Rows R1 to R4: what becomes of a release. Source: {@code docs/matrix.md}, R. */
+/** Implements rows R1 to R4 of {@code docs/matrix.md}, which define the outcome of a release. */
 final class ReleaseRules {
     private final Registry registry;
     private final HandOver handOver;
@@ -18,7 +18,7 @@ final class ReleaseRules {
         this.sink = sink;
     }
 
-    /** Answers the request. A lease that has ended makes no difference while nobody has taken the keys. */
+    /** Answers the request. An expired grant can still be released as long as nothing has taken its keys. */
     void apply(Command.Release request, long nowNanos) {
         Grant named = registry.findGrant(request.keys(), request.fencingToken());
         if (named == null) {
@@ -32,7 +32,10 @@ final class ReleaseRules {
         }
     }
 
-    /** One key that is among the keys of a grant of one key is that key. */
+    /**
+     * Returns whether the keys are exactly the grant's keys. They are known to overlap, so two single keys need no
+     * comparison.
+     */
     private static boolean isOf(Grant grant, KeySet someOfThem) {
         boolean isSingle = grant.keyCount() == 1 && someOfThem.isSingle();
         return isSingle || grant.keys().equals(someOfThem);

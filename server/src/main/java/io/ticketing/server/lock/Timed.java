@@ -1,24 +1,27 @@
 package io.ticketing.server.lock;
 
-/** Something that ends at an instant, and can wait for that in one {@link DeadlineHeap} at a time. */
+/** An item with a deadline. It can be in one {@link DeadlineHeap} at a time. */
 abstract class Timed {
     static final int IN_NO_HEAP = -1;
 
-    /** Written by the heap alone. */
+    /** The item's index in its heap. Only the heap writes this field. */
     int heapIndex = IN_NO_HEAP;
 
-    /** When it ends, by the clock of the table's commands. Does not change while it is in a heap. */
+    /** Returns the deadline on the table's clock. It must not change while the item is in a heap. */
     abstract long endNanos();
 
-    /** Unsigned; of two that end at one instant, the lower goes first. Does not change. */
+    /**
+     * Returns a constant, unsigned tie-breaker. Of two items with the same deadline, the one with the lower value comes
+     * first.
+     */
     abstract long order();
 
-    /** Whether it is in a heap; its time runs only then. */
+    /** Returns whether the item is in a heap. Its deadline applies only while it is. */
     final boolean isPending() {
         return heapIndex != IN_NO_HEAP;
     }
 
-    /** Whether it has ended at this instant: the end belongs to the time after it. */
+    /** Returns whether the item is in a heap and the time is at or after its deadline. */
     final boolean hasEnded(long nowNanos) {
         return isPending() && nowNanos >= endNanos();
     }

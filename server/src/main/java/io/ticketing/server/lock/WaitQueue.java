@@ -5,15 +5,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waiters in the order of their arrival: those of a key, or those of a connection. The links lie in the places
- * themselves, so a waiter leaves from the middle without a search.
+ * The waiters of one key or one connection, in order of arrival. It is a doubly linked list, so a waiter can be removed
+ * without a search.
  */
 final class WaitQueue {
     private @Nullable Place first;
     private @Nullable Place last;
     private int size;
 
-    /** One waiter's place in one queue. */
+    /** A node of the linked list. */
     static final class Place {
         private final Waiter waiter;
         private @Nullable Place before;
@@ -24,7 +24,7 @@ final class WaitQueue {
         }
     }
 
-    /** Puts the waiter at the end; the place is its ticket for {@link #leave}. */
+    /** Appends the waiter, and returns the node to pass to {@link #leave}. */
     Place join(Waiter waiter) {
         Place place = new Place(waiter);
         place.before = last;
@@ -38,7 +38,7 @@ final class WaitQueue {
         return place;
     }
 
-    /** Gives up a place of this queue, once. */
+    /** Removes a node of this queue. Call it only once per node. */
     void leave(Place place) {
         Place before = place.before;
         Place after = place.after;
@@ -55,7 +55,6 @@ final class WaitQueue {
         size--;
     }
 
-    /** Who has waited longest. */
     @Nullable
     Waiter head() {
         return first == null ? null : first.waiter;
@@ -69,7 +68,7 @@ final class WaitQueue {
         return size == 0;
     }
 
-    /** The first waiters in order, at most {@code limit}. */
+    /** Returns up to {@code limit} waiters from the head of the queue. */
     List<Waiter> first(int limit) {
         List<Waiter> waiters = new ArrayList<>(Math.min(limit, size));
         for (Place place = first; place != null && waiters.size() < limit; place = place.after) {

@@ -5,9 +5,9 @@ import io.ticketing.server.lock.WaitQueue.Place;
 import java.util.Comparator;
 import java.util.List;
 
-/** A request that waits (row A4): it stands in the queue of each of its keys and in that of its connection. */
+/** A waiting request (row A4). It is in the queue of each of its keys, and in the queue of its connection. */
 final class Waiter extends AcceptedAcquire {
-    /** Who came first; the order of every queue. */
+    /** Orders waiters by arrival, which is the order of every queue. */
     static final Comparator<Waiter> BY_ARRIVAL = Comparator.comparingLong(Waiter::order);
 
     private final Place[] places;
@@ -17,7 +17,7 @@ final class Waiter extends AcceptedAcquire {
     private final long queuedNanos;
     private final long waitNanos;
 
-    /** Joins the queues of the keys and that of the connection. */
+    /** Creates the waiter and adds it to the queues of its keys and its connection. */
     Waiter(Command.Acquire request, List<KeyEntry> entries, WaitQueue ofConnection, long arrival, long queuedNanos) {
         super(request, entries);
         this.ofConnection = ofConnection;
@@ -36,7 +36,7 @@ final class Waiter extends AcceptedAcquire {
         return new Command.Acquire(requester(), keys(), owner(), waitNanos, leaseNanos());
     }
 
-    /** All who wait on its connection. */
+    /** Returns the queue of all waiters on this waiter's connection. */
     WaitQueue ofConnection() {
         return ofConnection;
     }
@@ -59,7 +59,10 @@ final class Waiter extends AcceptedAcquire {
         return arrival;
     }
 
-    /** Its place in the longest of its queues, just after it joined; 1 is the head. */
+    /**
+     * Returns the waiter's position in the longest of its queues, where 1 is the head. It is valid only right after the
+     * waiter has joined.
+     */
     int position() {
         int worst = 0;
         for (KeyEntry entry : entries()) {
@@ -68,7 +71,7 @@ final class Waiter extends AcceptedAcquire {
         return worst;
     }
 
-    /** Whether it is its turn: nobody holds its keys, and it is at the head of every queue that it stands in. */
+    /** Returns whether the waiter can be granted: all its keys are free, and it is at the head of all their queues. */
     boolean isNext() {
         for (KeyEntry entry : entries()) {
             if (entry.isHeld() || entry.head() != this) {
@@ -78,7 +81,7 @@ final class Waiter extends AcceptedAcquire {
         return true;
     }
 
-    /** Gives up all its places. */
+    /** Removes the waiter from all its queues. */
     void leave(MatrixRow row, long nowNanos) {
         ofConnection.leave(connectionPlace);
         for (int i = 0; i < places.length; i++) {

@@ -1,4 +1,7 @@
-/** The lock table: a pure core without clock, threads or I/O. Commands go in with the time, effects come out. */
+/**
+ * The lock table, a pure state machine without a clock, threads or I/O. It takes commands with the current time, and
+ * emits effects.
+ */
 @NullMarked
 package io.ticketing.server.lock;
 

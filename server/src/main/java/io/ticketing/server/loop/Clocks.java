@@ -6,19 +6,22 @@ import java.time.InstantSource;
 import java.util.function.LongSupplier;
 
 /**
- * The clocks of a server, passed in so that tests can be their own.
+ * The clocks of a server. They are injected so that tests can control time.
  *
- * @param nanoTime monotonic, from 0 upward; every deadline is one of its instants
- * @param wall for labels, the dates of certificates and {@link #since2026}; no lease depends on it
+ * @param nanoTime a monotonic clock that is never negative; all deadlines use it
+ * @param wall the wall clock, for timestamps, certificate dates and {@link #since2026}; no lease depends on it
  */
 public record Clocks(LongSupplier nanoTime, InstantSource wall) {
-    /** The machine's clocks; the monotonic one starts at 0 now. */
+    /** Returns the system clocks. The monotonic clock starts at 0. */
     public static Clocks system() {
         long origin = System.nanoTime();
         return new Clocks(() -> System.nanoTime() - origin, InstantSource.system());
     }
 
-    /** The time of day, never negative, for numbers that must rise even when all data are lost. */
+    /**
+     * Returns the wall-clock time since the start of 2026, or zero before then. It seeds numbers that must keep
+     * increasing even if all data is lost.
+     */
     public Duration since2026() {
         Duration since = Duration.between(Instant.parse("2026-01-01T00:00:00Z"), wall.instant());
         return since.isNegative() ? Duration.ZERO : since;

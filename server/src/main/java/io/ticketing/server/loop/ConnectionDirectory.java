@@ -9,14 +9,14 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is connected, and who was: a connection that has closed stays known at least as long as it holds a lock, so that a
- * holder can be shown with the address that it came from. Used on the loop only.
+ * Tracks client connections. A closed connection is remembered at least as long as it holds a lock, so that observers
+ * can see the holder's address. Use it only on the loop thread.
  *
- * <p>Whenever the number of closed connections has doubled, those that hold nothing any more are forgotten: there are
- * at most twice as many entries as there are holders (or {@value #DEPARTED_AT_LEAST}).
+ * <p>Whenever the number of closed connections has doubled, those that hold no lock are removed. So there are at most
+ * twice as many closed connections as holders, or {@value #DEPARTED_AT_LEAST} if that is more.
  */
 public final class ConnectionDirectory {
-    /** So many closed connections are kept before anybody looks whether they hold something. */
+    /** Closed connections are not pruned until there are this many. */
     public static final int DEPARTED_AT_LEAST = 1_024;
 
     private final LongPredicate holdsAny;
@@ -26,22 +26,22 @@ public final class ConnectionDirectory {
     private long lastNumber;
 
     /**
-     * A directory without connections.
+     * Creates an empty directory.
      *
-     * @param holdsAny whether the connection of a number holds a lock
+     * @param holdsAny tests whether the connection with a given number holds a lock
      */
     public ConnectionDirectory(LongPredicate holdsAny) {
         this.holdsAny = holdsAny;
     }
 
-    /** A connection has come. Its replies go to the sink. */
+    /** Registers a new connection whose replies go to the sink. */
     public ConnectionInfo open(HostPort remote, WireVersion wire, ReplySink sink) {
         ConnectionInfo info = new ConnectionInfo(++lastNumber, remote, wire);
         open.put(info.number(), new OpenConnection(info, sink));
         return info;
     }
 
-    /** The connection is no longer open. False if it was not. */
+    /** Marks the connection as closed. Returns false if it was not open. */
     public boolean close(ConnectionInfo connection) {
         if (open.remove(connection.number()) == null) {
             return false;
@@ -64,25 +64,27 @@ public final class ConnectionDirectory {
         pruneAt = Math.max(DEPARTED_AT_LEAST, 2 * holding.size());
     }
 
-    /** The open connection of this number, or null when it has closed. */
+    /** Returns the open connection with this number, or null if it has closed. */
     @Nullable
     OpenConnection openConnection(long number) {
         return open.get(number);
     }
 
-    /** Shows every open connection, in no order. The visitor must neither open nor close any. */
+    /** Visits every open connection in no particular order. The visitor must not open or close connections. */
     void forEachOpen(Consumer<ConnectionInfo> visitor) {
         for (OpenConnection connection : open.values()) {
             visitor.accept(connection.info);
         }
     }
 
-    /** Whether the connection is still there. */
     public boolean isOpen(long number) {
         return open.containsKey(number);
     }
 
-    /** The connection of this number, open or closed; of a holder or waiter it is always found. */
+    /**
+     * Returns the open or closed connection with this number. The connection of a current holder or waiter is always
+     * found.
+     */
     public Optional<ConnectionInfo> find(long number) {
         OpenConnection found = open.get(number);
         return found == null ? Optional.ofNullable(departed.get(number)) : Optional.of(found.info);

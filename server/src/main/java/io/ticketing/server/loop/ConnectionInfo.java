@@ -6,8 +6,8 @@ import io.ticketing.protocol.WireVersion;
 /**
  * A client connection as observers see it. Immutable.
  *
- * @param number the server's number for it, from 1, never used twice
- * @param remote where the client connected from
- * @param wire what it speaks
+ * @param number the server's number for the connection; numbers start at 1 and are never reused
+ * @param remote the client's address
+ * @param wire the protocol version of the connection
  */
 public record ConnectionInfo(long number, HostPort remote, WireVersion wire) {}

@@ -3,7 +3,7 @@ package io.ticketing.server.loop;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells the log, at debug level, who comes and goes. */
+/** Logs opened and closed connections at debug level. */
 public final class ConnectionLog implements LockWatcher {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionLog.class);
 

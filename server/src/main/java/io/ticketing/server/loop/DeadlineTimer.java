@@ -4,8 +4,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one timer of the loop. It is set forward at once, and moved back only when it fires: deadlines mostly rise, and to
- * follow each of them would cost every batch a cancelled timer.
+ * A timer for the loop's next deadline. An earlier deadline reschedules it immediately, but a later deadline is ignored
+ * until the timer has fired. Deadlines mostly move later, and following each one would cancel a timer in every batch.
  */
 public final class DeadlineTimer {
     private final LoopThread thread;
@@ -14,14 +14,14 @@ public final class DeadlineTimer {
     private LoopThread.@Nullable Scheduled armed;
     private long armedAtNanos;
 
-    /** Not armed. {@code fired} runs on the loop. */
+    /** Creates a timer that is not armed. {@code fired} runs on the loop thread. */
     public DeadlineTimer(LoopThread thread, LongSupplier nanoTime, Runnable fired) {
         this.thread = thread;
         this.nanoTime = nanoTime;
         this.fired = fired;
     }
 
-    /** Fires at this instant or earlier, and never twice for it; {@link Long#MAX_VALUE} is never. */
+    /** Makes the timer fire once, at this deadline or earlier. {@link Long#MAX_VALUE} means never. */
     public void armAt(long deadlineNanos) {
         if (deadlineNanos == Long.MAX_VALUE || (armed != null && armedAtNanos <= deadlineNanos)) {
             return;
@@ -36,7 +36,6 @@ public final class DeadlineTimer {
         fired.run();
     }
 
-    /** Will not fire unless armed again. */
     public void cancel() {
         if (armed != null) {
             armed.cancel();

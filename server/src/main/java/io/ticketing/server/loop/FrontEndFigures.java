@@ -1,49 +1,46 @@
 package io.ticketing.server.loop;
 
-/** What the front ends have seen since the start. Written and read on the loop only. */
+/** The connection counters of the client ports since the server started. Use it only on the loop thread. */
 public final class FrontEndFigures {
     private int open;
     private long accepted;
     private long refused;
     private long protocolErrors;
 
-    /** A connection was accepted; {@link #closed} follows. */
+    /** Counts an accepted connection. {@link #closed} must follow when it closes. */
     public void accepted() {
         accepted++;
         open++;
     }
 
-    /** An accepted connection has closed. */
+    /** Records that an accepted connection has closed. */
     public void closed() {
         open--;
     }
 
-    /** A connection was turned away: beyond the limit, or its handshake failed. */
+    /** Counts a connection that was refused because of the connection limit or a failed handshake. */
     public void refused() {
         refused++;
     }
 
-    /** A peer sent what is not the protocol. */
+    /** Counts a request or handshake that violates the protocol. */
     public void protocolError() {
         protocolErrors++;
     }
 
-    /** Connections that are open now, also those that have not finished their handshake. */
+    /** Returns the number of open connections, including those that are still in their handshake. */
     public int openCount() {
         return open;
     }
 
-    /** Connections accepted. */
     public long acceptedCount() {
         return accepted;
     }
 
-    /** Connections turned away. */
     public long refusedCount() {
         return refused;
     }
 
-    /** Requests and handshakes that were not the protocol. */
     public long protocolErrorCount() {
         return protocolErrors;
     }

@@ -6,39 +6,43 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The heap of this process, held against the keys that it may be given. Source: {@code docs/service.md}, memory.
+ * Estimates whether the heap is large enough for a number of keys. See the section on memory in
+ * {@code docs/service.md}.
  *
- * @param bytes the most that Java will take
- * @param historyBytes the most that the history takes of it
- * @param hasLog whether the server keeps its locks in a log, as a node does
+ * @param bytes the maximum heap size
+ * @param historyBytes the maximum heap that the history uses
+ * @param hasLog whether the server stores its locks in a Raft log
  */
 public record HeapRoom(long bytes, long historyBytes, boolean hasLog) {
     private static final String NEXT_MOVE = "Give Java more, as with JAVA_TOOL_OPTIONS=-Xmx2g, or lower limits.keys.";
 
-    /** For short keys, without observers. */
+    /** The heap per key, assuming short keys and no observers. */
     private static final long BYTES_A_KEY = 250;
-    /** A leader has its table beside its replica. */
+    /** A leader stores each key twice: in its lock table and in its replica. */
     private static final long BYTES_A_KEY_WITH_A_LOG = 400;
-    /** The copy of the table that all observers of keys share, with its index by holder. */
+    /** The heap per key in the copy of the table that observers share, including its index by holder. */
     private static final long BYTES_AN_OBSERVED_KEY = 300;
-    /** To know which keys an observer has been sent. */
+    /** The heap needed to remember that a key has been sent to one observer. */
     private static final long BYTES_A_SENT_KEY = 45;
 
     private static final String LOOK_AT_LESS =
             "Its locks are not affected. Look at less, as with ticketing keys --contended or a longer"
                     + " --prefix, or give the server more at its next start: JAVA_TOOL_OPTIONS=-Xmx2g.";
 
-    /** For observers, when the heap has run out although {@link #shortageToShow} saw room: it takes all keys for short ones. */
+    /**
+     * The message for observers if the heap runs out although {@link #shortageToShow} passed. That estimate assumes
+     * short keys.
+     */
     public static final String EXHAUSTED_BY_SHOWING =
             "The server has run out of memory while it showed its keys. " + LOOK_AT_LESS;
 
-    /** The last words of a server whose heap has run out. */
+    /** Returns the message with which a server stops after running out of memory. */
     static String exhausted(@Nullable OutOfMemoryError error) {
         String which = error == null ? "" : " (" + error.getMessage() + ")";
         return "The server has run out of memory" + which + " and cannot go on. " + NEXT_MOVE;
     }
 
-    /** For a server with this configuration in this process. */
+    /** Returns the budget of this process for a server with this configuration. */
     public static HeapRoom of(ServerConfig config) {
         return new HeapRoom(
                 Runtime.getRuntime().maxMemory(),
@@ -46,7 +50,7 @@ public record HeapRoom(long bytes, long historyBytes, boolean hasLog) {
                 config.log().isPresent());
     }
 
-    /** A sentence for people, if it cannot hold as many keys as the limit allows. */
+    /** Returns a warning for the user if the heap cannot hold as many keys as the limit allows. */
     public Optional<String> shortageToHold(int allowedKeys) {
         long needed = allowedKeys * bytesAKey();
         return bytes >= needed
@@ -57,13 +61,13 @@ public record HeapRoom(long bytes, long historyBytes, boolean hasLog) {
     }
 
     /**
-     * A sentence for people, if it cannot show so many keys to observers as well as hold them.
+     * Returns a message for the user if the heap is too small to hold the keys and also show them to observers.
      *
-     * @param copiedKeys how many of them the observers look at
-     * @param sentKeys how many of them the observers have been sent, all added up
+     * @param copiedKeys the number of keys that observers subscribe to
+     * @param sentKeys the number of keys sent to observers, summed over all observers
      */
     public Optional<String> shortageToShow(int keys, long copiedKeys, long sentKeys) {
-        // A heap that is too small for a full history may still show a few keys.
+        // Cap the history's share, so that a heap that is too small for a full history can still show a few keys.
         long needed = Math.min(historyBytes, bytes / 4)
                 + keys * bytesAKey()
                 + copiedKeys * BYTES_AN_OBSERVED_KEY

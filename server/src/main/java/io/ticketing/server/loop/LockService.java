@@ -13,9 +13,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The loop that decides over locks, alone or in a cluster: it takes commands in the order in which they come, and brings each effect
- * to the watchers and to the connection that it answers. Only {@link #execute}, {@link #nowNanos} and those that say so may be called from any thread;
- * everything else on the loop's own.
+ * The base of the lock loop, for both a single server and a cluster. It processes commands in order of arrival, and
+ * delivers each effect to the watchers and each reply to its connection. Call its methods only on the loop thread,
+ * except for {@link #execute}, {@link #nowNanos} and methods that say otherwise.
  */
 public abstract class LockService implements Executor {
     private static final int RESERVE_BYTES = 4 << 20;
@@ -28,13 +28,13 @@ public abstract class LockService implements Executor {
     private final ArrayDeque<Command> arrived = new ArrayDeque<>();
     private final CompletableFuture<String> broken = new CompletableFuture<>();
 
-    @SuppressWarnings("UnusedVariable") // It is there to be let go.
+    @SuppressWarnings("UnusedVariable") // The field only holds memory that can be freed later.
     private volatile byte @Nullable [] reserve;
 
     private boolean applying;
 
-    /** With a clock that never goes back. */
-    @SuppressWarnings("this-escape") // the directory asks for the state only when connections close
+    /** Creates a loop. {@code nanoTime} must be monotonic. */
+    @SuppressWarnings("this-escape") // The directory calls state() only when connections close.
     protected LockService(LoopThread thread, LongSupplier nanoTime) {
         this.thread = new WatchedThread(thread);
         this.nanoTime = nanoTime;
@@ -42,22 +42,28 @@ public abstract class LockService implements Executor {
         this.replies = new ReplyRouter(connections);
     }
 
-    /** Who holds and who waits, to be read on the loop; commands go through {@link #apply}. */
+    /** Returns the holders and waiters, for reading on the loop thread. Changes go through {@link #apply}. */
     public abstract LockState state();
 
-    /** Ends a batch: sends what was written, once for each connection, and sets the timer. */
+    /** Ends a batch of commands: flushes each connection that has pending replies once, and arms the timer. */
     public abstract void flush();
 
-    /** Freezes the table: what is held stays held. Who waits, or asks from now on, is told that nothing was done for it. */
+    /**
+     * Freezes the table. Existing grants stay, and current waiters and all later requests are told that they had no
+     * effect.
+     */
     public abstract void stop();
 
-    /** Carries out or declines the command whose turn it is; never called from within itself. */
+    /** Applies or declines the next command. It is never called reentrantly. */
     protected abstract void applyNext(Command command);
 
-    /** Why a request that is declined now is not carried out. */
+    /** Returns the reason to give for a request that is declined now. */
     protected abstract NotServed whyNotServed();
 
-    /** Runs a task on the loop, from any thread; a read of the state for example. What it writes is flushed after it. */
+    /**
+     * Runs a task on the loop thread, for example to read the state, and then flushes any replies. Any thread may call
+     * this.
+     */
     @Override
     public final void execute(Runnable task) {
         thread.execute(() -> {
@@ -66,15 +72,19 @@ public abstract class LockService implements Executor {
         });
     }
 
-    /** Holds some heap until it has run out, so that the server can say so then, and end. From any thread. */
+    /**
+     * Reserves some heap that is freed when memory runs out, so that the server can still report the error and stop.
+     * Any thread may call this.
+     */
     public final void keepReserve() {
         reserve = new byte[RESERVE_BYTES];
     }
 
     /**
-     * Memory ran out on the loop, outside its tasks. The table may be half changed, so it {@linkplain #stop stops}. From any thread.
+     * Reports that the loop thread ran out of memory. The table may be inconsistent, so the loop {@linkplain #stop
+     * stops}. Any thread may call this.
      *
-     * @param error null if it is lost, with the loop's thread
+     * @param error the error, or null if it was lost because the loop thread died
      */
     public final void ranOutOfMemory(@Nullable OutOfMemoryError error) {
         dropReserve();
@@ -83,22 +93,28 @@ public abstract class LockService implements Executor {
         }
     }
 
-    /** For a server that has ended. From any thread. */
+    /** Frees the reserved heap. Any thread may call this. */
     public final void dropReserve() {
         reserve = null;
     }
 
-    /** Whether nothing that it has decided may leave any more. */
+    /** Returns whether the loop has run out of memory. After that, none of its decisions may be published. */
     protected final boolean isBroken() {
         return broken.isDone();
     }
 
-    /** Completes, with a sentence for people, when the heap has run out on the loop. From any thread. */
+    /**
+     * Returns a stage that completes with a message for the user if the loop runs out of memory. Any thread may call
+     * this.
+     */
     public final CompletionStage<String> broken() {
         return broken;
     }
 
-    /** Netty would log the error and go on: a new leader without its table would keep all others from leading. */
+    /**
+     * Fails the server when a task runs out of memory. Netty would only log the error and continue, and a new leader
+     * that failed to build its table would then keep every other node from leading.
+     */
     private final class WatchedThread implements LoopThread {
         private final LoopThread real;
 
@@ -125,29 +141,30 @@ public abstract class LockService implements Executor {
         }
     }
 
-    /** From now on the watcher sees every command and effect. */
+    /** Registers a watcher for all later commands and effects. */
     public final void watch(LockWatcher watcher) {
         watchers.add(watcher);
     }
 
-    /** Who is connected, and who was and still holds something. */
     public final ConnectionDirectory connections() {
         return connections;
     }
 
-    /** The instant that a command applied now would see. */
+    /** Returns the current time on the loop's monotonic clock. */
     public final long nowNanos() {
         return nanoTime.getAsLong();
     }
 
-    /** A connection has finished its handshake. Its replies go to the sink until {@link #disconnect}. */
+    /**
+     * Registers a connection that has completed its handshake. Its replies go to the sink until {@link #disconnect}.
+     */
     public ConnectionInfo connect(HostPort remote, WireVersion wire, ReplySink sink) {
         ConnectionInfo connection = connections.open(remote, wire, sink);
         watchers.onConnectionOpened(connection, nowNanos());
         return connection;
     }
 
-    /** The connection has closed: its waiters are dropped, what it holds stays. Without effect the second time. */
+    /** Drops the waiters of a closed connection and keeps its grants. A second call does nothing. */
     public final void disconnect(ConnectionInfo connection) {
         if (!connections.isOpen(connection.number())) {
             return;
@@ -158,8 +175,8 @@ public abstract class LockService implements Executor {
     }
 
     /**
-     * Applies the command and writes its replies, now or later; {@link #flush} sends them. A command that comes while another one's
-     * replies are being written, as the return of a grant that could not be written does, is applied right after it.
+     * Applies the command and writes its replies, now or later; {@link #flush} sends them. A command that is submitted
+     * while another is being applied, such as the return of an undeliverable grant, is applied right after that one.
      */
     public final void apply(Command command) {
         if (isBroken()) {
@@ -180,14 +197,20 @@ public abstract class LockService implements Executor {
         }
     }
 
-    /** Answers B without asking the table (row A5), as when the connection has too many open requests. */
+    /**
+     * Answers B (row A5) without consulting the table, for example when the connection has too many unanswered
+     * requests.
+     */
     public void refuse(Command.Acquire command, Effect.Limit limit) {
         long now = nowNanos();
         watchers.onCommand(command, now);
         publish(new Effect.Busy(command.requester(), command.keys(), command.owner(), limit), now);
     }
 
-    /** Tells the watchers, and whom it answers. */
+    /**
+     * Passes the effect to the watchers and, if it is a reply, to its connection. A grant for a closed connection is
+     * returned.
+     */
     protected final void publish(Effect effect, long atNanos) {
         watchers.onEffect(effect, atNanos);
         if (effect instanceof Effect.Reply reply && !replies.reply(reply)) {
@@ -202,7 +225,10 @@ public abstract class LockService implements Executor {
         }
     }
 
-    /** What a client did not ask for, such as the return of a grant, is dropped: its lease will end it. */
+    /**
+     * Tells a client that its request was not served. Internal commands are dropped; a grant that is therefore not
+     * returned ends with its lease.
+     */
     protected final void decline(Command command) {
         switch (command) {
             case Command.Acquire acquire -> replies.notServed(acquire.requester(), true, whyNotServed());

@@ -6,25 +6,28 @@ import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.LockState;
 
 /**
- * Sees everything that happens to the lock table. Called on the loop, between a command and its replies: every method is
- * cheap, does not block and does not throw. A watcher cannot change anything.
+ * A read-only listener for everything that happens to the lock table. It is called on the loop thread before the
+ * replies are sent, so every method must be cheap, must not block and must not throw.
  */
 public interface LockWatcher {
-    /** A command is about to be applied. Its effects follow before the next command. */
+    /** Called before a command is applied. Its effects follow before the next command. */
     default void onCommand(Command command, long nowNanos) {}
 
-    /** A command did this. Called in the order in which it happened, before the reply is written. */
+    /** Called for each effect, in order, before its reply is written. */
     default void onEffect(Effect effect, long nowNanos) {}
 
-    /** Who holds and who waits is told by another state from now on: leadership came or went, a snapshot was loaded. */
+    /**
+     * Called when another state replaces the current one, because leadership was gained or lost or a snapshot was
+     * loaded.
+     */
     default void onStateReplaced(LockState after, long nowNanos) {}
 
-    /** The leader's decision over these keys has come to this follower. */
+    /** Called when this follower has applied a decision of the leader about these keys. */
     default void onReplicated(KeySet keys, long nowNanos) {}
 
-    /** A connection has finished its handshake; its commands carry this number. */
+    /** Called when a connection has completed its handshake. Its commands carry the connection's number. */
     default void onConnectionOpened(ConnectionInfo connection, long nowNanos) {}
 
-    /** A connection has closed; the effects of that come before this call. What it holds stays. */
+    /** Called when a connection has closed, after the effects of the disconnect. Its grants stay. */
     default void onConnectionClosed(ConnectionInfo connection, long nowNanos) {}
 }

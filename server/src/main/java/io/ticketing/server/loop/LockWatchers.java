@@ -6,11 +6,10 @@ import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.LockState;
 import java.util.Arrays;
 
-/** All who watch a loop, told in the order in which they came. Used on the loop only. */
+/** Forwards events to all watchers of a loop, in the order in which they were added. Use it only on the loop thread. */
 public final class LockWatchers implements LockWatcher {
     private LockWatcher[] watchers = {};
 
-    /** One more. */
     public void add(LockWatcher watcher) {
         watchers = Arrays.copyOf(watchers, watchers.length + 1);
         watchers[watchers.length - 1] = watcher;

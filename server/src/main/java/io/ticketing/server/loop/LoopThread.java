@@ -2,14 +2,14 @@ package io.ticketing.server.loop;
 
 import java.util.concurrent.Executor;
 
-/** One thread that runs tasks in the order in which they came, and later ones when their time has come. */
+/** A single thread that runs tasks in order of submission, and can schedule tasks for later. */
 public interface LoopThread extends Executor {
-    /** Runs the task on this thread after the delay, 0 or more, unless it is cancelled before. */
+    /** Runs the task on this thread after the delay, which must not be negative, unless it is cancelled first. */
     Scheduled schedule(Runnable task, long delayNanos);
 
-    /** A task that waits for its time. */
+    /** A handle for a scheduled task. */
     interface Scheduled {
-        /** The task will not run. Called on the loop's thread. */
+        /** Cancels the task. Call it only on the loop thread. */
         void cancel();
     }
 }

@@ -4,7 +4,7 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
-/** A Netty event loop as the loop's thread: the one that also reads and writes the client connections. */
+/** Uses the Netty event loop that serves the client connections as the lock loop's thread. */
 public record NettyLoopThread(EventLoop eventLoop) implements LoopThread {
 
     @Override

@@ -1,16 +1,16 @@
 package io.ticketing.server.loop;
 
-/** Why a server does not carry a request out. Source: {@code docs/wire.md}, M, E and I. */
+/** The reason why a server did not serve a request. See the replies M, E and I in {@code docs/wire.md}. */
 public sealed interface NotServed {
-    /** The request did nothing; the node at this slot leads. */
+    /** The request had no effect, because the node in this slot is the leader. */
     record Moved(int leaderSlot) implements NotServed {}
 
-    /** The request did nothing; no leader is known here, or it is not ready yet. */
+    /** The request had no effect, because no leader is known or the leader is not ready yet. */
     record NoLeader() implements NotServed {}
 
-    /** The request did nothing; the server ends. */
+    /** The request had no effect, because the server is stopping. */
     record Stopping() implements NotServed {}
 
-    /** The request may have been carried out or not: leadership was lost after it was taken. */
+    /** The request may or may not have taken effect, because leadership was lost after it was proposed. */
     record Indeterminate() implements NotServed {}
 }

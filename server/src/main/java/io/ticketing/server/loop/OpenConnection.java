@@ -1,10 +1,12 @@
 package io.ticketing.server.loop;
 
-/** A connection that can be answered. Used on the loop only. */
+/** A connection that can still receive replies. Use it only on the loop thread. */
 final class OpenConnection {
     final ConnectionInfo info;
     final ReplySink sink;
-    /** Whether something was written since the last flush: each batch flushes a connection once. */
+    /**
+     * Whether replies were written since the last flush. It ensures that each batch flushes the connection only once.
+     */
     boolean written;
 
     OpenConnection(ConnectionInfo info, ReplySink sink) {

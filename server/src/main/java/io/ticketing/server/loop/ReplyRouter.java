@@ -5,38 +5,37 @@ import io.ticketing.server.lock.Requester;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
 
-/** Brings replies to the connections that are still there, and sends each batch once. Used on the loop only. */
+/** Routes replies to open connections, and flushes each connection once per batch. Use it only on the loop thread. */
 public final class ReplyRouter {
     private final ConnectionDirectory connections;
     private final ArrayDeque<OpenConnection> written = new ArrayDeque<>();
     private boolean flushing;
 
-    /** Replies to the open connections of this directory. */
     public ReplyRouter(ConnectionDirectory connections) {
         this.connections = connections;
     }
 
-    /** Writes a reply; {@link #flush} sends it. False if its connection has closed. */
+    /** Writes a reply for the next {@link #flush}. Returns false if its connection has closed. */
     public boolean reply(Effect.Reply reply) {
         return write(reply.requester().connection(), sink -> sink.reply(reply));
     }
 
-    /** Writes that a request is not carried out here. */
+    /** Writes a reply saying that the request was not served. */
     public void notServed(Requester requester, boolean isAcquire, NotServed why) {
         write(requester.connection(), sink -> sink.notServed(requester, isAcquire, why));
     }
 
-    /** Notes that the outcome of this request is in doubt. */
+    /** Records that the outcome of this request is in doubt. */
     public void mayHaveServed(Requester requester) {
         write(requester.connection(), ReplySink::mayHaveServed);
     }
 
-    /** Tells one connection which node leads. */
+    /** Tells one connection which node is the leader. */
     public void leaderIs(int slot, ConnectionInfo connection) {
         write(connection.number(), sink -> sink.leaderIs(slot));
     }
 
-    /** Tells every connection which node leads. */
+    /** Tells every connection which node is the leader. */
     public void leaderIs(int slot) {
         connections.forEachOpen(connection -> leaderIs(slot, connection));
     }
@@ -55,8 +54,8 @@ public final class ReplyRouter {
     }
 
     /**
-     * Sends what was written, once for each connection. A write that fails returns its grants, which may be written to other
-     * connections: those are sent by this call too, and a call from within it does nothing.
+     * Flushes each connection that has pending replies. A failed write returns its grants, which may produce replies
+     * for other connections; this call sends those too. A reentrant call does nothing.
      */
     public void flush() {
         if (flushing) {

@@ -3,24 +3,30 @@ package io.ticketing.server.loop;
 import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.Requester;
 
-/** The way back to one connection. Called on the loop only. */
+/**
+ * Receives the replies for one connection. It is called only on the loop thread, and buffers the replies until
+ * {@link #flush}.
+ */
 public interface ReplySink {
-    /** The answer to a request of this connection. Written, not yet sent. */
+    /** Buffers the reply to a request. */
     void reply(Effect.Reply reply);
 
     /**
-     * A request of this connection is not carried out here. Written, not yet sent.
+     * Buffers a reply saying that a request was not served.
      *
-     * @param isAcquire or a release
+     * @param isAcquire true for an acquire, false for a release
      */
     void notServed(Requester requester, boolean isAcquire, NotServed why);
 
-    /** A request of this connection may have been carried out, and its answer will come later or never. */
+    /** Records that a request of this connection may have taken effect, and that its reply will come later or never. */
     default void mayHaveServed() {}
 
-    /** Another node leads now. Written, not yet sent. */
+    /** Buffers a notification that the leader has changed. */
     void leaderIs(int slot);
 
-    /** Sends what was written since the last call. Called once for each batch of commands that had a reply for it. */
+    /**
+     * Sends the buffered replies. It is called once for each batch of commands that produced a reply for this
+     * connection.
+     */
     void flush();
 }

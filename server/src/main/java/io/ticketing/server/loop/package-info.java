@@ -1,4 +1,4 @@
-/** The one loop that decides over locks, whatever stands behind it: who is connected, who is answered, who may watch. */
+/** The single-threaded lock loop that all server modes share: connections, reply routing and watchers. */
 @NullMarked
 package io.ticketing.server.loop;
 

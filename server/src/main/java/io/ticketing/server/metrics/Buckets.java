@@ -5,21 +5,25 @@ import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPoin
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
-/** Counts durations by their size. Used by one thread. */
+/** A histogram of durations. This class is not thread-safe. */
 final class Buckets {
     private final long[] boundsNanos;
     private final long[] counts;
-    /** No long: with 100,000 keys held, its 292 years would be full in a day. */
+    /** The sum is a double because a long overflows at 292 years, which 100,000 held keys would reach in a day. */
     private double sumNanos;
 
-    /** @param boundsMicros rising; what is longer than the last has a bucket of its own */
+    /**
+     * Creates an empty histogram.
+     *
+     * @param boundsMicros the upper bounds in ascending order; an extra bucket counts longer durations
+     */
     Buckets(long... boundsMicros) {
         boundsNanos =
                 Arrays.stream(boundsMicros).map(TimeUnit.MICROSECONDS::toNanos).toArray();
         counts = new long[boundsMicros.length + 1];
     }
 
-    /** A duration in nanoseconds; one that is equal to a bound belongs below it. */
+    /** Records a duration. Upper bounds are inclusive. */
     void add(long nanos) {
         int bucket = 0;
         while (bucket < boundsNanos.length && nanos > boundsNanos[bucket]) {

@@ -13,7 +13,7 @@ import io.ticketing.server.raft.StoredLog;
 import java.util.List;
 
 /**
- * The metrics of a node of a cluster. A single server with a data directory has those of the log and the disk. Source:
+ * Defines the metrics of a cluster node. A single server with a data directory has only the log and disk metrics. See
  * {@code docs/monitoring.md}.
  */
 final class ClusterMetrics {

@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Collects metrics: one call each, so that the list of them can be read. Used by one thread. */
+/**
+ * Collects Prometheus metrics with one call per metric, which keeps their definitions readable. This class is not
+ * thread-safe.
+ */
 final class Families {
     private final List<MetricSnapshot> all = new ArrayList<>();
 
@@ -68,13 +71,13 @@ final class Families {
         add(InfoSnapshot.builder().name(name).help(help).dataPoint(point).build());
     }
 
-    /** A value for each item, under one label. */
+    /** Returns one data point per item, labelled with the item's name. */
     static <T> Map<Labels, Number> by(String label, List<T> items, Function<T, ?> name, Function<T, Number> value) {
         return items.stream()
                 .collect(Collectors.toMap(item -> Labels.of(label, String.valueOf(name.apply(item))), value));
     }
 
-    /** As label values are written: "waiters_per_key". */
+    /** Formats an enum constant as a label value, such as "waiters_per_key". */
     static String word(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT);
     }

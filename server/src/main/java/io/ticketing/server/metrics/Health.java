@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Whether a server is well, with the reasons if not. Immutable.
+ * The result of a health check. Immutable.
  *
- * @param reasons sentences for people; empty when all is well
- * @param warnings sentences of what needs an operator soon; they leave the server well
+ * @param reasons messages that explain why the server is unhealthy; empty if it is healthy
+ * @param warnings messages about conditions that need attention soon but do not make the server unhealthy
  */
 record Health(List<String> reasons, List<String> warnings) {
     Health {
@@ -15,12 +15,11 @@ record Health(List<String> reasons, List<String> warnings) {
         warnings = List.copyOf(warnings);
     }
 
-    /** Without warnings. */
     Health(List<String> reasons) {
         this(reasons, List.of());
     }
 
-    /** The reasons and warnings of both. */
+    /** Combines the reasons and warnings of both results. */
     Health and(Health other) {
         return new Health(
                 Stream.concat(reasons.stream(), other.reasons.stream()).toList(),

@@ -12,16 +12,21 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Judges by samples whether a server lives and whether it is ready. It lives while its lock loop answers. It is ready when it
- * serves, and as a node of a cluster when it knows a leader and has applied all that was committed a sample ago. Pure.
+ * Derives liveness and readiness from samples of the lock loop. A server is live while its loop responds. It is ready
+ * when it serves clients and, as a follower, knows a leader and has applied everything that was committed at the
+ * previous sample.
  */
 final class HealthCheck {
-    /** A loop that is silent for so long hangs, or the machine does. */
+    /** The server is not live if its loop has not responded for this long. Either the loop or the machine hangs. */
     static final long HANGING_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private HealthCheck() {}
 
-    /** @param ageNanos of the newest sample, or since the start where there is none yet */
+    /**
+     * Checks liveness.
+     *
+     * @param ageNanos the age of the newest sample, or the time since startup if there is no sample yet
+     */
     static Health live(long ageNanos) {
         return new Health(
                 ageNanos <= HANGING_NANOS
@@ -43,7 +48,7 @@ final class HealthCheck {
         return new Health(reasons);
     }
 
-    /** A server that nobody can connect to is not ready; all else about certificates is a warning. */
+    /** Treats a certificate problem that stops all connections as not ready, and any other as a warning. */
     static Health certificates(List<CertificateNotice> notices) {
         return sorted(notices, CertificateNotice::stopsConnections, CertificateNotice::sentence);
     }

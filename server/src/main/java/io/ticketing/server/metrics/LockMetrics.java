@@ -15,12 +15,18 @@ import io.ticketing.server.observer.FiguresSource;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The metrics of locks and clients: how often requests ended how, and how long that took. Used on the loop only. */
+/**
+ * Collects the metrics of locks and clients: the outcomes of requests and their durations. Use it only on the loop
+ * thread.
+ */
 final class LockMetrics implements LockWatcher {
     private static final List<MatrixRow> REFUSING =
             List.of(MatrixRow.A3, MatrixRow.A4, MatrixRow.A5, MatrixRow.R3, MatrixRow.R4);
 
-    /** Clients release this token to keep a connection alive, which is no lost lock. Source: {@code docs/wire.md}, idle connections. */
+    /**
+     * Clients release this token as a keep-alive, so its refusal does not indicate a lost lock. See "idle connections"
+     * in {@code docs/wire.md}.
+     */
     private static final long PROBE_TOKEN = -1L;
 
     private final FiguresSource figures;
@@ -36,17 +42,17 @@ final class LockMetrics implements LockWatcher {
     private final Buckets waiting = LockDurations.buckets();
     private final Buckets holding = LockDurations.buckets();
 
-    /** Why somebody got a key. */
+    /** Why a key was granted. */
     enum GrantCause {
-        /** A1: nobody held it. */
+        /** The key was free (row A1). */
         FREE,
-        /** A2: the lease of before had ended. */
+        /** The previous lease had expired (row A2). */
         TAKEOVER,
-        /** A4: handed over at a release. */
+        /** The key was handed over after a release (row A4). */
         RELEASE,
-        /** A4: handed over when the lease ended. */
+        /** The key was handed over when the lease expired (row A4). */
         EXPIRY,
-        /** A4: handed over when a waiter ahead gave up, or its connection closed. */
+        /** The key was handed over because an earlier waiter timed out or a connection closed (row A4). */
         OTHER
     }
 
@@ -96,7 +102,8 @@ final class LockMetrics implements LockWatcher {
     private void timedOut(Effect.TimedOut timedOut, long atNanos) {
         if (timedOut.row() == MatrixRow.A4) {
             refusals.add(MatrixRow.A4, 1);
-            // Clients ask for whole seconds. The timer's slight delay would put each time-out into the next bucket.
+            // Round down to the whole seconds that clients request. Otherwise the timer's slight delay would put every
+            // timeout into the next bucket.
             waiting.add(TimeUnit.SECONDS.toNanos(TimeUnit.NANOSECONDS.toSeconds(timedOut.waitedNanos())));
         } else {
             refused(timedOut, atNanos);
@@ -128,7 +135,7 @@ final class LockMetrics implements LockWatcher {
         connections.add(connection.wire(), -1);
     }
 
-    /** As they stand; immutable, and so free to cross threads. */
+    /** Returns an immutable snapshot of the metrics, which other threads may read. */
     List<MetricSnapshot> read() {
         Families out = new Families();
         ofKeys(figures.loop().state(), out);

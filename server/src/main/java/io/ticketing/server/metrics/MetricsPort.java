@@ -14,13 +14,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Serves metrics and health in plain HTTP, on a thread of its own. Whoever asks is answered from samples; whoever is slow, or
- * one of too many, is hung up on. Opened and closed by one thread.
+ * Serves metrics and health checks over plain HTTP, on its own thread. Responses are built from samples and never wait
+ * for the lock loop. Slow and excess connections are closed. One thread opens and closes the port.
  */
 public final class MetricsPort implements AutoCloseable {
-    /** One more connection is closed at once. */
+    /** Further connections are closed immediately. */
     static final int MAX_CONNECTIONS = 64;
-    /** After this a connection is closed, answered or not. */
+    /** A connection is closed after this time, whether or not it has been answered. */
     static final long LONGEST_SECONDS = 10;
 
     private static final long SAMPLE_EVERY_MILLIS = 1_000;
@@ -35,13 +35,12 @@ public final class MetricsPort implements AutoCloseable {
     private final ChannelGroup connections = ports.connections();
     private volatile Optional<HostPort> address = Optional.empty();
 
-    /** A port that is not open yet. */
     public MetricsPort(ServerReport report, Clocks clocks) {
         this.report = report;
         this.pages = new Pages(report, clocks.nanoTime());
     }
 
-    /** Opens the port and begins to count. */
+    /** Opens the port and starts collecting metrics. */
     public void open(HostPort asked) throws IOException {
         address = Optional.of(ports.open(asked, "the metrics port", "--metrics HOST:PORT", this::prepare));
         report.sampler.start();
@@ -68,17 +67,17 @@ public final class MetricsPort implements AutoCloseable {
                         new PageHandler(pages));
     }
 
-    /** Where it is open, with the port that was taken where 0 was asked for; empty while it is not. */
+    /** Returns the bound address, or empty if the port has not been opened. */
     public Optional<HostPort> address() {
         return address;
     }
 
-    /** From now on clients are served. */
+    /** Records that the server now serves clients. */
     public void serving() {
         report.become(ServerPhase.SERVING);
     }
 
-    /** From now on whoever asks is told that the server ends, and should send no more clients. */
+    /** Makes the readiness check fail from now on, so that no more clients are sent to the stopping server. */
     public void stopping() {
         report.become(ServerPhase.STOPPING);
     }

@@ -13,7 +13,7 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 
-/** Answers one request, and hangs up. */
+/** Answers one HTTP request and closes the connection. */
 final class PageHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
     private final Pages pages;
 

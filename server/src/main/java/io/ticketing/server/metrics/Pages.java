@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
-/** What stands at each path. Text that was made a moment ago is given again, so many who ask cost no more than one. One thread. */
+/**
+ * Builds the response for each HTTP path. The metrics page is cached briefly, so that many scrapers cost no more than
+ * one. This class is not thread-safe.
+ */
 final class Pages {
     private static final long FRESH_NANOS = 250_000_000L;
     private static final String JSON = "application/json; charset=utf-8";
@@ -30,8 +33,7 @@ final class Pages {
 
     private record Written(long atNanos, Page page) {}
 
-    /** A page as it is sent. */
-    @SuppressWarnings("ArrayRecordComponent") // never compared or changed
+    @SuppressWarnings("ArrayRecordComponent") // The array is never compared or changed.
     record Page(HttpResponseStatus status, String contentType, byte[] body) {
         static Page text(HttpResponseStatus status, String words) {
             return new Page(status, "text/plain; charset=utf-8", words.getBytes(StandardCharsets.UTF_8));
@@ -43,7 +45,11 @@ final class Pages {
         this.nanoTime = nanoTime;
     }
 
-    /** @param accept the header of the request, or empty */
+    /**
+     * Returns the page at this path.
+     *
+     * @param accept the request's Accept header, or an empty string
+     */
     Page at(String path, String accept) {
         return switch (path) {
             case "/metrics" -> metrics(openMetrics.accepts(accept) ? openMetrics : prometheus);

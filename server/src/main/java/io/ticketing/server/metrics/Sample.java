@@ -5,9 +5,9 @@ import io.ticketing.observer.proto.NodeFigures;
 import java.util.List;
 
 /**
- * Everything that was read on the lock loop at one instant. Immutable.
+ * The values that were read from the lock loop at one instant. Immutable.
  *
- * @param atNanos by the loop's clock
- * @param place role, term, leader and indexes
+ * @param atNanos the time of the sample on the loop's clock
+ * @param place the node's role, term, leader and log indexes
  */
 record Sample(long atNanos, List<MetricSnapshot> locks, NodeFigures place) {}

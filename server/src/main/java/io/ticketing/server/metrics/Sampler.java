@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the lock loop now and then, and keeps the two newest samples. One read is under way at most, so a loop that hangs
- * is asked once. Thread-safe.
+ * Samples the lock loop and keeps the two newest samples. At most one read is pending, so tasks do not pile up on a
+ * loop that hangs. This class is thread-safe.
  */
 final class Sampler {
     private final LockService loop;
@@ -17,7 +17,6 @@ final class Sampler {
     private final AtomicBoolean asked = new AtomicBoolean();
     private volatile Kept kept = new Kept(null, null);
 
-    /** The newest sample and the one before. */
     private record Kept(@Nullable Sample newest, @Nullable Sample before) {}
 
     Sampler(FiguresSource figures) {
@@ -26,12 +25,12 @@ final class Sampler {
         this.locks = new LockMetrics(figures);
     }
 
-    /** Begins to count. */
+    /** Starts collecting the lock metrics. */
     void start() {
         loop.execute(() -> loop.watch(locks));
     }
 
-    /** Asks for a sample, unless one is on its way. Does not wait for it. */
+    /** Requests a sample without waiting for it, unless a request is already pending. */
     void ask() {
         if (asked.compareAndSet(false, true)) {
             loop.execute(() -> {
@@ -49,12 +48,12 @@ final class Sampler {
         return Optional.ofNullable(kept.newest());
     }
 
-    /** The one before the newest. */
+    /** Returns the second-newest sample. */
     Optional<Sample> before() {
         return Optional.ofNullable(kept.before());
     }
 
-    /** How old the newest is. */
+    /** Returns the age of the newest sample. */
     Optional<Long> ageNanos() {
         return newest().map(sample -> loop.nowNanos() - sample.atNanos());
     }

@@ -1,11 +1,9 @@
 package io.ticketing.server.metrics;
 
-/** Where a server is in its life. */
+/** The phase of a server's life cycle. */
 enum ServerPhase {
-    /** Not all ports are open yet, or the log is being read. */
+    /** The server is still opening its ports or reading its log. */
     STARTING,
-    /** Clients are served. */
     SERVING,
-    /** It has been told to end. */
     STOPPING
 }

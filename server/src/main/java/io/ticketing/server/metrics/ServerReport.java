@@ -20,7 +20,10 @@ import java.util.Optional;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-/** All that a server can tell of how it does, from samples and from the JVM: never from the lock loop. Thread-safe. */
+/**
+ * Builds a server's metrics and health results from samples and from the JVM. It never waits for the lock loop. This
+ * class is thread-safe.
+ */
 public final class ServerReport {
     final Sampler sampler;
     private final IntSupplier observers;
@@ -32,7 +35,10 @@ public final class ServerReport {
     private final PrometheusRegistry jvm = new PrometheusRegistry();
     private volatile ServerPhase phase = ServerPhase.STARTING;
 
-    /** The number of observers and the log, which a node has once it is open, are asked for from any thread. */
+    /**
+     * Creates a report. {@code observers} and {@code log} are called on any thread; {@code log} is empty unless a log
+     * is open.
+     */
     public ServerReport(
             FiguresSource figures,
             IntSupplier observers,
@@ -99,7 +105,7 @@ public final class ServerReport {
     }
 
     private void ofCertificates(Families out) {
-        // Home-made authorities repeat names and serial numbers, and labels must not repeat.
+        // Labels must be unique, but private certificate authorities often reuse subjects and serial numbers.
         Map<Labels, Long> ends = new HashMap<>();
         for (CertificateDates one : expiry.dates()) {
             Labels labels =

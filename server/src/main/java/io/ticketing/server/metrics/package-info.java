@@ -1,6 +1,6 @@
 /**
- * What a server tells machines that watch it: metrics and health, over HTTP. The lock loop is read once a second and never
- * waits for anybody who asks. Source: {@code docs/monitoring.md}.
+ * Serves metrics and health checks over HTTP. The lock loop is sampled once a second and never waits for an HTTP
+ * client. See {@code docs/monitoring.md}.
  */
 @NullMarked
 package io.ticketing.server.metrics;

@@ -11,18 +11,19 @@ import java.nio.channels.UnresolvedAddressException;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Says in one sentence why an address could not be bound, and the next move. */
+/** Builds an error that explains why an address could not be bound and what to do about it. */
 public final class BindProblem {
     private static final int FIRST_UNPRIVILEGED_PORT = 1_024;
 
     private BindProblem() {}
 
     /**
-     * Returns the exception to throw, with that sentence as its message. It is a {@link TransientFailure} if the name does not resolve or
-     * the address is not this machine's, as happens while a network comes up. May open a free port of the same address for a moment.
+     * Returns the exception to throw. It is a {@link TransientFailure} if the host name does not resolve or the address
+     * is not assigned to this machine, as happens while a network comes up. This may briefly bind a free port on the
+     * same address.
      *
-     * @param what which port it was, such as "the 0.3 listener"
-     * @param option how to name another address, such as "--listen 0.3=HOST:PORT"
+     * @param what the name of the port, such as "the 0.3 listener"
+     * @param option the option that sets another address, such as "--listen 0.3=HOST:PORT"
      */
     public static IOException of(String what, HostPort address, String option, Throwable failure) {
         Reason reason = reason(address, failure);
@@ -43,7 +44,10 @@ public final class BindProblem {
         return probed.orElseGet(() -> new Reason(failure.getMessage() + "; check the address, or take another", false));
     }
 
-    /** Three causes share one type, and their text is in the system's language: a free port of the same address tells which. */
+    /**
+     * Finds the cause of a {@link BindException} by binding a free port on the same address. Three causes share that
+     * exception type, and its message is localized.
+     */
     private static Optional<Reason> probe(HostPort address, Throwable failure) {
         try (ServerSocket free = new ServerSocket()) {
             free.bind(new InetSocketAddress(address.host(), 0));

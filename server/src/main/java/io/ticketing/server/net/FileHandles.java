@@ -6,17 +6,16 @@ import java.lang.management.ManagementFactory;
 import java.util.Optional;
 
 /**
- * The file handles of this process. Each connection takes one, and clients must not take those that the log, the other nodes,
- * observers and metrics need.
+ * The file descriptors of this process. Each connection uses one, and clients must not use up those that the log, the
+ * other nodes, observers and metrics need.
  *
- * @param limit what the system allows; {@link Long#MAX_VALUE} where it has no such limit
- * @param open in use before the server starts
+ * @param limit the operating system's limit, or {@link Long#MAX_VALUE} if it has none
+ * @param open the number in use before the server starts
  */
 public record FileHandles(long limit, long open) {
-    /** The most connections of all other ports together, and the files of the log. */
+    /** The descriptors kept back for the log's files and for the maximum number of connections on all other ports. */
     private static final long RESERVE = 384;
 
-    /** As it is now. */
     public static FileHandles ofThisProcess() {
         return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
                         && unix.getMaxFileDescriptorCount() > 0
@@ -24,7 +23,10 @@ public record FileHandles(long limit, long open) {
                 : new FileHandles(Long.MAX_VALUE, 0);
     }
 
-    /** The limits with no more connections than there are handles to spare; under a very low limit clients get a quarter. */
+    /**
+     * Lowers the connection limit to the number of spare descriptors. If very few are free, clients get a quarter of
+     * them.
+     */
     public LockLimits fit(LockLimits wanted) {
         long free = limit - open;
         int connections = Math.clamp(Math.max(free - RESERVE, free / 4), 1, wanted.connections());
@@ -32,7 +34,7 @@ public record FileHandles(long limit, long open) {
                 wanted.waitersPerKey(), wanted.waiters(), wanted.keys(), connections, wanted.pipelinedPerConnection());
     }
 
-    /** A sentence for people, if there are too few for these limits. */
+    /** Returns a warning for the user if there are too few descriptors for the connection limit. */
     public Optional<String> shortageFor(LockLimits wanted) {
         int possible = fit(wanted).connections();
         return possible == wanted.connections()

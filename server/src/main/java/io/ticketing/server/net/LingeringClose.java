@@ -10,16 +10,19 @@ import io.netty.util.ReferenceCountUtil;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Closes a connection so that the peer can still read why. A plain close with unread input resets the connection, and
- * the peer's system then throws away what it had received; so the output is ended first, and the input thrown away for a
- * moment.
+ * Closes a connection so that the peer can still read the last reply. Closing a socket with unread input resets the
+ * connection, and the peer's system then discards data that it has already received. So this shuts down the output
+ * first, and discards input for a moment.
  */
 public final class LingeringClose {
     private static final long MOMENT_MILLIS = 1_000;
 
     private LingeringClose() {}
 
-    /** Writes the last reply, ends the output, and closes when the peer does, or after a second. On the event loop. */
+    /**
+     * Writes the last reply, shuts down the output, and closes when the peer does or after one second. Call it on the
+     * event loop.
+     */
     public static void after(Channel channel, ByteBuf lastReply) {
         channel.pipeline().addFirst(new Discard());
         channel.config().setAutoRead(true);
@@ -31,7 +34,10 @@ public final class LingeringClose {
         channel.closeFuture().addListener(_ -> close.cancel(false));
     }
 
-    /** TLS has an end of its own, without which a peer must take what came before for cut off. */
+    /**
+     * Shuts down the output. With TLS it sends close_notify first, or the peer would have to treat the data as
+     * truncated.
+     */
     private static void endOutput(Channel channel) {
         SslHandler tls = channel.pipeline().get(SslHandler.class);
         if (tls == null) {
@@ -49,7 +55,7 @@ public final class LingeringClose {
         }
     }
 
-    /** Nothing that comes now is looked at. */
+    /** Discards all further input. */
     private static final class Discard extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
@@ -58,7 +64,7 @@ public final class LingeringClose {
 
         @Override
         public void channelWritabilityChanged(ChannelHandlerContext context) {
-            // reading goes on whether or not the last reply has gone
+            // Swallow the event, so that reading continues whether or not the last reply has been sent.
         }
     }
 }

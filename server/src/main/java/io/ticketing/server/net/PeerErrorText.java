@@ -2,11 +2,11 @@ package io.ticketing.server.net;
 
 import javax.net.ssl.SSLException;
 
-/** What a peer did wrong, in a few words for the log: never what it sent. */
+/** Describes a peer's protocol error for the log, without including any data that the peer sent. */
 public final class PeerErrorText {
     private PeerErrorText() {}
 
-    /** Of what a pipeline threw. */
+    /** Describes an exception from a channel's pipeline. */
     public static String words(Throwable cause) {
         return cause.getCause() instanceof SSLException || cause instanceof SSLException
                 ? "no TLS handshake came about"

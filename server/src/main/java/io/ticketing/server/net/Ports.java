@@ -25,8 +25,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Listening ports with their connections and one thread, on the JDK's own transport ({@code docs/adr/0006-no-native-transport.md}).
- * Opened and closed by one thread that is no event loop.
+ * A group of listening ports and their connections, served by one thread on the JDK's NIO transport (see
+ * {@code docs/adr/0006-no-native-transport.md}). Open and close it from one thread that is not an event loop.
  */
 public final class Ports implements AutoCloseable {
     private static final long LAST_WRITES_SECONDS = 2;
@@ -37,28 +37,27 @@ public final class Ports implements AutoCloseable {
     private final ChannelGroup accepting = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
-    /** None is open yet. */
     public Ports(String threadName) {
         threads = new MultiThreadIoEventLoopGroup(
                 1, new DefaultThreadFactory(threadName, true), NioIoHandler.newFactory());
     }
 
-    /** That of all connections. */
+    /** Returns the event loop that serves all connections. */
     public EventLoop thread() {
         return threads.next();
     }
 
-    /** Where whoever prepares a connection puts it, once it is admitted. */
+    /** Returns the group to which callers add each connection that they accept. */
     public ChannelGroup connections() {
         return connections;
     }
 
     /**
-     * Opens a port, and returns its address with the port that was taken where 0 was asked for.
+     * Opens a port and returns the bound address, in which port 0 is replaced by the actual port.
      *
-     * @param what which port, for the sentence of a failure: "the 0.3 listener"
-     * @param option how people name another address, for the same sentence: "--listen 0.3=HOST:PORT"
-     * @throws IOException with that sentence
+     * @param what the name of the port for an error message, such as "the 0.3 listener"
+     * @param option the option that sets another address, such as "--listen 0.3=HOST:PORT"
+     * @throws IOException with a message for the user
      */
     public HostPort open(HostPort address, String what, String option, Consumer<Channel> prepare) throws IOException {
         ChannelFuture bound = bootstrap()
@@ -89,12 +88,12 @@ public final class Ports implements AutoCloseable {
         return bootstrap;
     }
 
-    /** The connections stay. */
+    /** Closes the listening ports and leaves existing connections open. */
     public void stopAccepting() {
         accepting.close().awaitUninterruptibly();
     }
 
-    /** Sends what is written and ends each connection; waits for that two seconds at most. */
+    /** Flushes and closes every connection, waiting two seconds at most. */
     public void drain() {
         for (Channel connection : connections) {
             connection.eventLoop().execute(() -> LingeringClose.after(connection, Unpooled.EMPTY_BUFFER));
@@ -109,7 +108,7 @@ public final class Ports implements AutoCloseable {
         threads.shutdownGracefully(0, LAST_WRITES_SECONDS, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 
-    /** Where a connection comes from, as digits; no name is looked up. */
+    /** Returns the peer's numeric address, without a DNS lookup. */
     public static HostPort remoteOf(Channel channel) {
         SocketAddress remote = channel.remoteAddress();
         return remote instanceof InetSocketAddress socket && socket.getAddress() != null

@@ -4,8 +4,8 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 
 /**
- * A log that unknown peers cannot flood: some lines a second, then one line that tells how many were left out. Used on one
- * thread.
+ * A logger that unauthenticated peers cannot flood. It logs a few lines per second, and later one line with the number
+ * of suppressed lines. This class is not thread-safe.
  */
 public final class RateLimitedLog {
     private static final int LINES_A_SECOND = 10;
@@ -17,14 +17,13 @@ public final class RateLimitedLog {
     private int linesThisSecond;
     private long leftOut;
 
-    /** Lines go to this log. */
     public RateLimitedLog(Logger log, LongSupplier nanoTime) {
         this.log = log;
         this.nanoTime = nanoTime;
         this.secondStartNanos = nanoTime.getAsLong();
     }
 
-    /** One line, if this second has room for it. */
+    /** Logs a line unless the limit for the current second has been reached. */
     public void line(String format, Object... arguments) {
         startSecondIfDue();
         if (linesThisSecond >= LINES_A_SECOND) {

@@ -17,8 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The TLS of a server's ports. Once it watches, it takes up a renewed certificate within seconds: connections that are made from then on
- * have it. A renewal that cannot be used is told once, and the certificate of before stays. Thread-safe.
+ * Provides TLS for a server's ports. After {@link #watch}, it reloads a renewed certificate within seconds and uses it
+ * for new connections. If the renewed files are unusable, it logs one warning and keeps the old certificate. This class
+ * is thread-safe.
  */
 public final class ServerTls implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServerTls.class);
@@ -40,22 +41,24 @@ public final class ServerTls implements AutoCloseable {
     }
 
     /**
-     * With the certificate as it is now.
+     * Loads the certificate.
      *
-     * @throws IOException with a sentence for people, if it cannot be used
+     * @throws IOException with a message for the user if the certificate is unusable
      */
     public static ServerTls open(TlsFiles files) throws IOException {
         return new ServerTls(files, files.changeTimes(), load(files));
     }
 
-    /** From now on looks for a renewal once a second, on a thread of its own, and runs the task there after each look. */
+    /**
+     * Starts a thread that checks for a renewed certificate once a second, and runs {@code afterLook} after each check.
+     */
     public void watch(Runnable afterLook) {
         Runnable look = () -> {
             try {
                 lookAgain();
                 afterLook.run();
             } catch (RuntimeException | OutOfMemoryError failed) {
-                // Thrown on, it would end all later looks without a word, and the certificate would run out.
+                // An exception would silently cancel all later checks, and the certificate would eventually expire.
                 LOG.warn("cannot look for a renewed certificate: {}", failed.toString());
             }
         };
@@ -71,7 +74,10 @@ public final class ServerTls implements AutoCloseable {
         return new InUse(pair.chain(), context);
     }
 
-    /** Takes up a changed pair when it has rested from one look to the next: one that is being written is only half there. */
+    /**
+     * Reloads changed files once they have stayed the same for two checks in a row, so that half-written files are not
+     * loaded.
+     */
     void lookAgain() {
         List<?> now = files.changeTimes();
         if (!now.equals(seen)) {
@@ -92,12 +98,15 @@ public final class ServerTls implements AutoCloseable {
         }
     }
 
-    /** What a new connection is shown, the server's own certificate first; not what the files hold, if those cannot be used. */
+    /**
+     * Returns the chain that new connections get, with the server's own certificate first. It differs from the files if
+     * those are unusable.
+     */
     public List<X509Certificate> chain() {
         return inUse.chain();
     }
 
-    /** Makes the channel speak TLS below all that it has. The caller limits the handshake's time. */
+    /** Adds TLS at the front of the channel's pipeline. The caller must enforce a handshake timeout. */
     public void secure(Channel channel) {
         SslHandler handler = inUse.context().newHandler(channel.alloc());
         handler.setHandshakeTimeoutMillis(0);

@@ -6,7 +6,9 @@ import io.netty.channel.ChannelPromise;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandler;
 
-/** Ends a TLS connection in the ways that clients recover from. Stands right above its TLS handler; used on its event loop. */
+/**
+ * Closes TLS connections in ways that clients can recover from. It directly follows the TLS handler in the pipeline.
+ */
 final class TlsClosing extends ChannelDuplexHandler {
     private final SslHandler tls;
 
@@ -14,7 +16,10 @@ final class TlsClosing extends ChannelDuplexHandler {
         this.tls = tls;
     }
 
-    /** TLS 1.3 leaves a connection half open after the peer's close_notify, and Python's asyncio waits 30 s for ours. */
+    /**
+     * Closes the connection after the peer's close_notify. TLS 1.3 would leave it half open, and Python's asyncio waits
+     * 30 s for the server's close_notify.
+     */
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof SslCloseCompletionEvent closed && closed.isSuccess()) {
@@ -23,7 +28,10 @@ final class TlsClosing extends ChannelDuplexHandler {
         context.fireUserEventTriggered(event);
     }
 
-    /** An unfinished handshake is closed below TLS, which would send an alert: clients take that for a refusal that lasts. */
+    /**
+     * Bypasses the TLS handler if the handshake is unfinished. The handler would send an alert, which clients treat as
+     * a permanent refusal.
+     */
     @Override
     public void close(ChannelHandlerContext context, ChannelPromise promise) {
         ChannelHandlerContext from =

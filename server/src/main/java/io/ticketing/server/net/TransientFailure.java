@@ -4,8 +4,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server cannot start now, but the same settings and data may work at the next attempt: a name does not resolve yet, an address is
- * not assigned yet, or a disk is full. The message is a sentence for people.
+ * Thrown if a server cannot start now but may start later with the same settings and data. For example, a host name
+ * does not resolve yet, an address is not assigned yet, or a disk is full. The message is written for the user.
  */
 public final class TransientFailure extends IOException {
     private static final long serialVersionUID = 1L;

@@ -1,4 +1,4 @@
-/** How the server reaches the network: the transport that this machine does best, binding, and what a failure means. */
+/** Listening ports, TLS, and error messages for addresses that cannot be bound. */
 @NullMarked
 package io.ticketing.server.net;
 

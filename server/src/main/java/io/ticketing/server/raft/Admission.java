@@ -5,11 +5,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * When a node that started without data may follow, and when it may vote. It cannot know whether it is new, or has lost votes and
- * entries that others rely on. Source: {@code docs/adr/0015-a-node-without-data-does-not-vote.md}. Pure; used by one thread.
+ * Decides when a node that started without data may follow a leader, and when it may vote. Such a node cannot know
+ * whether it is new, or has lost votes and log entries that other nodes rely on. See
+ * {@code docs/adr/0015-a-node-without-data-does-not-vote.md}. This class does no I/O and is not thread-safe.
  */
 final class Admission {
-    /** No leader's term is so high. */
+    /** A term above that of any leader, which means that the node follows no leader yet. */
     static final long FOLLOWS_NOBODY = Long.MAX_VALUE;
 
     private final int slot;
@@ -18,7 +19,12 @@ final class Admission {
     private boolean anyHasData;
     private Optional<SurveyedNode> leader = Optional.empty();
 
-    /** @param slots of all nodes that are configured */
+    /**
+     * Creates the policy for the node in {@code slot}.
+     *
+     * @param slots the slots of all configured nodes
+     * @param mayFound whether the node may bootstrap a new cluster once it has seen that every other node is empty
+     */
     Admission(int slot, Set<Integer> slots, boolean mayFound) {
         this.slot = slot;
         this.mayFound = mayFound;
@@ -26,7 +32,7 @@ final class Admission {
         notSeenEmpty.remove(slot);
     }
 
-    /** What the other nodes said. */
+    /** Updates the policy with the status that the other nodes reported. */
     void heard(Survey others) {
         for (SurveyedNode node : others.nodes()) {
             if (node.hasData()) {
@@ -41,25 +47,36 @@ final class Admission {
                 .ifPresent(found -> leader = Optional.of(found));
     }
 
-    /** Of every majority that this node may have been part of, another node has answered, and knows of no later leader. */
+    /**
+     * Returns whether enough voters answered to prove that the leader is current. Every majority that this node may
+     * have belonged to must include another node that answered, and none of those knows of a later term.
+     */
     private static boolean isConfirmed(SurveyedNode leader, Survey others) {
         int members = leader.members().size();
         return others.votersAmong(leader.members().keySet()) > members - Peers.majorityOf(members);
     }
 
-    /** With this node's help a leader of an earlier term, deposed without knowing it, could have a majority again. */
+    /**
+     * Returns the lowest term whose leader this node may follow. A leader of an earlier term may have been deposed
+     * without knowing it, and could regain a majority with this node's help.
+     */
     long lowestTermToFollow() {
         return leader.map(SurveyedNode::term).orElse(FOLLOWS_NOBODY);
     }
 
-    /** @param commitIndex of this node's own log, -1 if that is empty */
+    /**
+     * Returns whether the node may vote, because all nodes are empty or because it has caught up with a confirmed
+     * leader.
+     *
+     * @param commitIndex the commit index of this node's log, or -1 if the log is empty
+     */
     boolean mayVote(long commitIndex) {
         boolean founds = mayFound && !anyHasData && notSeenEmpty.isEmpty();
         return founds
                 || leader.filter(known -> commitIndex >= known.lastIndex()).isPresent();
     }
 
-    /** Why it does not vote yet, with the next move. */
+    /** Returns a message that explains why the node does not vote yet and what the operator can do. */
     String waitsFor() {
         if (leader.isPresent() && leader.get().members().containsKey(slot)) {
             return "This node started without data; it votes when it has caught up with the leader.";

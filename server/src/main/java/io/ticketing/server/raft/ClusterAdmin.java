@@ -20,13 +20,14 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
 
 /**
- * Changes who belongs to a cluster and who leads it, from outside, through the nodes' logs. A change is checked before it is asked for,
- * and done when the leader shows it. Every call waits for its result: some seconds, or while a new node catches up. Used by one thread.
+ * An admin client that changes a cluster's membership or leader through the nodes' raft ports. Each change is validated
+ * before it is requested, and is complete when the leader reports it. Every call blocks for a few seconds, or for as
+ * long as a new node needs to catch up. This class is not thread-safe.
  */
 public final class ClusterAdmin implements AutoCloseable {
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    /** Long enough for an election, or for another change to end. */
+    /** This is long enough for an election, or for another membership change to finish. */
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final ClusterConfig cluster;
@@ -42,9 +43,9 @@ public final class ClusterAdmin implements AutoCloseable {
     }
 
     /**
-     * Of this cluster; its slot and data directory do not matter.
+     * Creates a client for the cluster. The configuration's slot and data directory are ignored.
      *
-     * @throws IOException with a sentence for people, if its nodes want TLS and a file for that cannot be used
+     * @throws IOException with a message for the user if the nodes use TLS and one of the TLS files is unusable
      */
     public static ClusterAdmin of(ClusterConfig cluster) throws IOException {
         RefusedPeerLog refusals = new RefusedPeerLog(System::nanoTime);
@@ -59,7 +60,9 @@ public final class ClusterAdmin implements AutoCloseable {
         return new Surveyor(nodes, Peers.groupIdOf(cluster), System::nanoTime);
     }
 
-    /** The members as the nodes that answer have them, by slot; empty when none answers. */
+    /**
+     * Returns the members in slot order, as reported by the nodes that answer. The list is empty if no node answers.
+     */
     public List<Member> list() {
         Survey survey = survey();
         List<Member> members = new ArrayList<>();
@@ -72,17 +75,20 @@ public final class ClusterAdmin implements AutoCloseable {
         return members;
     }
 
-    /** What to say when {@link #list} is empty. */
+    /** Returns the problem to report when {@link #list} is empty. */
     public Problem whyNobodyAnswers() {
         return refusals.latest().map(Problem::verbatim).orElse(Problem.of("members.silent"));
     }
 
-    /** Hands leadership to the node at this slot. */
+    /** Transfers leadership to the node in this slot. */
     public MembershipOutcome transferTo(int slot) {
         return transferTo(slot, () -> {});
     }
 
-    /** The same for who measures it: {@code asking} runs just before each time that the leader is asked. */
+    /**
+     * Transfers leadership, and runs {@code asking} just before each request to the leader so that the caller can time
+     * the transfer.
+     */
     public MembershipOutcome transferTo(int slot, Runnable asking) {
         return change(survey -> MemberChecks.ofTransfer(slot, survey), leader -> leader.slot() == slot, (leader, _) -> {
             asking.run();
@@ -90,7 +96,10 @@ public final class ClusterAdmin implements AutoCloseable {
         });
     }
 
-    /** Takes the node at this slot out for good; it stops by itself. The others must be able to go on without it. */
+    /**
+     * Permanently removes the node in this slot, which then stops by itself. The remaining nodes must still have a
+     * majority.
+     */
     public MembershipOutcome remove(int slot) {
         return change(
                 survey -> MemberChecks.ofRemoval(slot, survey),
@@ -102,7 +111,9 @@ public final class ClusterAdmin implements AutoCloseable {
                                 .toList()));
     }
 
-    /** Takes in a node that runs already, at a slot that is free and with an empty data directory. */
+    /**
+     * Adds a node in a free slot. The node must already be running, and must have started with an empty data directory.
+     */
     public MembershipOutcome add(int slot, HostPort raft) {
         RaftPeer added = Peers.peer(slot, raft);
         return change(
@@ -124,7 +135,10 @@ public final class ClusterAdmin implements AutoCloseable {
         boolean send(RemoteLeader leader, List<RaftPeer> members) throws IOException;
     }
 
-    /** A reply may be lost with the leader; then the next one shows whether it was done, or is asked again. */
+    /**
+     * Validates and requests a change, retrying until the timeout. If the reply is lost with the leader, the next
+     * leader's status shows whether the change was made or must be requested again.
+     */
     private MembershipOutcome change(
             Function<Survey, Optional<Problem>> refusal, Predicate<SurveyedNode> isDone, Request request) {
         long endNanos = System.nanoTime() + TIMEOUT_NANOS;
@@ -152,7 +166,7 @@ public final class ClusterAdmin implements AutoCloseable {
         return new MembershipOutcome.Failed(wasAsked ? Problem.of("members.late") : Problem.of("members.leaderless"));
     }
 
-    /** Empty if it is not known what became of it. */
+    /** Sends the request to the leader. Returns empty if the outcome is unknown. */
     private Optional<MembershipOutcome> ask(SurveyedNode leader, Request request) {
         RemoteLeader remote = new RemoteLeader(peers, Peers.groupIdOf(cluster), Peers.idOf(leader.slot()));
         try {
@@ -160,7 +174,7 @@ public final class ClusterAdmin implements AutoCloseable {
                     ? Optional.of(new MembershipOutcome.Done())
                     : Optional.empty();
         } catch (IOException failure) {
-            // Nodes tell failures by their names, not as objects.
+            // Nodes send exceptions as text, not as serialized objects.
             return OpeningFailure.rootOf(failure).contains(ReconfigurationTimeoutException.class.getName())
                     ? Optional.of(new MembershipOutcome.Failed(Problem.verbatim(
                             "The leader and the new node do not reach each other, so nothing was changed. Check the"
@@ -174,7 +188,7 @@ public final class ClusterAdmin implements AutoCloseable {
         try {
             peers.close();
         } catch (IOException ending) {
-            // Nothing is kept here that could be lost.
+            // This client holds no data that a failed close could lose.
         }
     }
 }

@@ -3,14 +3,14 @@ package io.ticketing.server.raft;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** What a node keeps on its disk is not what it wrote. */
+/** Thrown if a node's data on disk is corrupt or incomplete. */
 final class DamagedData extends IOException {
     private static final long serialVersionUID = 1L;
 
     /**
-     * Damaged here.
+     * Creates the exception for a file.
      *
-     * @param what follows the path in a sentence, without a full stop
+     * @param what the rest of the sentence after the path, without a final period
      */
     DamagedData(Path path, String what) {
         super(path + " " + what);

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A node's data directory, which it has to itself while this is open: the log of two writers would be no log. */
+/** Holds an exclusive lock on a node's data directory, because two writers would corrupt the log. */
 public final class DataDirectory implements AutoCloseable {
     private static final String LOCK = "node.lock";
     private static final String OWNER = "node.txt";
@@ -35,10 +35,10 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Makes the directory if it is not there, locks it, and sees that it is this node's own.
+     * Creates the directory if necessary, locks it, and checks that it belongs to this node.
      *
-     * @throws IOException with a sentence for people: it is in use, another node's, or not to be written. It is a
-     *     {@link TransientFailure} if the disk is full, read-only or not mounted.
+     * @throws IOException with a message for the user if the directory is in use, belongs to another node, or is not
+     *     writable. It is a {@link TransientFailure} if the disk is full, read-only or not mounted.
      */
     public static DataDirectory open(ClusterConfig cluster) throws IOException {
         Path directory = cluster.dataDirectory();
@@ -48,7 +48,8 @@ public final class DataDirectory implements AutoCloseable {
         }
         FileChannel channel = prepare(directory);
         try {
-            // The owner first: a node that is given a running server's directory must not be told to stop that server.
+            // Check the owner first. If this is another running server's directory, the error must not advise stopping
+            // that server.
             checkOwner(directory, ownerOf(cluster));
             lock(channel, directory);
             claim(directory, ownerOf(cluster));
@@ -59,7 +60,7 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Makes the directory and opens its lock file. */
+    /** Creates the directory and opens its lock file. */
     private static FileChannel prepare(Path directory) throws IOException {
         Optional<String> forbidden = whyNotWritable(directory);
         if (forbidden.isPresent()) {
@@ -90,12 +91,12 @@ public final class DataDirectory implements AutoCloseable {
                 + " Otherwise name another with --data-dir.");
     }
 
-    /** What {@link #open} leaves in a directory. */
+    /** Returns the files that {@link #open} creates in a directory. */
     static List<Path> ownFilesIn(Path directory) {
         return List.of(directory.resolve(LOCK), directory.resolve(OWNER));
     }
 
-    /** Why {@link #open} would fail, or empty. Makes nothing, and lets go at once of what it locks. */
+    /** Returns the reason why {@link #open} would fail, if any. It creates nothing, and holds the lock only briefly. */
     public static Optional<String> problemOf(ClusterConfig cluster) {
         Path directory = cluster.dataDirectory();
         Optional<String> problem = whyRenamed(cluster).or(() -> whyNotWritable(directory));
@@ -113,8 +114,9 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * A directory that is named after the node's address is a new one when that changes, and nodes that all start empty found a cluster
-     * that grants the held keys again. This finds the one of before, but no copy that has the present name in its own.
+     * Finds this node's data directory from before a change of address. The default directory is named after the
+     * address, so a new address means an empty directory. If all nodes start empty, they bootstrap a new cluster that
+     * grants held keys again. Directories whose names contain the current name are treated as backups and ignored.
      */
     private static Optional<Path> formerOf(ClusterConfig cluster) {
         Path directory = cluster.dataDirectory().toAbsolutePath();
@@ -135,7 +137,10 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** The same path is the data directory itself after {@code --data-dir}, and the folder above it in the environment. */
+    /**
+     * Finds a single server's data one level above or below its directory. A path in {@code --data-dir} is the data
+     * directory itself, but the same path in the environment is the parent of the data directory.
+     */
     private static Optional<Path> formerOfSingleServer(ClusterConfig server) {
         Path directory = server.dataDirectory().toAbsolutePath();
         Path former = directory.endsWith(ClusterConfig.DIRECTORY_OF_SINGLE_SERVER)
@@ -220,7 +225,7 @@ public final class DataDirectory implements AutoCloseable {
         checkOwner(directory, owner);
     }
 
-    /** An empty file is one whose words were lost with the power. */
+    /** Returns whether the owner file is missing or empty. A power failure can leave it empty. */
     private static boolean isUnclaimed(Path file) throws IOException {
         return !Files.exists(file) || Files.size(file) == 0;
     }

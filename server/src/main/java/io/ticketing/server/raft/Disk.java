@@ -13,17 +13,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How a node's disk does, and the room that is kept in reserve on it, so that the cluster can still elect and grant for a while when
- * something else has filled it. {@link #measure} is called by one thread, all else by any.
+ * Monitors a node's disk and keeps a reserve file on it. If something else fills the disk, the reserve is deleted so
+ * that the cluster can still elect leaders and grant locks for a while. Only one thread calls {@link #measure}; the
+ * other methods are thread-safe.
  */
 final class Disk {
-    /** With less than this free the operator is warned. */
+    /** The operator is warned when less than this is free. */
     static final long LOW_BYTES = 64L << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(Disk.class);
     private static final int RESERVE_BYTES = 4 << 20;
 
-    /** A new leader needs half of it for its first file of the log. */
+    /**
+     * The reserve is released when less than this is free. A new leader needs half of this for its first log segment.
+     */
     private static final long NEEDED_BYTES = 1L << 20;
 
     private static final byte[] BLOCK = new byte[4_096];
@@ -35,7 +38,11 @@ final class Disk {
     private volatile long freeBytes;
     private volatile Optional<String> failure = Optional.empty();
 
-    /** @param usableBytes asks the system how much is free */
+    /**
+     * Creates a monitor.
+     *
+     * @param usableBytes returns the free space on the disk
+     */
     Disk(NodeFiles files, LongSupplier usableBytes, LongSupplier nanoTime) {
         this.files = files;
         this.usableBytes = usableBytes;
@@ -43,7 +50,7 @@ final class Disk {
         this.freeBytes = usableBytes.getAsLong();
     }
 
-    /** Flushes a block of its own, so that the time is known of a quiet node too. */
+    /** Maintains the reserve and flushes a test block, so that the flush latency is known even on an idle node. */
     void measure() {
         try {
             adjustReserve();
@@ -70,7 +77,7 @@ final class Disk {
         if (freeBytes < NEEDED_BYTES) {
             useReserve();
         } else if (freeBytes > 2L * RESERVE_BYTES && !Files.exists(files.reserve())) {
-            // Zeros would take no room on a disk that compresses.
+            // Use random bytes, because zeros would take no space on a compressing file system.
             byte[] filling = new byte[RESERVE_BYTES];
             new SplittableRandom(0).nextBytes(filling);
             WholeFile.write(files.reserve(), out -> out.write(filling));
@@ -83,7 +90,11 @@ final class Disk {
         }
     }
 
-    /** @throws IOException if no new file can be written just now: for lack of room, or of file handles */
+    /**
+     * Checks that a new file can be written.
+     *
+     * @throws IOException if it cannot, for lack of disk space or file descriptors
+     */
     synchronized void checkRoom() throws IOException {
         if (usableBytes.getAsLong() < NEEDED_BYTES) {
             useReserve();

@@ -3,10 +3,10 @@ package io.ticketing.server.raft;
 import java.util.Optional;
 
 /**
- * How a node's disk does.
+ * The state of a node's disk.
  *
- * @param flushNanos of the last flush, or of the one under way if that has taken longer already
- * @param isSlow whether flushes have been slow for some seconds
- * @param failure what the system said, if the last flush failed
+ * @param flushNanos the duration of the last flush, or of the running flush if that has already taken longer
+ * @param isSlow whether flushes have been slow for a few seconds
+ * @param failure the system's error message if the last flush failed
  */
 public record DiskState(long flushNanos, boolean isSlow, long freeBytes, Optional<String> failure) {}

@@ -13,14 +13,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Elects a successor without waiting for the election time-out when the leader's process has ended. A leader that is only slow,
- * paused or cut off keeps its port open or says nothing, and has its time-out as before. Such an election skips Raft's pre-vote, so
- * a majority must have found the port closed: no single node deposes a leader that the others still reach. Thread-safe.
+ * Starts an election without waiting for the election timeout when the leader's process has exited, which a closed raft
+ * port reveals. A leader that is merely slow, paused or partitioned does not refuse connections, and gets the normal
+ * timeout.
+ *
+ * <p>This election skips Raft's pre-vote, so a majority must have found the port closed. That way, one node cannot
+ * depose a leader that the others still reach. This class is thread-safe.
  */
 final class EarlyElection {
     private static final Logger LOG = LoggerFactory.getLogger(EarlyElection.class);
 
-    /** Between two looks at whether the others have found the same; it doubles each time. */
+    /** The first pause between checks whether the other nodes have also found the port closed. It doubles each time. */
     private static final long FIRST_PAUSE_MILLIS = 5;
 
     private static final long LONGEST_PAUSE_MILLIS = 80;
@@ -40,7 +43,10 @@ final class EarlyElection {
         this.participation = participation;
     }
 
-    /** There is reason to doubt the leader. The first caller is kept until no doubt is left; the others return at once. */
+    /**
+     * Checks whether the leader has exited. The first caller blocks and also handles any calls that arrive meanwhile;
+     * those callers return immediately.
+     */
     void consider() {
         if (doubts.getAndIncrement() > 0) {
             return;
@@ -56,7 +62,10 @@ final class EarlyElection {
         }
     }
 
-    /** Until this node stands, another one does, the leader is heard after all, or the election time-out has passed. */
+    /**
+     * Polls the other nodes until this node or another one starts an election, the leader is heard from again, or the
+     * election timeout passes.
+     */
     private void succeedIfEnded(int leader, long term) throws IOException, InterruptedException {
         long heard = participation.messages();
         long pauseMillis = FIRST_PAUSE_MILLIS;
@@ -68,7 +77,7 @@ final class EarlyElection {
                     .toList();
             Survey survey = surveyor.askWithin(others, LONGEST_PAUSE_MILLIS);
             TermIndex last = status.lastEntry();
-            // One that has not found it yet may be about to, and stand as well.
+            // A node that has not noticed the closed port yet may be about to, and could then become a candidate too.
             boolean hasWaitedEnough = pauseMillis == LONGEST_PAUSE_MILLIS
                     || survey.nodes().stream().allMatch(node -> node.report().leaderHasEnded());
             if (hasWaitedEnough
@@ -91,7 +100,10 @@ final class EarlyElection {
                 && status.term() == term;
     }
 
-    /** As if the leader had handed over, which Ratis refuses once the term is not that of the last entry any more. */
+    /**
+     * Starts an election by simulating a leadership transfer from the old leader. Ratis rejects the request if the
+     * current term is no longer the term of the last entry.
+     */
     private void stand(int leader, long term, TermIndex last) throws IOException {
         participation.beforeVoting(term);
         LOG.info("the process of the leader at slot {} has ended; this node stands for election", leader);

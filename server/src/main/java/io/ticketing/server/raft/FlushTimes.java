@@ -3,10 +3,11 @@ package io.ticketing.server.raft;
 import java.util.OptionalLong;
 
 /**
- * How long a disk's flushes take. One slow flush is a hiccup; a disk is slow when none has been quick for some seconds. Immutable.
+ * Tracks a disk's flush latency. One slow flush is tolerated; the disk counts as slow when no flush has been fast for a
+ * few seconds. Immutable.
  *
- * @param begunNanos of the flush under way
- * @param slowSinceNanos when the first flush after the last quick one began
+ * @param begunNanos when the running flush started, if there is one
+ * @param slowSinceNanos when the first flush after the last fast one started
  */
 record FlushTimes(long lastNanos, OptionalLong begunNanos, OptionalLong slowSinceNanos) {
     static final FlushTimes NONE = new FlushTimes(0, OptionalLong.empty(), OptionalLong.empty());

@@ -3,8 +3,9 @@ package io.ticketing.server.raft;
 import java.time.Duration;
 
 /**
- * Tells a cluster's generations apart. Each one that an operator begins has a range of terms of its own; so every message says
- * by its term which generation it belongs to, also one of a release that knows nothing of this.
+ * Maps Raft terms to cluster generations. A generation starts when an operator founds or recovers a cluster, and it has
+ * its own range of terms. So the term in any message identifies its generation, even if the sender is an older release
+ * that knows nothing about generations.
  */
 final class Generations {
     private static final long TERMS = 100_000_000L;
@@ -15,7 +16,10 @@ final class Generations {
         return term / TERMS;
     }
 
-    /** By the minute too: the data at hand may be empty or old, and not know of the last generation. */
+    /**
+     * Returns the first term of a new generation. The generation number is at least the number of minutes since the
+     * start of 2026, because the local data may be empty or too old to know the latest generation.
+     */
     static long firstTermAfter(long term, Duration since2026) {
         return Math.max(of(term) + 1, since2026.toMinutes()) * TERMS;
     }

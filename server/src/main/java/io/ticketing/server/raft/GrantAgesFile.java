@@ -16,8 +16,8 @@ import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 
 /**
- * Keeps the ages of grants over a restart: a version, the machine's uptime, the ages, a checksum. A file that is old, missing or
- * damaged makes leases end later, never earlier.
+ * Stores the ages of grants, so that leases do not start over after a restart. The file contains a version, the
+ * machine's uptime, the ages and a checksum. A stale, missing or damaged file makes leases expire later, never earlier.
  */
 record GrantAgesFile(Path path, LongSupplier nanoTime, Supplier<Uptime> uptime) {
     private static final int VERSION = 1;

@@ -1,10 +1,10 @@
 package io.ticketing.server.raft;
 
 /**
- * Something that is wrong with a node or its cluster.
+ * A problem with a node or its cluster.
  *
- * @param subject the same for as long as it lasts, while figures in the sentence change
- * @param isUnready whether this node is of no use to clients because of it
- * @param sentence for people, with the next move
+ * @param subject identifies the problem for as long as it lasts, while the numbers in the message may change
+ * @param isUnready whether the problem makes this node unusable for clients
+ * @param sentence a message for the operator that includes what to do
  */
 public record HealthProblem(String subject, boolean isUnready, String sentence) {}

@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes findings to the log: when one has lasted for some seconds, which those of a start or an election do not, again every ten
- * minutes, and when it is over. Used by one thread.
+ * Logs each health problem after it has lasted a few seconds, again every ten minutes, and when it ends. The delay
+ * hides the brief problems of a normal start or election. This class is not thread-safe.
  */
 final class HealthProblemLog {
     private static final Logger LOG = LoggerFactory.getLogger(HealthProblemLog.class);

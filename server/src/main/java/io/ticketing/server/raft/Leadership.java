@@ -1,8 +1,8 @@
 package io.ticketing.server.raft;
 
 /**
- * What a node knows of who leads: whether its own log takes entries from here, and who leads otherwise. Written and told
- * by one thread at a time, so that the node hears each change once and in its order.
+ * Tracks who the leader is and whether this node's log accepts proposals, and reports changes to {@link RaftEvents}.
+ * The methods are synchronized so that each change is reported once and in order.
  */
 final class Leadership {
     private static final int NONE = -1;
@@ -17,7 +17,7 @@ final class Leadership {
         this.ownSlot = ownSlot;
     }
 
-    /** The log takes entries from here, or does not. */
+    /** Records whether this node is a leader that is ready to accept proposals. */
     synchronized void ready(boolean now) {
         if (now == ready) {
             return;
@@ -32,7 +32,7 @@ final class Leadership {
         }
     }
 
-    /** This node was elected, another one leads, or none. */
+    /** Records the leader's slot, which is this node's own after it wins an election, or -1 if no leader is known. */
     synchronized void leaderIs(int slot) {
         if (ready || slot == leaderSlot) {
             return;

@@ -30,7 +30,10 @@ import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
-/** Applies committed entries to the replica and tells the node about them. Driven by Ratis' threads. */
+/**
+ * The Ratis state machine. It applies committed entries to the replica and reports them to {@link RaftEvents}. Ratis
+ * calls it on its own threads.
+ */
 final class LockStateMachine extends BaseStateMachine {
     private static final CompletableFuture<Message> DONE = CompletableFuture.completedFuture(Message.EMPTY);
     private static final long SNAPSHOT_TIMEOUT_MILLIS = 10_000;
@@ -75,7 +78,7 @@ final class LockStateMachine extends BaseStateMachine {
         setLastAppliedTermIndex(snapshot.at());
     }
 
-    /** Before the leader's snapshot replaces the directory of ours. */
+    /** Prepares for a snapshot from the leader. Ratis calls this before it replaces the local snapshot directory. */
     @Override
     public void pause() {
         try {
@@ -106,7 +109,8 @@ final class LockStateMachine extends BaseStateMachine {
         events.applied(entry, proto.getIndex(), counted);
         schedule.applied(proto.getSerializedSize());
         if (schedule.isDue(snapshots.latestBytes()) && !snapshots.isWriting()) {
-            // Asking waits for Ratis' monitor, under which pause() waits for the writer.
+            // Use a separate thread: the request needs Ratis' monitor, and pause() holds that monitor while it waits
+            // for the snapshot writer.
             var _ = beginSnapshot().whenCompleteAsync((_, _) -> askForSnapshot(), OWN_THREAD);
         }
         return DONE;
@@ -117,7 +121,10 @@ final class LockStateMachine extends BaseStateMachine {
         return snapshots.begin(getLastAppliedTermIndex(), replica::copy);
     }
 
-    /** Ratis shortens its log only after a snapshot that it has taken itself: this makes it call {@link #takeSnapshot}. */
+    /**
+     * Makes Ratis call {@link #takeSnapshot}, because Ratis purges its log only after a snapshot that it has triggered
+     * itself.
+     */
     private void askForSnapshot() {
         SnapshotManagementRequest request = SnapshotManagementRequest.newCreate(
                 ClientId.randomId(), getId(), getGroupId(), CallId.getAndIncrement(), SNAPSHOT_TIMEOUT_MILLIS, 1);
@@ -126,7 +133,10 @@ final class LockStateMachine extends BaseStateMachine {
                 .exceptionally(refused -> null);
     }
 
-    /** What cannot be read must not be passed over: Ratis stops a server whose apply throws. */
+    /**
+     * Decodes an entry, or fails the node. An unreadable entry must not be skipped, and Ratis stops a server whose
+     * apply throws.
+     */
     private LogEntry decoded(LogEntryProto proto) {
         try {
             return EntryCodec.decode(
@@ -155,7 +165,10 @@ final class LockStateMachine extends BaseStateMachine {
                 .build());
     }
 
-    /** Names the newest that is written by now. Only a node that stops waits here, for one of all that it has. */
+    /**
+     * Returns the index of the newest completed snapshot. Only a stopping node blocks here, to write a snapshot of its
+     * final state.
+     */
     @Override
     public long takeSnapshot() {
         if (getServer().join().getLifeCycleState().isClosingOrClosed()) {

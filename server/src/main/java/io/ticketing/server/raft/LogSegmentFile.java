@@ -18,18 +18,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A file of the log on the disk. Ratis passes over the rest of a file when an entry's length is damaged, and stops at a last entry
- * that was half written where the file was laid out ahead; so this node looks at its files first.
+ * A segment file of the Raft log, which the node validates before Ratis opens it. Ratis silently skips the rest of a
+ * segment if an entry's length is corrupt, and fails on a half-written last entry in a preallocated file.
  *
- * @param first the index of its first entry
- * @param last the index of its last one, or empty if entries were still added to it
+ * @param first the index of the first entry
+ * @param last the index of the last entry, or empty if the segment is still open
  */
 record LogSegmentFile(Path path, long first, OptionalLong last) {
     private static final Logger LOG = LoggerFactory.getLogger(LogSegmentFile.class);
     private static final Pattern CLOSED = Pattern.compile("log_(\\d+)-(\\d+)");
     private static final Pattern OPEN = Pattern.compile("log_inprogress_(\\d+)");
 
-    /** By its name; empty if it is another kind of file. */
+    /** Parses the file name. Returns empty if the file is not a log segment. */
     static Optional<LogSegmentFile> of(Path path) {
         String name = String.valueOf(path.getFileName());
         Matcher closed = CLOSED.matcher(name);
@@ -44,11 +44,11 @@ record LogSegmentFile(Path path, long first, OptionalLong last) {
     }
 
     /**
-     * Reads all of it, and cuts a last entry that was never written to its end. Such a one was not answered for: an entry counts
-     * once it is on the disk.
+     * Validates the whole file and truncates a torn last entry. That is safe because an entry is acknowledged only
+     * after it is completely on disk.
      *
-     * @return the index of the last entry; one less than the first if there is none
-     * @throws DamagedData if an entry is not what was written
+     * @return the index of the last entry, or {@code first - 1} if there is none
+     * @throws DamagedData if an entry is corrupt
      */
     long check() throws IOException {
         byte[] bytes = Files.readAllBytes(path);
@@ -62,14 +62,17 @@ record LogSegmentFile(Path path, long first, OptionalLong last) {
         return lastIndex;
     }
 
-    /** After a kill the last entry may be only in the system's cache, while Ratis takes all that it can read for flushed. */
+    /**
+     * Flushes the segment. After a kill the last entry may be only in the page cache, but Ratis assumes that everything
+     * it can read is on disk.
+     */
     private void flush() throws IOException {
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
             channel.force(true);
         }
     }
 
-    /** Its entries, once it has passed {@link #check}. */
+    /** Returns the segment's entries. {@link #check} must have succeeded first. */
     List<LogEntryProto> entries() throws IOException {
         byte[] bytes = Files.readAllBytes(path);
         SegmentEntries frames = new SegmentEntries(bytes);
@@ -80,7 +83,7 @@ record LogSegmentFile(Path path, long first, OptionalLong last) {
         return entries;
     }
 
-    /** The header of a file that was just begun may not be there either. */
+    /** Accepts a new segment whose header was not completely written, provided that nothing follows the header. */
     private long empty(SegmentEntries frames, int begun) throws DamagedData {
         if (!frames.isUnwrittenFrom(begun)) {
             throw new DamagedData(path, "is damaged: it does not begin as a file of the log does");

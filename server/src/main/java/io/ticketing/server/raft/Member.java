@@ -4,10 +4,10 @@ import io.ticketing.server.raft.RaftStatus.Role;
 import java.util.Optional;
 
 /**
- * A node as a cluster has it.
+ * A member of a cluster.
  *
- * @param raft where its log listens
- * @param role empty if it did not answer
- * @param votes whether it answered and has a say, which one that started without data has not at first
+ * @param raft the member's raft address
+ * @param role its Raft role, or empty if it did not answer
+ * @param votes whether it answered and may vote; a node that started without data may not vote at first
  */
 public record Member(int slot, String raft, Optional<Role> role, boolean votes) {}

@@ -16,8 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Every address that the log has had for each slot, kept beyond its snapshots. At one that the log has given up stands a machine that was
- * replaced: if it comes back, and settings still name it, it must not be taken for its successor. Thread-safe.
+ * Remembers every address that the log has ever had for each slot, even after the log is compacted. An address that the
+ * log no longer has belongs to a machine that was replaced. If that machine comes back while the settings still name
+ * it, it must not be mistaken for its replacement. This class is thread-safe.
  */
 final class MemberAddresses {
     private static final Logger LOG = LoggerFactory.getLogger(MemberAddresses.class);
@@ -29,13 +30,16 @@ final class MemberAddresses {
     MemberAddresses(Path file) throws IOException {
         this.file = file;
         if (Files.exists(file)) {
-            // A damaged line is no reason not to start: the log names the present addresses again.
+            // A damaged line must not prevent the start, because the log supplies the current addresses again.
             new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().forEach(lines::add);
         }
         this.written = lines.size();
     }
 
-    /** The log has had these members. What cannot be written now is tried again with the next leader's. */
+    /**
+     * Records the members of a configuration entry. A failed write is retried with the next configuration entry, which
+     * each new leader appends.
+     */
     synchronized void add(List<RaftPeerProto> members) {
         members.forEach(member -> lines.add(member.getId().toStringUtf8() + " " + member.getAddress()));
         try {

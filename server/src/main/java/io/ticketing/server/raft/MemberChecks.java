@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Why a change of members or of the leader is refused before it is begun. Pure. */
+/**
+ * Validates a membership change or a leadership transfer before it is requested. Each method returns the reason to
+ * refuse, if any.
+ */
 final class MemberChecks {
     private static final int HIGHEST_SLOT = 4;
 
@@ -38,7 +41,11 @@ final class MemberChecks {
         return Optional.of(Problem.of("members.unknown", slot, cluster.members().keySet()));
     }
 
-    /** @param there who answers at the address */
+    /**
+     * Validates adding a node.
+     *
+     * @param there the node that answers at the address, if any
+     */
     static Optional<Problem> ofAddition(int slot, HostPort address, Optional<SurveyedNode> there, Survey cluster) {
         if (slot < 0 || slot > HIGHEST_SLOT) {
             return Optional.of(Problem.of("members.range", HIGHEST_SLOT, slot));

@@ -2,15 +2,15 @@ package io.ticketing.server.raft;
 
 import io.ticketing.problem.Problem;
 
-/** What became of a change. */
+/** The result of a membership change or a leadership transfer. */
 public sealed interface MembershipOutcome {
-    /** It is done: a majority has it. */
+    /** The change succeeded, and a majority has it. */
     record Done() implements MembershipOutcome {}
 
     /**
-     * It is not done, or nobody knows.
+     * The change failed, or its outcome is unknown.
      *
-     * @param problem what happened, and the next move
+     * @param problem what happened and what to do
      */
     record Failed(Problem problem) implements MembershipOutcome {}
 }

@@ -9,7 +9,10 @@ import java.util.regex.Pattern;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
-/** What Ratis keeps beside the log: the term and the vote in it, and who belongs to the cluster. */
+/**
+ * The two metadata files that Ratis keeps next to the log: the current term with the vote, and the cluster's
+ * configuration.
+ */
 final class Metadata {
     private static final Pattern TERM = Pattern.compile("^term=\\d+$", Pattern.MULTILINE);
     private static final Pattern VOTE = Pattern.compile("^votedFor=", Pattern.MULTILINE);
@@ -17,18 +20,26 @@ final class Metadata {
     private final Path votes;
     private final Path members;
 
-    /** @param current where the files of the log are */
+    /**
+     * Locates the files.
+     *
+     * @param current the directory that contains the log segments
+     */
     Metadata(Path current) {
         this.votes = current.resolve("raft-meta");
         this.members = current.resolve("raft-meta.conf");
     }
 
-    /** Whether this node was there before. */
+    /** Returns whether the term file exists, which means that the node has been started before. */
     boolean isThere() {
         return Files.exists(votes);
     }
 
-    /** @throws DamagedData if this node cannot know whom it voted for, or who its peers are */
+    /**
+     * Validates both files.
+     *
+     * @throws DamagedData if the node cannot determine its vote or the cluster's members
+     */
     void check() throws IOException {
         if (!isThere()) {
             throw new DamagedData(votes, "is missing, which tells whom this node voted for");
@@ -46,27 +57,30 @@ final class Metadata {
         return TERM.matcher(text).find() && VOTE.matcher(text).find();
     }
 
-    /** Whether the file of the vote is there and tells none, as after a write to a full disk. */
+    /** Returns whether the term file exists but lacks the term or the vote, as happens after a write to a full disk. */
     boolean hasLostVote() throws IOException {
         return isThere() && !tellsVote();
     }
 
-    /** The same of the file of the members. */
+    /** Returns whether the configuration file exists but contains no configuration. */
     boolean hasLostMembers() throws IOException {
         return Files.exists(members) && !tellsMembers(Files.readAllBytes(members));
     }
 
-    /** From now on the node is in this term, and has no vote left in it. */
+    /** Sets the current term, and marks the node's vote in that term as already used. */
     void writeTerm(long term) throws IOException {
         WholeFile.write(votes, "term=" + term + "\nvotedFor=nobody\n");
     }
 
-    /** Sees to it that the file of the members has this entry of the log. */
+    /** Writes this log entry to the configuration file. */
     void writeMembers(LogEntryProto configuration) throws IOException {
         WholeFile.write(members, configuration::writeTo);
     }
 
-    /** For when the log tells them; Ratis writes the file again as it applies that. */
+    /**
+     * Deletes the configuration file. The log must contain a configuration entry, from which Ratis then rewrites the
+     * file.
+     */
     void deleteMembers() throws IOException {
         Files.delete(members);
     }

@@ -29,9 +29,11 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 
 /**
- * Begins a new generation of a cluster on the disk of one node, which is stopped, and which is then the only member. Nodes with data of the
- * generation before can never take part in it. Has the data directory to itself until it is closed, and changes no data before
- * {@link #write}. Used by one thread; instants are those of {@link System#nanoTime()}.
+ * Starts a new generation of a cluster by rewriting the data of one stopped node, which becomes the only member. Nodes
+ * with data from an earlier generation can never take part in the new one.
+ *
+ * <p>An instance locks the data directory until it is closed, and changes no data before {@link #write}. It is not
+ * thread-safe. Times are from {@link System#nanoTime()}.
  */
 public final class NewGeneration implements AutoCloseable {
     private static final String ROOT = "root";
@@ -40,7 +42,7 @@ public final class NewGeneration implements AutoCloseable {
     private final ClusterConfig cluster;
     private final DataDirectory directory;
     private final Replica replica = new Replica();
-    /** The data directory, or the folder that it is made in. */
+    /** The data directory, or its nearest ancestor that already existed. Its owner should own all new files. */
     private final Path ownersFolder;
 
     private List<Integer> unheard = List.of();
@@ -53,18 +55,19 @@ public final class NewGeneration implements AutoCloseable {
     }
 
     /**
-     * From nothing.
+     * Prepares to bootstrap a cluster without any data.
      *
-     * @throws IOException with a sentence for people: the node runs, or it or a node that answers has data
+     * @throws IOException with a message for the user if the node is running, or if it or any reachable node has data
      */
     public static NewGeneration founding(ClusterConfig cluster) throws IOException {
         return open(cluster, false);
     }
 
     /**
-     * From what this node has.
+     * Prepares to recover a cluster from this node's data.
      *
-     * @throws IOException with a sentence for people: the node runs, its data are missing or damaged, or a node that answers has data
+     * @throws IOException with a message for the user if the node is running, its data is missing or damaged, or
+     *     another reachable node has data
      */
     public static NewGeneration recovering(ClusterConfig cluster) throws IOException {
         return open(cluster, true);
@@ -110,7 +113,9 @@ public final class NewGeneration implements AutoCloseable {
         return new GrantAgesFile(files.grantAges(), System::nanoTime, Uptime::now);
     }
 
-    /** Nodes that run with data could go on granting beside the new generation. */
+    /**
+     * Fails if another node is running with data, because it could keep granting locks alongside the new generation.
+     */
     private void checkOthers() throws IOException {
         try (ClusterAdmin admin = ClusterAdmin.of(cluster)) {
             Survey others = admin.survey();
@@ -151,29 +156,34 @@ public final class NewGeneration implements AutoCloseable {
     }
 
     /**
-     * The slots where something takes connections and did not answer: a node that is paused or wants other TLS, or only a proxy.
-     * The new generation would end such a node for good.
+     * Returns the slots whose address accepts connections but did not answer. That may be a paused node, a node with
+     * other TLS settings, or just a proxy. The new generation would permanently exclude such a node.
      */
     public List<Integer> unheard() {
         return unheard;
     }
 
-    /** What this node's data tell: nothing for a founding. */
+    /** Returns the state recovered from this node's data, which is empty when bootstrapping. */
     public Replica.Copy known() {
         return replica.copy();
     }
 
-    /** Of the last entry in this node's data. The node with the highest, and then the highest index, knows most. */
+    /**
+     * Returns the term of this node's last entry. The most up-to-date node has the highest term and then the highest
+     * index.
+     */
     public long lastTerm() {
         return term;
     }
 
     /**
-     * Writes the new generation; an interruption leaves the old data whole, in their place or beside it.
+     * Writes the new generation. If this is interrupted, the old data remains complete, either in place or in a backup
+     * directory.
      *
-     * @param holders who holds keys at its beginning, no two the same key
-     * @param aboveToken unsigned; its tokens lie above this, the holders' and all that this node knows of
-     * @return where the data of before are kept, if there were any
+     * @param holders the initial holders, no two of which have the same key
+     * @param aboveToken an unsigned token; new tokens are above it, above the holders' tokens and above all that this
+     *     node knows
+     * @return the directory to which the old data was moved, if there was any
      */
     public Optional<Path> write(List<InitialHolder> holders, long aboveToken) throws IOException {
         long highestToken = Stream.concat(
@@ -216,7 +226,10 @@ public final class NewGeneration implements AutoCloseable {
         grantAgesIn(files).write(GrantTimes.of(state.holders(), System.nanoTime()));
     }
 
-    /** An operator does this as root, and the node runs as a user of its own. */
+    /**
+     * Gives the files to the directory's owner. Operators often run this command as root, while the node runs as its
+     * own user.
+     */
     private void giveToOwner(List<Path> files) throws IOException {
         if (!ROOT.equals(System.getProperty("user.name"))) {
             return;

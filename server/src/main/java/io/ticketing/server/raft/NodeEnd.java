@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Ends a node that cannot or must not go on, and says why. Thread-safe. */
+/** Stops a node that cannot or must not continue, and reports the reason. This class is thread-safe. */
 final class NodeEnd {
     static final String AFTER_FAILURE = " See that its disk has room and is sound, and that it has memory and file"
             + " handles, then start it again.";
@@ -23,7 +23,7 @@ final class NodeEnd {
         this.broken = broken;
     }
 
-    /** Until it is started again. */
+    /** Stops the node after a failure. It may be started again. */
     void failed(String sentence) {
         broken.accept(sentence);
     }
@@ -34,7 +34,7 @@ final class NodeEnd {
                 + AFTER_FAILURE);
     }
 
-    /** For threads that the node cannot do without. */
+    /** Returns a thread group for essential threads. An uncaught exception in any of them stops the node. */
     ThreadGroup threads() {
         return new ThreadGroup("ticketing-raft") {
             @Override
@@ -44,7 +44,10 @@ final class NodeEnd {
         };
     }
 
-    /** For good: a service manager that starts it again is refused with the same words. */
+    /**
+     * Stops the node permanently. The message is saved, so that a restart by a service manager fails with the same
+     * message.
+     */
     synchronized void removed(String sentence) {
         try {
             if (Files.notExists(files.removed())) {
@@ -56,7 +59,11 @@ final class NodeEnd {
         broken.accept(sentence);
     }
 
-    /** @throws IOException with the words of {@link #removed}, if the node ended so */
+    /**
+     * Checks that the node was not stopped by {@link #removed}.
+     *
+     * @throws IOException with the saved message if it was
+     */
     static void checkNotRemoved(NodeFiles files) throws IOException {
         if (Files.exists(files.removed())) {
             throw new IOException(new String(Files.readAllBytes(files.removed()), StandardCharsets.UTF_8));

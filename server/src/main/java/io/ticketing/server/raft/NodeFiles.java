@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import org.apache.ratis.util.FileUtils;
 
 /**
- * Where a node keeps what. Ratis has {@link #log} and {@link #snapshots}, and passes over the files beside them, as do releases that
- * do not know those.
+ * The paths of a node's files. Ratis owns {@link #log} and {@link #snapshots} and ignores the other files, as do older
+ * releases that do not know them.
  *
- * @param directory the log's own, of one group
+ * @param directory the storage directory of the Raft group
  */
 record NodeFiles(Path directory) {
     static NodeFiles of(ClusterConfig cluster) {
@@ -25,17 +25,20 @@ record NodeFiles(Path directory) {
         return directory.resolve("sm");
     }
 
-    /** Ratis gives each transfer a folder here, and leaves that of one which breaks off for good. */
+    /**
+     * Deletes partly received snapshots. Ratis creates a directory for each transfer, and never removes it if the
+     * transfer is aborted.
+     */
     void deleteIncomingSnapshots() throws IOException {
         FileUtils.deleteFully(directory.resolve("tmp"));
     }
 
-    /** Is there from a start without data until {@link Admission} lets the node vote. */
+    /** Returns a marker file that exists from a start without data until {@link Admission} lets the node vote. */
     Path notAdmitted() {
         return directory.resolve("not-admitted");
     }
 
-    /** Says why the node is no member any more. */
+    /** Returns the file that explains why the node is no longer a member. */
     Path removed() {
         return directory.resolve("removed.txt");
     }

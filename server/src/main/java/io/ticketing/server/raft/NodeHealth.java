@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How a node does. Immutable.
+ * The health of a node. Immutable.
  *
- * @param members as it knows them
- * @param unconfigured the slots of members that its own settings lack
- * @param voters the members that answered it last and vote, itself included
- * @param whyNoVote empty if it votes
- * @param behindNanos since it last had all that was committed; {@link Long#MAX_VALUE} if it never had
+ * @param members the number of members that this node knows of
+ * @param unconfigured the slots of members that are missing from this node's settings
+ * @param voters the number of voting members that answered the last poll, including this node
+ * @param whyNoVote why this node may not vote, or empty if it may
+ * @param behindNanos the time since this node last had all committed entries, or {@link Long#MAX_VALUE} if it never had
  */
 public record NodeHealth(
         RaftStatus status,
@@ -27,7 +27,7 @@ public record NodeHealth(
     private static final long BEHIND_ENTRIES = 10_000;
     private static final long UNUSABLE_FLUSH_MILLIS = 1_000;
 
-    /** What is wrong; a node counts as away or behind after {@code silenceMillis}. */
+    /** Returns the current problems. A node counts as unreachable or behind after {@code silenceMillis}. */
     List<HealthProblem> findings(long silenceMillis) {
         List<HealthProblem> found = new ArrayList<>();
         whyNoVote.ifPresentOrElse(

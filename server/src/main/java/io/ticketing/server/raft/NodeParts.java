@@ -3,7 +3,7 @@ package io.ticketing.server.raft;
 import io.ticketing.server.replica.Replica;
 import java.util.function.LongSupplier;
 
-/** What stands beside Ratis in a node, as {@link RaftStart} has put it together. */
+/** The components that {@link RaftStart} assembles for a node, besides the Ratis server. */
 record NodeParts(
         Replica replica,
         Leadership leadership,

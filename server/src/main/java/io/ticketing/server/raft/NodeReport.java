@@ -5,11 +5,13 @@ import java.nio.ByteBuffer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * What a node tells of itself beyond what Ratis does. Later releases may add to the end of its bytes.
+ * The status that a node reports to its peers in addition to Ratis' own. Later releases may append fields to its
+ * encoding.
  *
- * @param votes see {@link Admission}
- * @param flushNanos how long its disk takes; {@link Long#MAX_VALUE} of a release that does not tell
- * @param leaderHasEnded see {@link EarlyElection}
+ * @param votes whether the node may vote; see {@link Admission}
+ * @param flushNanos the flush latency of its disk, or {@link Long#MAX_VALUE} for an older release that does not report
+ *     it
+ * @param leaderHasEnded whether it has found the leader's port closed; see {@link EarlyElection}
  */
 record NodeReport(long term, boolean votes, long flushNanos, GrantTimes grantTimes, boolean leaderHasEnded) {
     ByteString toBytes(long nowNanos) {

@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Says why the log could not be opened, and what to do. It advises discarding data only where damage was found: most other causes hit
- * all nodes alike, and an operator who empties all of them loses every lock.
+ * Builds the errors for a log that cannot be opened. They advise discarding data only if damage was found: most other
+ * causes affect all nodes alike, and an operator who empties all nodes loses every lock.
  */
 final class OpeningFailure {
     private OpeningFailure() {}
@@ -58,7 +58,7 @@ final class OpeningFailure {
                         + " If no majority is left for that, see \"ticketing members recover --help\".";
     }
 
-    /** What the first cause of all says. */
+    /** Returns the message of the root cause. */
     static String rootOf(Throwable failure) {
         Throwable root = failure;
         for (Throwable cause = failure.getCause(); cause != null; cause = cause.getCause()) {

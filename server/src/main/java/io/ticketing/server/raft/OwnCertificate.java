@@ -15,8 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What this node shows its peers: the certificate as its files have it at the handshake, so that a renewed one needs no restart.
- * One that cannot be used is told once, and the one of before stays. Thread-safe.
+ * Supplies the certificate that this node presents to its peers. It checks the files at each handshake, so a renewal
+ * needs no restart. If the renewed files are unusable, it logs one warning and keeps the old certificate. This class is
+ * thread-safe.
  */
 final class OwnCertificate extends X509ExtendedKeyManager {
     private static final Logger LOG = LoggerFactory.getLogger(OwnCertificate.class);
@@ -26,10 +27,17 @@ final class OwnCertificate extends X509ExtendedKeyManager {
     private Shown now;
     private Shown before;
 
-    /** A handshake asks for chain and key one after the other, by the name, and must get those of one pair. */
+    /**
+     * A certificate with its alias. A handshake fetches the chain and the key separately by alias, and must get a
+     * matching pair even during a reload.
+     */
     private record Shown(String alias, CertificatePair pair) {}
 
-    /** @throws IOException with a sentence for people, if the certificate cannot be used */
+    /**
+     * Loads the certificate.
+     *
+     * @throws IOException with a message for the user if the certificate is unusable
+     */
     OwnCertificate(TlsFiles files) throws IOException {
         this.files = files;
         this.seen = files.changeTimes();

@@ -12,7 +12,10 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.jspecify.annotations.Nullable;
 
-/** When this node votes and follows, beyond what Ratis sees to, and when it last did. Thread-safe. */
+/**
+ * Enforces this project's additional safety rules on votes and appends, and tracks when the node last took part in
+ * Raft. This class is thread-safe.
+ */
 final class Participation implements PeerRules {
     private final NodeFiles files;
     private final Disk disk;
@@ -38,7 +41,7 @@ final class Participation implements PeerRules {
         this.lowestTermToFollow = votes ? 0 : Admission.FOLLOWS_NOBODY;
     }
 
-    /** The log is open; until then the node takes no part. */
+    /** Lets the node take part in Raft, once its log is open. Until then it rejects votes and appends. */
     void begin(StatusReader opened, Runnable onDoubtOfLeader) throws IOException {
         ceiling.cover(opened.term());
         doubtLeader = onDoubtOfLeader;
@@ -61,7 +64,7 @@ final class Participation implements PeerRules {
         lowestTermToFollow = term;
     }
 
-    /** From now on it votes, also after a restart. */
+    /** Lets the node vote from now on, including after a restart. */
     void admit() throws IOException {
         Files.deleteIfExists(files.notAdmitted());
         WholeFile.flushDirectory(files.directory());
@@ -80,14 +83,15 @@ final class Participation implements PeerRules {
         if (!votes) {
             throw new IOException("This node started without data, and does not vote yet.");
         }
-        // A vote that cannot be written ends Ratis' elections for good.
+        // If Ratis fails to write a vote, it stops holding elections permanently.
         disk.checkRoom();
         enter(term);
     }
 
     /**
-     * An election of this node writes its term without Ratis' monitor, and can overwrite a later vote. Ratis also renames the file of
-     * the vote and does not flush its directory, so a power cut could bring the earlier vote back.
+     * Makes sure that the vote is durable. This node's own election writes its term without holding Ratis' monitor, and
+     * can overwrite a later vote. Ratis also renames the vote file without flushing the directory, so a power failure
+     * could restore the earlier vote.
      */
     @Override
     public void afterVoting(long term) throws IOException {
@@ -120,7 +124,7 @@ final class Participation implements PeerRules {
         doubtLeader.run();
     }
 
-    /** Told to the other nodes from now on, until a leader is heard. */
+    /** Reports to the other nodes that the leader's process has exited, until this node hears from a leader again. */
     void leaderHasEnded() {
         leaderHasEnded = true;
     }
@@ -133,7 +137,10 @@ final class Participation implements PeerRules {
         ceiling.cover(term);
     }
 
-    /** To a request that comes a second time Ratis answers from memory, whatever became of writing it the first time. */
+    /**
+     * Checks that the term and the entries are on disk. Ratis acknowledges a repeated request from memory, even if the
+     * first write failed.
+     */
     @Override
     public void beforeAcknowledging(AppendEntriesRequestProto request) throws IOException {
         StatusReader own = status();
@@ -147,18 +154,18 @@ final class Participation implements PeerRules {
         }
     }
 
-    /** It has all that is committed. */
+    /** Records that the node now has all committed entries. */
     void caughtUp() {
         caughtUpNanos = OptionalLong.of(nanoTime.getAsLong());
     }
 
-    /** How long ago that was last so; {@link Long#MAX_VALUE} if never. */
+    /** Returns the time since the node last had all committed entries, or {@link Long#MAX_VALUE} if it never had. */
     long behindNanos() {
         OptionalLong then = caughtUpNanos;
         return then.isEmpty() ? Long.MAX_VALUE : nanoTime.getAsLong() - then.getAsLong();
     }
 
-    /** Rises while this node hears a leader or tries to become one. */
+    /** Returns a counter that increases while this node hears from a leader or requests votes. */
     long messages() {
         return messages.get();
     }

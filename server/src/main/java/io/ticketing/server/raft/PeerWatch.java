@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the other nodes how they stand, and acts on it: this node gets its vote, learns the ages of grants, or ends because the cluster
- * has gone on without it. One thread at a time asks; any reads the results.
+ * Polls the other nodes and acts on their status. It lets this node vote once that is safe, learns the ages of grants,
+ * and stops this node if it is no longer a member. One thread at a time polls; any thread may read the results.
  */
 final class PeerWatch {
     private static final Logger LOG = LoggerFactory.getLogger(PeerWatch.class);
@@ -52,7 +52,10 @@ final class PeerWatch {
         this.nextNanos = nanoTime.getAsLong();
     }
 
-    /** To be called often: a node without a vote asks each time, others once a second. */
+    /**
+     * Polls the other nodes if that is due. Call it often: a node that may not vote yet polls on every call, and a
+     * voter once a second.
+     */
     void look(StatusReader own) {
         if (!participation.votes()) {
             seekAdmission(own);
@@ -90,12 +93,12 @@ final class PeerWatch {
     private void lookAsMember(StatusReader own) {
         long term = own.term();
         Map<Integer, RaftPeer> members = own.members();
-        // One whose adding was interrupted has a log and is no member; it waits for the next attempt.
+        // If adding this node was interrupted, it has a log but is not a member. It then waits for the next attempt.
         boolean takesItselfForMember = own.hasData() && members.containsKey(cluster.slot());
         latest = surveyor.ask(members.keySet().stream().filter(this::isOther).toList());
         learnGrantTimes(term);
         if (takesItselfForMember) {
-            // The leader may have joined while this node was away, even as its successor.
+            // The leader may have joined while this node was down, perhaps even as this node's replacement.
             Survey others = latest.leader().isEmpty() && cluster.logsVia().isEmpty() && isOutOfTouch()
                     ? surveyor.withNewMembers(latest, members)
                     : latest;
@@ -105,7 +108,10 @@ final class PeerWatch {
         }
     }
 
-    /** One that a leader has just reached is the member, whatever its address is called. */
+    /**
+     * Returns a message if another node has replaced this one. A node that a leader has recently reached is still the
+     * member, whatever its address is.
+     */
     private Optional<String> replaced(long term, Map<Integer, RaftPeer> members, Survey others) {
         RaftPeer self = members.get(cluster.slot());
         return self == null || !cluster.logsVia().isEmpty() || !isOutOfTouch()
@@ -131,12 +137,12 @@ final class PeerWatch {
                 .forEach(node -> replica.learn(node.report().grantTimes(), nanoTime.getAsLong()));
     }
 
-    /** What the others said last. */
+    /** Returns the result of the last poll. */
     Survey latest() {
         return latest;
     }
 
-    /** Why this node does not vote, with the next move; empty if it does. */
+    /** Returns a message that explains why this node may not vote and what to do, or empty if it may vote. */
     Optional<String> whyNoVote() {
         return participation.votes() ? Optional.empty() : Optional.of(waitsFor);
     }

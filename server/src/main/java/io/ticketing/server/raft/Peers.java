@@ -19,8 +19,8 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster's nodes under the names that the log has for them. The group is named after the cluster's fingerprint alone,
- * so that a node can be replaced by one at another address, and nodes of two clusters never talk to each other.
+ * Maps slots and addresses to Ratis' peers and groups. The group id depends only on the cluster's fingerprint, so that
+ * a node can be replaced by one at another address, and nodes of different clusters never talk to each other.
  */
 final class Peers {
     private static final String PREFIX = "slot-";
@@ -31,12 +31,12 @@ final class Peers {
         return RaftPeerId.valueOf(PREFIX + slot);
     }
 
-    /** The slot, or -1 for no node. */
+    /** Returns the peer's slot, or -1 for null. */
     static int slotOf(@Nullable RaftPeerId id) {
         return id == null ? -1 : Integer.parseInt(id.toString().substring(PREFIX.length()));
     }
 
-    /** With the addresses that this node was given. */
+    /** Returns the Raft group with the addresses from this node's configuration. */
     static RaftGroup groupOf(ClusterConfig cluster) {
         List<RaftPeer> peers = IntStream.range(0, cluster.nodes().size())
                 .mapToObj(slot -> peer(slot, cluster.logFromHere(slot)))
@@ -44,7 +44,10 @@ final class Peers {
         return RaftGroup.valueOf(groupIdOf(cluster), peers);
     }
 
-    /** A node that finds itself in the group stands for election; one that finds nobody waits to be taken in. */
+    /**
+     * Returns the group without members, for a joining node. A node that finds itself in its group starts elections,
+     * but a node with an empty group waits to be added.
+     */
     static RaftGroup withoutPeers(RaftGroup group) {
         return RaftGroup.valueOf(group.getGroupId());
     }

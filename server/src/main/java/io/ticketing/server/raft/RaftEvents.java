@@ -2,35 +2,37 @@ package io.ticketing.server.raft;
 
 import io.ticketing.server.replica.LogEntry;
 
-/** What the replicated log tells its node, on any of its threads, in the order in which it happens. */
+/** Receives the events of the replicated log. They arrive in order, but on any of the log's threads. */
 public interface RaftEvents {
-    /** This node was elected; it may lead when {@link #leaderReady} says so, or never. */
+    /**
+     * Called when this node has won an election. It may serve only after {@link #leaderReady}, which may never come.
+     */
     void elected();
 
-    /** All entries of earlier leaders are applied, and the log takes entries from here. */
+    /** Called when all entries of earlier leaders have been applied and the log accepts entries from this node. */
     void leaderReady();
 
-    /** The log takes no entries from here any more. */
+    /** Called when the log no longer accepts entries from this node. */
     void notLeader();
 
-    /** Another node leads, or with -1 none that is known here. */
+    /** Called when another node has become leader, or with -1 when no leader is known. */
     void leaderIs(int slot);
 
     /**
-     * An entry has been committed and applied to the replica.
+     * Called after a committed entry has been applied to the replica.
      *
-     * @param index its place in the log
-     * @param counted what the replica said
+     * @param index the entry's log index
+     * @param counted false if the replica ignored the entry
      */
     void applied(LogEntry entry, long index, boolean counted);
 
-    /** A snapshot that came from the leader has replaced the replica. */
+    /** Called after a snapshot from the leader has replaced the replica. */
     void replaced();
 
     /**
-     * The log cannot go on; the node must stop.
+     * Called when the log has failed and the node must stop.
      *
-     * @param sentence what happened, and the next move
+     * @param sentence a message for the operator: what happened and what to do
      */
     void broken(String sentence);
 }

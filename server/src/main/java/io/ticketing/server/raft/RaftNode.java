@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This node's end of the replicated log. Thread-safe; what happens is told to the {@link RaftEvents}.
+ * This node's Raft server. It is thread-safe, and reports what happens to {@link RaftEvents}.
  *
- * <p>Entries are submitted on the division itself, which saves a thread change and half of the work for each.
+ * <p>Entries are submitted directly to the Ratis division, which saves a thread switch and half of the work per entry.
  */
 public final class RaftNode implements DecisionLog, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
@@ -43,7 +43,7 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
     private final ClientId self = ClientId.randomId();
     private final AtomicLong lastCall = new AtomicLong();
 
-    /** Of a server that has started; it takes part in its cluster from here on. */
+    /** Wraps a Ratis server that has been started, and lets it take part in its cluster. */
     RaftNode(ClusterConfig cluster, RaftGroup group, RaftServer server, NodeParts parts) throws IOException {
         this.cluster = cluster;
         this.group = group;
@@ -79,7 +79,10 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
         }
     }
 
-    /** A leader that steps down says so before it takes an entry; all other failures may come after. */
+    /**
+     * Classifies a failed proposal. Ratis reports "stepping down" before it appends the entry; any other failure may
+     * occur after the append.
+     */
     private static Failure failureOf(@Nullable RaftClientReply reply) {
         return reply != null && reply.getLeaderSteppingDownException() != null ? Failure.REFUSED : Failure.IN_DOUBT;
     }
@@ -95,44 +98,45 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
                 .build();
     }
 
-    /** Whether this is the log of a single server. */
+    /** Returns whether this log belongs to a single server rather than a cluster. */
     public boolean isOfSingleServer() {
         return cluster.isSingleServer();
     }
 
-    /** Whether the log works, and answers questions. */
+    /** Returns whether the log is running and can be queried. */
     public boolean isOpen() {
         return status.isAlive();
     }
 
-    /** What the log keeps on the disk. */
     public StoredLog onDisk() {
         return status.onDisk();
     }
 
-    /** Whether it has a say: one that started without data has none until the others have let it in. */
+    /**
+     * Returns whether this node may vote. A node that started without data may not vote until {@link Admission} allows
+     * it.
+     */
     public boolean votes() {
         return parts.participation().votes();
     }
 
-    /** How it does; waits for nothing. */
+    /** Returns the node's health without blocking. */
     public NodeHealth health() {
         return supervision.health();
     }
 
-    /** What is wrong with it or its cluster; waits for nothing. */
+    /** Returns the current problems of the node and its cluster without blocking. */
     public List<HealthProblem> findings() {
         return supervision.findings(health());
     }
 
-    /** How this node stands now. */
     public RaftStatus status() {
         return status.read();
     }
 
     /**
-     * Hands leadership to the follower that is furthest, if this node leads and there is one. Completes with whether it
-     * did, within some seconds.
+     * Transfers leadership to the most up-to-date follower, if this node is the leader and has one. The future
+     * completes within a few seconds, with true if the transfer succeeded.
      */
     public CompletableFuture<Boolean> handOver() {
         return Successor.of(

@@ -13,25 +13,32 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 
-/** What Ratis is told. Settings that are not here stand at its defaults. */
+/** Builds the Ratis configuration. Settings that do not appear here keep Ratis' defaults. */
 final class RaftSettings {
-    /** So many entries stay for followers that are a little behind, which is cheaper than a snapshot to them. */
+    /**
+     * This many entries are kept after a snapshot, because sending them to a slightly lagging follower is cheaper than
+     * sending the snapshot.
+     */
     private static final long KEPT_ENTRIES = 1_000;
 
     private static final SizeInBytes SEGMENT = SizeInBytes.valueOf("8MB");
-    /** Each new leader begins a new segment, and its clients wait while so much is written to it on every node. */
+    /**
+     * The preallocation is small because each new leader starts a new segment, and its clients wait while every node
+     * preallocates it.
+     */
     private static final SizeInBytes ALLOCATED_AHEAD = SizeInBytes.valueOf("512KB");
 
     /**
-     * Only the reply to a part tells the leader that its follower is there: over a slow link a larger one would cost it its majority,
-     * and in the next term the snapshot would begin anew.
+     * The snapshot chunk size. During a transfer, only the replies to chunks show the leader that the follower is
+     * alive. Over a slow link, a larger chunk would cost the leader its majority, and the transfer would restart in the
+     * next term.
      */
     private static final SizeInBytes SNAPSHOT_PART = SizeInBytes.valueOf("128KB");
 
     private static final TimeDuration NEVER = TimeDuration.valueOf(365, TimeUnit.DAYS);
     private static final TimeDuration RETRIES_KNOWN_FOR = TimeDuration.valueOf(5, TimeUnit.SECONDS);
 
-    /** After this the leader gives up adding a node. */
+    /** The leader gives up adding a node that has been silent for this long. */
     private static final TimeDuration NEW_MEMBER_SILENT_FOR = TimeDuration.valueOf(10, TimeUnit.SECONDS);
 
     private RaftSettings() {}
@@ -48,7 +55,7 @@ final class RaftSettings {
         return properties;
     }
 
-    /** Where the log of a node lies within its data directory. */
+    /** Returns the Ratis storage directory inside the node's data directory. */
     static Path directoryOf(ClusterConfig cluster) {
         return cluster.dataDirectory().resolve("raft");
     }
@@ -66,10 +73,12 @@ final class RaftSettings {
         RaftServerConfigKeys.Rpc.setTimeoutMax(properties, max);
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, min);
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, max);
-        // A leader that hears of no majority for so long says so to its clients, who may find the next one.
+        // A leader that has not heard from a majority for this long steps down, so that its clients can look for the
+        // next leader.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(
                 properties, millis(2L * timing.electionTimeoutMaxMillis()));
-        // A machine that slept, or a paused process, is late and not broken.
+        // Ratis must not shut down after a long pause. A machine that slept or a paused process is only late, not
+        // broken.
         RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
         RaftServerConfigKeys.setStagingTimeout(properties, NEW_MEMBER_SILENT_FOR);
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, RETRIES_KNOWN_FOR);
@@ -77,10 +86,10 @@ final class RaftSettings {
 
     private static void singleServer(RaftProperties properties) {
         RaftConfigKeys.Rpc.setType(properties, NoPeersRpcType.INSTANCE);
-        // There is no other leader to wait for at the start.
+        // Start quickly, because there is no other leader to wait for.
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(10));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, millis(20));
-        // Ratis steps down after a longer pause of the process, which would cost all waiters their places.
+        // Ratis would step down after a long pause of the process, which would drop all waiters from their queues.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, NEVER);
     }
 
@@ -97,7 +106,7 @@ final class RaftSettings {
     }
 
     private static void snapshots(RaftProperties properties) {
-        // For the one at a stop alone: the others are for SnapshotSchedule to tell.
+        // The automatic trigger is only for the snapshot at shutdown. SnapshotSchedule decides on all other snapshots.
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
         RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, Long.MAX_VALUE);
         RaftServerConfigKeys.Snapshot.setRetentionFileNum(properties, 2);

@@ -18,17 +18,17 @@ import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 
-/** Puts a node's end of the replicated log together, from what is on its disk. */
+/** Assembles and starts a {@link RaftNode} from the data on disk. */
 public final class RaftStart {
     private RaftStart() {}
 
     /**
-     * Opens the log in the node's data directory, which the caller has to itself, and joins the other nodes. Entries that
-     * are on the disk are told to the events before and after this returns.
+     * Opens the log in the node's data directory, which the caller must have locked, and joins the other nodes. Entries
+     * from the disk are reported to {@code events} both before and after this method returns.
      *
-     * @param replica empty; kept up to date from here on
+     * @param replica an empty replica, which is kept up to date from now on
      * @param nanoTime the node's monotonic clock
-     * @throws IOException with a sentence for people; a {@link TransientFailure} if a later start may succeed
+     * @throws IOException with a message for the user; a {@link TransientFailure} if a later start may succeed
      */
     public static RaftNode of(ClusterConfig cluster, Replica replica, RaftEvents events, LongSupplier nanoTime)
             throws IOException {
@@ -103,7 +103,7 @@ public final class RaftStart {
                 .setProperties(RaftSettings.of(cluster))
                 .setParameters(sockets.parameters())
                 .setThreadGroup(end.threads())
-                // Which formats a directory that has no log, and leaves our own files in it.
+                // RECOVER also formats a directory that has no log, and keeps our own files in it.
                 .setOption(StartupOption.RECOVER)
                 .build();
         return opened(
@@ -114,15 +114,17 @@ public final class RaftStart {
     }
 
     /**
-     * A first start is marked before Ratis writes anything, so that no restart makes a voter of a node that knows nothing. A single
-     * server has nobody who could admit it, or who relies on what it may have forgotten.
+     * Validates the stored data and marks a first start. The marker is written before Ratis writes anything, so that a
+     * restart cannot turn an empty node into a voter. A single server needs no marker: no other node could admit it,
+     * and none relies on data that it may have lost.
      */
     private static void prepare(ClusterConfig cluster, NodeFiles files, StoredData stored) throws IOException {
         files.deleteIncomingSnapshots();
         stored.check();
         if (!stored.isThere()) {
             Files.deleteIfExists(files.grantAges());
-            // If the disk fills up now, Ratis leaves an empty file for its term, which only a ceiling can mend.
+            // If the disk fills up now, Ratis leaves an empty term file, which can only be repaired from the term
+            // ceiling.
             new TermCeiling(files.termCeiling()).cover(0);
             if (!cluster.isSingleServer()) {
                 WholeFile.write(files.notAdmitted(), "");

@@ -3,17 +3,15 @@ package io.ticketing.server.raft;
 import java.util.List;
 
 /**
- * How a node stands in its cluster.
+ * The Raft state of a node.
  *
- * @param followers at the leader only
+ * @param followers the progress of each follower; empty unless this node is the leader
  */
 public record RaftStatus(Role role, long term, long commitIndex, List<Follower> followers) {
-    /** Copies the list. */
     public RaftStatus {
         followers = List.copyOf(followers);
     }
 
-    /** What a node is. */
     public enum Role {
         LEADER,
         FOLLOWER,
@@ -22,10 +20,10 @@ public record RaftStatus(Role role, long term, long commitIndex, List<Follower> 
     }
 
     /**
-     * What the leader knows of a follower.
+     * The leader's view of a follower.
      *
-     * @param matchIndex it has the log up to here for certain
-     * @param sinceContactMillis how long ago it answered last
+     * @param matchIndex an index up to which the follower is known to have the log
+     * @param sinceContactMillis the time since the follower last answered
      */
     public record Follower(int slot, long matchIndex, long sinceContactMillis) {}
 }

@@ -11,11 +11,18 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
-/** The TLS between nodes: both sides show a certificate of the nodes' authorities, and who connects checks the host too. */
+/**
+ * Sets up TLS between nodes. Both sides present a certificate from the nodes' authorities, and the connecting side also
+ * verifies the host name.
+ */
 final class RaftTls {
     private RaftTls() {}
 
-    /** @throws IOException with a sentence for people, if a file cannot be used */
+    /**
+     * Returns mutual TLS if it is configured, or else plain text.
+     *
+     * @throws IOException with a message for the user if a TLS file is unusable
+     */
     static PeerSecurity of(ClusterConfig cluster, RefusedPeerLog refusals) throws IOException {
         return cluster.peerTls().isPresent()
                 ? new PeerSecurity.MutualTls(contextOf(cluster.peerTls().get()), refusals::add)

@@ -8,11 +8,14 @@ import java.net.InetSocketAddress;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
-/** Why a connection to the log of this node was turned away, in words that say what to do. */
+/** Builds the message that explains why a connection to this node's raft port was refused, and what to do. */
 final class RefusedPeer {
     private RefusedPeer() {}
 
-    /** Without the peer's port, which is another one at each attempt. */
+    /**
+     * Returns the message. It omits the peer's port, which changes with each attempt, so that repeats can be
+     * suppressed.
+     */
     static String sentence(InetSocketAddress peer, Throwable failure) {
         return "A connection to the log of this node, from " + peer.getHostString() + ", was refused: it"
                 + words(failure);
@@ -29,7 +32,7 @@ final class RefusedPeer {
                 " comes without TLS. If it is a node, start it with --raft-tls-ca as all others.";
             case SSLPeerUnverifiedException _ ->
                 " shows no certificate. If it is a node, give it --tls-certificate and --tls-key.";
-            // An alert of the peer has no type of its own.
+            // A TLS alert from the peer has no exception type of its own.
             case SSLHandshakeException _ ->
                 Causes.find(BadCertificate.class, failure)
                         .map(BadCertificate::words)

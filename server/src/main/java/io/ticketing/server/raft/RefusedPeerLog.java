@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says who was refused at the TLS of the nodes' logs, and why. A node that is refused tries again many times a second: the same
- * is said again only after some minutes. Thread-safe.
+ * Logs refused connections between nodes. A refused node retries many times a second, so the same message is repeated
+ * only after ten minutes. This class is thread-safe.
  */
 final class RefusedPeerLog {
     private static final Logger LOG = LoggerFactory.getLogger(RefusedPeerLog.class);
@@ -31,7 +31,7 @@ final class RefusedPeerLog {
         this.nanoTime = nanoTime;
     }
 
-    /** A peer was refused, or refused this node. */
+    /** Records that this node refused a peer, or that a peer refused this node. */
     synchronized void add(String sentence) {
         latest = Optional.of(sentence);
         long now = nanoTime.getAsLong();
@@ -42,7 +42,7 @@ final class RefusedPeerLog {
         }
     }
 
-    /** The newest, if there was any. */
+    /** Returns the most recent message, if any. */
     synchronized Optional<String> latest() {
         return latest;
     }

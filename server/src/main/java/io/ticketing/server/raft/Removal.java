@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.Optional;
 import org.apache.ratis.protocol.RaftPeer;
 
-/** Whether the cluster has gone on without a node that has data, by what the others say. Pure. */
+/** Detects from the other nodes' status that a node with data is no longer a member of its cluster. */
 final class Removal {
     private static final String NEXT_MOVE = " To bring it back, empty its data directory, start it with --join, and"
             + " take it in with \"ticketing members add\".";
@@ -17,9 +17,9 @@ final class Removal {
     private Removal() {}
 
     /**
-     * Why the node has to end, if it has to.
+     * Returns the reason why the node must stop, if it was removed or its generation was abandoned.
      *
-     * @param term its own, from before the others were asked
+     * @param term the node's own term, read before the other nodes were polled
      */
     static Optional<String> of(int slot, long term, Survey others) {
         if (Generations.of(others.highestTerm()) > Generations.of(term)) {
@@ -33,9 +33,9 @@ final class Removal {
     }
 
     /**
-     * The same for a node that was away while its slot went to a successor.
+     * Returns the reason why the node must stop, if its slot was given to another node while it was down.
      *
-     * @param ownAddresses of its log, as its settings and its own data have it
+     * @param ownAddresses the node's raft address according to its settings and according to its own data
      */
     static Optional<String> ofReplaced(int slot, long term, Collection<String> ownAddresses, Survey others) {
         return others.leader()

@@ -4,17 +4,17 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * The entries in a file of the log as Ratis writes them: each its length, its bytes, and a checksum over both; zeros follow the
- * last one up to the end of the file. Immutable, as long as nobody changes the bytes.
+ * Parses the bytes of a Ratis log segment. Each entry consists of its length, its data, and a checksum over both. Zeros
+ * fill the rest of the file. The caller must not modify the bytes.
  */
 final class SegmentEntries {
-    /** No entry stands there whole. */
+    /** The result of {@link #endOf} if there is no valid entry. */
     static final int NONE = -1;
 
     private static final int CHECKSUM_BYTES = 4;
     private static final int SECTOR_BYTES = 512;
     private static final int LONGEST_VARINT_BITS = 28;
-    /** Every entry begins with its term, a protobuf field of this tag. */
+    /** Every entry starts with its term, a protobuf field with this tag. */
     private static final byte FIRST_TAG = 8;
 
     private final byte[] bytes;
@@ -23,7 +23,10 @@ final class SegmentEntries {
         this.bytes = bytes;
     }
 
-    /** Where the entry that begins here ends, with its checksum right; or {@link #NONE}. */
+    /**
+     * Returns the end offset of the entry at {@code start}, or {@link #NONE} if it is incomplete or its checksum is
+     * wrong.
+     */
     int endOf(int start) {
         long end = claimedEnd(start);
         if (end > bytes.length) {
@@ -35,7 +38,10 @@ final class SegmentEntries {
         return (int) checksum.getValue() == ByteBuffer.wrap(bytes).getInt(checksumAt) ? (int) end : NONE;
     }
 
-    /** Where it would end by its length, far beyond the file if that cannot be read. */
+    /**
+     * Returns the end offset according to the entry's length field, or {@link Long#MAX_VALUE} if that field is
+     * unreadable.
+     */
     private long claimedEnd(int start) {
         long length = 0;
         for (int at = start, shift = 0; at < bytes.length && shift <= LONGEST_VARINT_BITS; at++, shift += 7) {
@@ -47,7 +53,7 @@ final class SegmentEntries {
         return Long.MAX_VALUE;
     }
 
-    /** Whether nothing was written from here on. */
+    /** Returns whether the file contains only zeros from this offset on. */
     boolean isUnwrittenFrom(int start) {
         return isUnwritten(start, bytes.length);
     }
@@ -62,8 +68,8 @@ final class SegmentEntries {
     }
 
     /**
-     * Whether what begins here was never written whole, and no whole entry comes after it. Either its end is missing, or one of its
-     * sectors is: a disk that loses power may have written them in any order.
+     * Returns whether the entry at {@code start} is a torn write with no valid entry after it. Either its end or one of
+     * its sectors is missing, since a disk that loses power may have written the sectors in any order.
      */
     boolean isTorn(int start) {
         long end = claimedEnd(start);
@@ -92,7 +98,7 @@ final class SegmentEntries {
         return false;
     }
 
-    /** Saves the checksums of nearly all places where none begins. */
+    /** Cheaply rules out most offsets at which no entry starts, to avoid computing their checksums. */
     private boolean mayBegin(int start) {
         int at = start;
         while (at < bytes.length && bytes[at] < 0) {

@@ -20,22 +20,22 @@ import org.apache.ratis.util.MD5FileUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot on the disk.
+ * A snapshot file.
  *
- * @param index of the last entry that is in it
+ * @param index the index of the last log entry that the snapshot includes
  */
 record SnapshotFile(Path path, long index) {
-    /** By its name; empty if it is another kind of file. */
+    /** Parses the file name. Returns empty if the file is not a snapshot. */
     static Optional<SnapshotFile> of(Path path) {
         Matcher name = SimpleStateMachineStorage.SNAPSHOT_REGEX.matcher(String.valueOf(path.getFileName()));
         return name.matches() ? Optional.of(new SnapshotFile(path, Long.parseLong(name.group(2)))) : Optional.empty();
     }
 
     /**
-     * What is in it.
+     * Reads the snapshot.
      *
-     * @param nowNanos taken for the instant of every grant
-     * @throws DamagedData if it is not what was written
+     * @param nowNanos the time to assume for every grant
+     * @throws DamagedData if the file is corrupt
      */
     Replica.Copy read(long nowNanos) throws IOException {
         try (InputStream in = Files.newInputStream(path)) {
@@ -49,7 +49,7 @@ record SnapshotFile(Path path, long index) {
         }
     }
 
-    /** Makes it last through a power cut. */
+    /** Flushes the file and its directories, so that the snapshot survives a power failure. */
     void flush() throws IOException {
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.WRITE)) {
             file.force(true);
@@ -58,11 +58,14 @@ record SnapshotFile(Path path, long index) {
         WholeFile.flushDirectory(path.resolveSibling(".."));
     }
 
-    /** Reads it for its own checksum. The digest beside it is for others, and is made anew where it is missing or wrong. */
+    /**
+     * Verifies the checksum inside the snapshot. The separate MD5 file is only for Ratis, and is rewritten if it is
+     * missing or wrong.
+     */
     void check() throws IOException {
         try (InputStream in = Files.newInputStream(path)) {
             if (!SnapshotCodec.isSound(in)) {
-                // For the words: damaged, and how, or of a newer release.
+                // Reading the file throws the specific error: the kind of damage, or a newer format.
                 var _ = read(0);
             }
         }

@@ -29,12 +29,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Snapshots of the replica as files, one for each, whole or not there at all. One at a time is written, beside the thread that applies
- * entries: nobody would be answered while that one wrote a million holders. Used on that thread unless a method says otherwise.
+ * Writes and loads snapshots of the replica. Each snapshot is one file, written atomically. One snapshot at a time is
+ * written in the background, because no client would be answered while the apply thread wrote a million holders. Unless
+ * a method says otherwise, call it only on the thread that applies entries.
  */
 final class Snapshots {
     private static final Logger LOG = LoggerFactory.getLogger(Snapshots.class);
-    /** A disk without room for it has none a moment later either, and each attempt takes the room that the log needs. */
+    /**
+     * The pause after a failed snapshot. A full disk is still full a moment later, and each attempt uses space that the
+     * log needs.
+     */
     private static final long BACK_OFF_NANOS = 60_000_000_000L;
 
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
@@ -43,9 +47,12 @@ final class Snapshots {
     private @Nullable Metadata metadata;
     private volatile @Nullable Path incoming;
     private volatile @Nullable LogEntryProto members;
-    /** The storage's own may be one that it has found on the disk before its digest was there. */
+    /**
+     * The newest snapshot. It is tracked here because Ratis' storage may find a snapshot on disk before its MD5 file
+     * exists.
+     */
     private volatile @Nullable SingleFileSnapshotInfo latest;
-    /** The one that was begun and not yet finished; it comes to nothing where it cannot be written. */
+    /** The snapshot that was started and not yet passed to {@link #finish}. Its result is empty if the write failed. */
     private volatile @Nullable CompletableFuture<Optional<SingleFileSnapshotInfo>> writing;
 
     private OptionalLong failedNanos = OptionalLong.empty();
@@ -55,7 +62,7 @@ final class Snapshots {
         this.nanoTime = nanoTime;
     }
 
-    /** A snapshot and its place in the log. */
+    /** A snapshot with the term and index of its last entry. */
     record Loaded(TermIndex at, Replica.Copy copy) {}
 
     void open(RaftStorage raftStorage) throws IOException {
@@ -65,7 +72,7 @@ final class Snapshots {
         WholeFile.tidy(storage.getSnapshotFile(0, 0).toPath().resolveSibling("."));
     }
 
-    /** This entry, which tells the members, was applied. */
+    /** Records the most recently applied configuration entry. */
     void membersAre(LogEntryProto configuration) {
         members = configuration;
     }
@@ -74,29 +81,28 @@ final class Snapshots {
         return storage;
     }
 
-    /** From any thread. */
+    /** Returns the newest snapshot, or null. Any thread may call this. */
     @Nullable
     SingleFileSnapshotInfo latest() {
         return latest;
     }
 
-    /** The size of the newest, 0 when there is none. */
+    /** Returns the size of the newest snapshot, or 0 if there is none. */
     long latestBytes() {
         SingleFileSnapshotInfo newest = latest;
         return newest == null ? 0 : newest.getFile().getFileSize();
     }
 
-    /** Whether the writer is busy with one. */
     boolean isWriting() {
         var begun = writing;
         return begun != null && !begun.isDone();
     }
 
     /**
-     * Finishes the one before, and begins the next. One that cannot be written is no harm but a longer log; for a minute after it
-     * none is tried.
+     * Finishes the previous snapshot and starts the next. A failed write only makes the log grow longer, and no
+     * snapshot is attempted for a minute afterwards.
      *
-     * @return completes, on any thread, when {@link #finish} has nothing to wait for
+     * @return a stage that completes, on any thread, when {@link #finish} would not block
      */
     CompletionStage<?> begin(TermIndex at, Supplier<Replica.Copy> replica) {
         finish();
@@ -117,8 +123,9 @@ final class Snapshots {
         LogEntryProto configuration = members;
         try {
             if (metadata != null && configuration != null) {
-                // Ratis passes over a failure to write this, and after the snapshot the log may not tell it any more.
-                // Not on the writer's thread, where it could replace newer members.
+                // Ratis ignores a failure to write the configuration file, and after the snapshot the log may no longer
+                // contain the configuration. This must not run on the writer's thread, where it could overwrite a newer
+                // configuration.
                 metadata.writeMembers(configuration);
             }
             return CompletableFuture.supplyAsync(() -> write(at, copy, file), writer);
@@ -147,7 +154,7 @@ final class Snapshots {
                 failed.getMessage());
     }
 
-    /** Waits for the one that was begun, if any, and makes it the newest. */
+    /** Waits for the snapshot in progress, if any, and makes it the newest one. */
     void finish() {
         var begun = writing;
         if (begun != null) {
@@ -158,7 +165,7 @@ final class Snapshots {
         }
     }
 
-    /** Returns when nothing is being written. From any thread. */
+    /** Blocks until no snapshot is being written. Any thread may call this. */
     void awaitWriter() {
         var begun = writing;
         if (begun != null) {
@@ -166,7 +173,10 @@ final class Snapshots {
         }
     }
 
-    /** Ratis does not flush one that has come from the leader, and drops the log that it stands for. From any thread. */
+    /**
+     * Flushes a snapshot received from the leader. Ratis does not flush it, but still discards the log that it
+     * replaces. Any thread may call this.
+     */
     void flushIncoming() throws IOException {
         try (Stream<Path> files = Files.walk(Objects.requireNonNull(incoming))) {
             for (SnapshotFile file :
@@ -176,7 +186,9 @@ final class Snapshots {
         }
     }
 
-    /** The newest on the disk, or empty when there is none. One that was begun is given up. */
+    /**
+     * Loads the newest snapshot on disk, if any. It first waits for a snapshot in progress and discards that result.
+     */
     Optional<Loaded> load() throws IOException {
         awaitWriter();
         writing = null;
@@ -187,7 +199,7 @@ final class Snapshots {
 
     private Loaded read(SingleFileSnapshotInfo info) throws IOException {
         SnapshotFile file = new SnapshotFile(info.getFile().getPath(), info.getIndex());
-        // One that came from the leader has just got this name.
+        // A snapshot from the leader has just been renamed to this path, and the rename must be durable.
         file.flush();
         return new Loaded(info.getTermIndex(), file.read(nanoTime.getAsLong()));
     }

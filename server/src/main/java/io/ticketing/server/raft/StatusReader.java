@@ -23,7 +23,7 @@ import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.LifeCycle;
 
-/** Asks a division how it stands: local calls that wait for nothing. */
+/** Reads the state of the local Ratis division. No method blocks. */
 final class StatusReader {
     private final RaftServer.Division division;
 
@@ -45,7 +45,7 @@ final class StatusReader {
                 last == null ? 0 : Math.max(0, last.getIndex() - log.getStartIndex() + 1), snapshotMillis());
     }
 
-    /** Of one that a later one has replaced meanwhile nothing is known. */
+    /** Returns when the newest snapshot was written, or empty if there is none or its file has just been replaced. */
     private OptionalLong snapshotMillis() {
         SnapshotInfo latest = division.getStateMachine().getLatestSnapshot();
         if (latest == null || latest.getFiles().isEmpty()) {
@@ -55,12 +55,15 @@ final class StatusReader {
         return millis == 0 ? OptionalLong.empty() : OptionalLong.of(millis);
     }
 
-    /** The members as this node knows them, by slot. */
+    /** Returns the members that this node knows of, by slot. */
     Map<Integer, RaftPeer> members() {
         return Peers.bySlot(division.getRaftConf().getAllPeers());
     }
 
-    /** Whether the newest list of members lacks this node, also while the one before still counts. */
+    /**
+     * Returns whether the newest configuration omits this node, even if the old one still applies during a joint
+     * configuration.
+     */
     boolean isLeftOut() {
         return division.getRaftConf().getCurrentPeers().stream()
                 .noneMatch(peer -> peer.getId().equals(division.getId()));
@@ -70,7 +73,10 @@ final class StatusReader {
         return division.getRaftLog().getNextIndex() > 0;
     }
 
-    /** Of the log, written or not, or else of the snapshot; index -1 without either. */
+    /**
+     * Returns the term and index of the last log entry, flushed or not, or else those of the snapshot. The index is -1
+     * if neither exists.
+     */
     TermIndex lastEntry() {
         return Optional.ofNullable(division.getRaftLog().getLastEntryTermIndex())
                 .or(() -> Optional.ofNullable(division.getStateMachine().getLatestSnapshot())
@@ -78,7 +84,7 @@ final class StatusReader {
                 .orElse(TermIndex.INITIAL_VALUE);
     }
 
-    /** The log is on the disk up to here. */
+    /** Returns the index up to which the log is on disk. */
     long flushIndex() {
         return division.getRaftLog().getFlushIndex();
     }
@@ -87,7 +93,7 @@ final class StatusReader {
         return division.getInfo().getCurrentTerm();
     }
 
-    /** The term as it is on the disk. */
+    /** Returns the term that is stored on disk. */
     long storedTerm() {
         try {
             return division.getRaftStorage().getMetadataFile().getMetadata().getTerm();
@@ -96,12 +102,14 @@ final class StatusReader {
         }
     }
 
-    /** -1 before the first entry. */
+    /** Returns the commit index, or -1 if nothing has been committed. */
     long commitIndex() {
         return division.getRaftLog().getLastCommittedIndex();
     }
 
-    /** Whether it stands for election when it hears no leader, which one that waits to be added does not. */
+    /**
+     * Returns whether the node starts elections when it hears from no leader. A node that waits to be added does not.
+     */
     boolean takesPartInElections() {
         return division.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING;
     }

@@ -18,8 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a node finds on its disk when it starts. Ratis makes a fresh start of some kinds of damage without a word; a node must
- * not: it could vote a second time, or lead without what it had promised.
+ * Validates and repairs a node's data before Ratis starts. After some kinds of damage Ratis silently starts with empty
+ * state. A node must not do that: it could vote twice in a term, or become leader without entries that it had
+ * acknowledged.
  */
 final class StoredData {
     private static final Logger LOG = LoggerFactory.getLogger(StoredData.class);
@@ -32,15 +33,15 @@ final class StoredData {
         this.metadata = new Metadata(files.log());
     }
 
-    /** Whether this node was there before. */
+    /** Returns whether the node has been started before. */
     boolean isThere() {
         return metadata.isThere();
     }
 
     /**
-     * Reads everything, and mends what can be mended without a loss.
+     * Validates all files, and repairs what can be repaired without losing data.
      *
-     * @throws DamagedData if the node must not start with it
+     * @throws DamagedData if the node must not start with this data
      */
     void check() throws IOException {
         restoreSnapshots();
@@ -52,7 +53,10 @@ final class StoredData {
         }
     }
 
-    /** Ratis moves the snapshots aside to put one that it has received in their place; the node may have ended in between. */
+    /**
+     * Restores the snapshot directory after a crash during a snapshot install. Ratis moves that directory aside before
+     * it puts the received snapshot in its place.
+     */
     private void restoreSnapshots() throws IOException {
         String aside = files.snapshots().getFileName() + ".tmp";
         Optional<Path> newest = filesIn(files.directory()).stream()
@@ -67,7 +71,8 @@ final class StoredData {
     }
 
     /**
-     * Of a node that ended just after it had received a snapshot. Ratis would keep the open file, and never append to it again.
+     * Deletes a log that ends before the snapshot, which a crash just after a snapshot install leaves behind. Ratis
+     * would keep the open segment but never append to it again.
      */
     private void dropLogBeforeSnapshot(long lastLogged) throws IOException {
         if (lastLogged < newestSnapshot().map(SnapshotFile::index).orElse(-1L)) {
@@ -79,7 +84,7 @@ final class StoredData {
         }
     }
 
-    /** Whether there is a log or a snapshot, sound or not. */
+    /** Returns whether a log segment or a snapshot exists, whether valid or not. */
     boolean hasData() throws IOException {
         return !logFiles().isEmpty() || newestSnapshot().isPresent();
     }
@@ -100,10 +105,11 @@ final class StoredData {
     }
 
     /**
-     * Applies snapshot and log to an empty replica, also the last entries, of which this node may not know whether they were committed.
+     * Applies the snapshot and the whole log to an empty replica, including final entries that may not have been
+     * committed.
      *
-     * @return the highest term in them
-     * @throws DamagedData if they are not what was written
+     * @return the highest term in the data
+     * @throws DamagedData if the data is corrupt
      */
     long replay(Replica replica, long nowNanos) throws IOException {
         var _ = checkLog();
@@ -137,7 +143,10 @@ final class StoredData {
         return entries;
     }
 
-    /** Returns the index of the last entry in the log's files, -1 without any. */
+    /**
+     * Validates the snapshot and the log segments. Returns the index of the last log entry, or -1 if there are no
+     * segments.
+     */
     private long checkLog() throws IOException {
         Optional<SnapshotFile> snapshot = newestSnapshot();
         long covered = -1;

@@ -3,9 +3,9 @@ package io.ticketing.server.raft;
 import java.util.OptionalLong;
 
 /**
- * What a node's log keeps on its disk.
+ * Statistics about a node's log on disk.
  *
- * @param entries since the last purge
- * @param snapshotMillis when the newest snapshot was written, since 1970; empty without one
+ * @param entries the number of entries that have not been purged
+ * @param snapshotMillis when the newest snapshot was written, in epoch milliseconds; empty if there is none
  */
 public record StoredLog(long entries, OptionalLong snapshotMillis) {}

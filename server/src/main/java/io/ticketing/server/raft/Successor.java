@@ -6,14 +6,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Who is to lead next. Pure. */
+/** Chooses the next leader for a leadership transfer or an early election. */
 final class Successor {
-    /** Where all disks are slow alike, leadership stays. */
+    /**
+     * A successor's disk must be this many times faster, so that leadership stays put if all disks are equally slow.
+     */
     private static final int FASTER_BY = 4;
 
     private Successor() {}
 
-    /** Of a leader that stops: the follower that is furthest, of those that answered within {@code recentMillis}. */
+    /**
+     * Chooses a stopping leader's successor: the most up-to-date follower that answered within {@code recentMillis},
+     * preferably a voter.
+     */
     static Optional<Integer> of(RaftStatus leader, Survey others, long recentMillis) {
         return furthest(leader, recentMillis, slot -> others.node(slot)
                         .map(node -> node.report().votes())
@@ -21,7 +26,10 @@ final class Successor {
                 .or(() -> furthest(leader, recentMillis, _ -> true));
     }
 
-    /** Of a leader whose disk is slow: the same, of those whose disk is clearly faster. */
+    /**
+     * Chooses a successor if the leader's disk is slow: the most up-to-date responsive voter whose disk is clearly
+     * faster.
+     */
     static Optional<Integer> ofSlow(RaftStatus leader, DiskState disk, Survey others, long recentMillis) {
         return furthest(
                 leader,
@@ -34,8 +42,9 @@ final class Successor {
     }
 
     /**
-     * Whether a follower that has found its leader's process ended is the one to stand for election: a majority have found the same,
-     * and none of them has a longer log, or the same one and a lower slot.
+     * Returns whether this follower should start the election after finding that the leader's process has exited. A
+     * majority must have found the same, and none of them may have a longer log, or an equally long log and a lower
+     * slot.
      */
     static boolean isNextAfterEnd(int slot, long term, long lastIndex, int members, Survey others) {
         List<SurveyedNode> agreeing = others.nodes().stream()

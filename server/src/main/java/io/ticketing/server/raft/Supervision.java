@@ -13,13 +13,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a node does by the clock. Of its three threads the disk and the other nodes may each keep one waiting; a job that fails
- * ends the node. Thread-safe.
+ * Runs a node's periodic jobs, which monitor Ratis, the disk and the other nodes. It has three threads, because the
+ * disk and the other nodes can each block one. A job that throws stops the node. This class is thread-safe.
  */
 final class Supervision implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Supervision.class);
 
-    /** That nobody leads is never told by Ratis, and that it leads once only: so somebody looks. */
+    /**
+     * The polling interval. Polling is needed because Ratis never reports that there is no leader, and reports only
+     * once that this node is the leader.
+     */
     private static final long LOOK_MILLIS = 50;
 
     private static final long DISK_MILLIS = 1_000;
@@ -71,7 +74,7 @@ final class Supervision implements AutoCloseable {
         try {
             job.run();
         } catch (RuntimeException | Error failure) {
-            // A log that has closed refuses questions; lookAtLog says why it has.
+            // A closed log throws on every query. lookAtLog reports why it has closed.
             if (status.isAlive()) {
                 parts.end().died(Thread.currentThread(), failure);
             }
@@ -84,7 +87,8 @@ final class Supervision implements AutoCloseable {
         parts.leadership().leaderIs(status.leaderSlot());
         Participation own = parts.participation();
         if (leads && !own.votes()) {
-            // Ratis asks nobody where the part of the log that has come so far has this node for the only member.
+            // This happens if the part of the log received so far names this node as the only member. Ratis then elects
+            // it without requesting any vote.
             parts.end()
                     .removed(
                             "This node lost its leader while it caught up. Empty its data directory and start it again.");
@@ -118,7 +122,10 @@ final class Supervision implements AutoCloseable {
         }
     }
 
-    /** The token is read first: the instant must not be before its grant. */
+    /**
+     * Records that all grants so far were made by now. The token is read before the clock, so that the time is never
+     * before the token's grant.
+     */
     private void markGrants() {
         long highestToken = parts.replica().highestToken();
         long nowNanos = parts.nanoTime().getAsLong();
@@ -159,12 +166,12 @@ final class Supervision implements AutoCloseable {
         return isSingleServer ? health.diskFindings() : health.findings(Math.max(SILENCE_MILLIS, 2 * electionMillis));
     }
 
-    /** Begins no more jobs. */
+    /** Stops scheduling jobs. */
     void stop() {
         threads.shutdown();
     }
 
-    /** Waits for those under way, so that nothing is written into the data directory afterwards. */
+    /** Waits for running jobs, so that nothing writes to the data directory after this returns. */
     @Override
     public void close() {
         threads.close();

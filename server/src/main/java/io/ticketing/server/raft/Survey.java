@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.ratis.protocol.RaftPeer;
 
-/** The nodes that answered when all were asked. Immutable. */
+/** The status of the nodes that answered one poll. Immutable. */
 record Survey(List<SurveyedNode> nodes) {
     static final Survey NOBODY = new Survey(List.of());
 
@@ -16,7 +16,7 @@ record Survey(List<SurveyedNode> nodes) {
         return nodes.stream().filter(node -> node.slot() == slot).findFirst();
     }
 
-    /** The node that leads, unless another knows of a later term. */
+    /** Returns the node that reports being leader, unless another node knows of a later term. */
     Optional<SurveyedNode> leader() {
         return nodes.stream()
                 .filter(node -> node.role() == Role.LEADER && node.report().votes() && node.term() == highestTerm())
@@ -27,7 +27,7 @@ record Survey(List<SurveyedNode> nodes) {
         return nodes.stream().mapToLong(SurveyedNode::term).max().orElse(0);
     }
 
-    /** By slot, as the leader has them, or else the node that knows most. */
+    /** Returns the members by slot, according to the leader or else the most up-to-date node. */
     Map<Integer, RaftPeer> members() {
         return leader().or(() -> nodes.stream()
                         .max(Comparator.comparingLong(SurveyedNode::term).thenComparingLong(SurveyedNode::lastIndex)))
@@ -35,7 +35,7 @@ record Survey(List<SurveyedNode> nodes) {
                 .orElse(Map.of());
     }
 
-    /** How many of these answered and vote. */
+    /** Returns how many of the nodes in these slots answered and may vote. */
     long votersAmong(Set<Integer> slots) {
         return nodes.stream()
                 .filter(node -> slots.contains(node.slot()) && node.report().votes())

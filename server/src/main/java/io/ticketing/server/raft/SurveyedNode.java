@@ -19,12 +19,12 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.util.ProtoUtils;
 
 /**
- * How a node stood when it was asked. Immutable.
+ * The status that one node reported. Immutable.
  *
- * @param lastIndex of its log, -1 if that is empty
- * @param members as it knows them, by slot; during a change those of before and after
- * @param isSettled whether it knows of no change of members under way
- * @param followers at a leader: to whom it sends its log, which includes a node that is being added
+ * @param lastIndex the last index of its log, or -1 if the log is empty
+ * @param members the members that it knows of, by slot; during a joint configuration both the old and the new ones
+ * @param isSettled whether it knows of no membership change in progress
+ * @param followers for a leader, the slots that it replicates to, including a node that is being added
  */
 record SurveyedNode(
         int slot,
@@ -34,7 +34,7 @@ record SurveyedNode(
         boolean isSettled,
         Set<Integer> followers,
         NodeReport report) {
-    /** Of a node's answer; one that makes no sense fails like one that never came. */
+    /** Parses a node's answer. A malformed answer throws an {@link IOException}, just like a missing one. */
     static SurveyedNode of(NodeInfo info, long nowNanos) throws IOException {
         try {
             return read(info, nowNanos);
@@ -64,7 +64,7 @@ record SurveyedNode(
                         : NodeReport.of(info.report(), nowNanos));
     }
 
-    /** They may be asked next, so each address must be one. */
+    /** Returns the members by slot. Their addresses are validated here because they may be contacted next. */
     private static Map<Integer, RaftPeer> membersOf(GroupInfoReplyProto group) {
         List<RaftPeerProto> members = group.getGroup().getPeersList();
         members.forEach(member -> HostPort.parse(member.getAddress(), 0));

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 
-/** Asks nodes how they stand, all at once. Thread-safe. */
+/** Requests the status of several nodes in parallel. This class is thread-safe. */
 final class Surveyor {
     private static final int TIMEOUT_MILLIS = 3_000;
 
@@ -35,12 +35,12 @@ final class Surveyor {
         this.nanoTime = nanoTime;
     }
 
-    /** Waits for the slowest, some seconds at most. */
+    /** Polls the nodes and waits for all of them, for a few seconds at most. */
     Survey ask(Collection<Integer> slots) {
         return of(slots.stream().map(this::askAside).toList());
     }
 
-    /** Of those that answer within this time. */
+    /** Polls the nodes and returns the answers that arrive within the given time. */
     Survey askWithin(Collection<Integer> slots, long millis) {
         return of(slots.stream()
                 .map(slot -> askAside(slot).completeOnTimeout(Optional.empty(), millis, TimeUnit.MILLISECONDS))
@@ -56,7 +56,7 @@ final class Surveyor {
                 answers.stream().flatMap(answer -> answer.join().stream()).toList());
     }
 
-    /** Like {@link #ask}, and then the members that those tell of and that are somewhere else. */
+    /** Polls the nodes like {@link #ask}, and then polls any members that the answers reveal at other addresses. */
     Survey discover(Collection<Integer> slots, Predicate<Integer> isWanted) {
         Map<Integer, Optional<HostPort>> tried = new HashMap<>();
         slots.stream().filter(isWanted).forEach(slot -> tried.put(slot, peers.addressOf(Peers.idOf(slot))));
@@ -76,7 +76,7 @@ final class Surveyor {
                 .toList());
     }
 
-    /** With the answers of the members that it tells of and that are not among the known ones, by slot and address. */
+    /** Adds the status of the members in {@code survey} whose slot or address differs from the known members. */
     Survey withNewMembers(Survey survey, Map<Integer, RaftPeer> known) {
         List<SurveyedNode> nodes = new ArrayList<>(survey.nodes());
         survey.members().forEach((slot, member) -> {
@@ -105,19 +105,24 @@ final class Surveyor {
         return answer;
     }
 
-    /** Whether the node's machine says that nothing listens at its address. A node that is silent may be there all the same. */
+    /**
+     * Returns whether the node's host refuses or closes the connection. A timeout does not count, because a silent node
+     * may still be running.
+     */
     boolean isPortClosed(int slot) {
         try {
             var _ = peers.info(Peers.idOf(slot), group, TIMEOUT_MILLIS);
             return false;
         } catch (IOException failure) {
-            // A proxy before the port takes the connection, and ends it.
+            // A proxy in front of the port accepts the connection and then closes it.
             return Causes.find(SocketException.class, failure).isPresent()
                     || Causes.find(EOFException.class, failure).isPresent();
         }
     }
 
-    /** Whichever node of this cluster is there. */
+    /**
+     * Returns the status of whichever node of this cluster listens at the slot's address, even if it has another slot.
+     */
     Optional<SurveyedNode> askAtAddressOf(int slot) {
         try {
             NodeInfo info = peers.info(Peers.idOf(slot), group, TIMEOUT_MILLIS);

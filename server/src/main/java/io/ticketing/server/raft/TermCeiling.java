@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.util.OptionalLong;
 
 /**
- * A term that this node has never voted or followed above. On a full disk Ratis puts an empty file in the place of its term and
- * vote; a node that goes on from the ceiling cannot vote twice in a term. It is written well ahead, so that hardly any election
- * waits for it. Thread-safe.
+ * Stores an upper bound on the terms in which this node has voted or followed. On a full disk, Ratis replaces its term
+ * and vote with an empty file. A node that restarts from the ceiling cannot vote twice in a term. The ceiling is raised
+ * well in advance, so that elections rarely wait for the write. This class is thread-safe.
  */
 final class TermCeiling {
     private static final long AHEAD = 100;
@@ -23,13 +23,13 @@ final class TermCeiling {
         this.ceiling = in(file).orElse(-1);
     }
 
-    /** Empty if the file is missing or damaged. */
+    /** Reads the ceiling from the file. Returns empty if the file is missing or damaged. */
     static OptionalLong in(Path file) throws IOException {
         String text = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
         return text.matches("\\d{1,18}\n") ? OptionalLong.of(Long.parseLong(text.strip())) : OptionalLong.empty();
     }
 
-    /** To be called before this node says anything in this term. */
+    /** Raises the ceiling to at least this term. Call it before the node sends any message in that term. */
     void cover(long term) throws IOException {
         if (term > ceiling) {
             raise(term);

@@ -5,9 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * How long the machine has run: the one clock that outlasts a process and that nobody can set.
+ * The machine's uptime, which is the only clock that survives a process restart and cannot be set.
  *
- * @param boot tells this run of this machine from all others; empty where the system does not say, as all but Linux
+ * @param boot identifies this boot of this machine; empty if it is unknown, as on all systems other than Linux
  */
 record Uptime(String boot, long nanos) {
     static final Uptime UNKNOWN = new Uptime("", 0);
@@ -16,7 +16,7 @@ record Uptime(String boot, long nanos) {
 
     static Uptime now() {
         try {
-            // A container may be shown an uptime of its own, which then comes with a namespace of its own.
+            // A container may see its own uptime. It then also has its own PID namespace, so that is part of the id.
             String boot =
                     Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip()
                             + Files.readSymbolicLink(Path.of("/proc/self/ns/pid"));
@@ -27,7 +27,7 @@ record Uptime(String boot, long nanos) {
         }
     }
 
-    /** So much time has passed for certain. */
+    /** Returns a lower bound for the time since {@code earlier}, which is 0 after a reboot. */
     long nanosSince(Uptime earlier) {
         return boot.equals(earlier.boot) ? Math.max(0, nanos - earlier.nanos - RESOLUTION_NANOS) : 0;
     }

@@ -3,8 +3,9 @@ package io.ticketing.server.raft;
 import java.util.Optional;
 
 /**
- * Finds a Ratis that runs and has stopped working: it writes some failures of its threads to a log and does no more. Counts looks
- * and not time, so that a process that was paused is not taken for stuck. Pure; used by one thread.
+ * Detects that Ratis is running but no longer working, since Ratis only logs some failures of its threads. It counts
+ * checks rather than elapsed time, so that a paused process is not mistaken for a stuck one. This class is not
+ * thread-safe.
  */
 final class Watchdog {
     private final long timeoutLooks;
@@ -17,11 +18,11 @@ final class Watchdog {
     }
 
     /**
-     * Why the node has to end, if it has to.
+     * Performs one check, and returns the reason to stop the node if Ratis is stuck.
      *
-     * @param needsLeader whether it should hear a leader or else stand for election
-     * @param messages see {@link Participation#messages}
-     * @param isTermStored whether its term is on its disk
+     * @param needsLeader whether the node should be hearing from a leader or else starting elections
+     * @param messages the counter from {@link Participation#messages}
+     * @param isTermStored whether the node's current term is on disk
      */
     Optional<String> look(boolean needsLeader, long messages, boolean isTermStored) {
         idleLooks = needsLeader && messages == lastMessages ? idleLooks + 1 : 0;

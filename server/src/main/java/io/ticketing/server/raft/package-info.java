@@ -1,4 +1,4 @@
-/** The replicated log on Apache Ratis. Nothing of Ratis leaves this package. */
+/** The replicated log, built on Apache Ratis. Only this package and {@code raft.rpc} use Ratis types. */
 @NullMarked
 package io.ticketing.server.raft;
 

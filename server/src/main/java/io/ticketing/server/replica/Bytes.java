@@ -9,11 +9,14 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** What log entries and snapshots have in common as bytes. Who reads past the end gets a {@link java.nio.BufferUnderflowException}. */
+/**
+ * Encoding helpers that log entries and snapshots share. Reading past the end throws
+ * {@link java.nio.BufferUnderflowException}.
+ */
 final class Bytes {
     private Bytes() {}
 
-    /** Writes into memory, where nothing can fail. */
+    /** Writes to an in-memory stream, which never throws. */
     @FunctionalInterface
     interface Writer {
         void write(DataOutputStream out) throws IOException;

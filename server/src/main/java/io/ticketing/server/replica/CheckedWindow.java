@@ -5,9 +5,12 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/** A stream of any length as a buffer that moves along it, with the checksum of all that was taken from it. One thread. */
+/**
+ * Reads a stream of any length through a sliding buffer, and computes the checksum of the consumed bytes. This class is
+ * not thread-safe.
+ */
 final class CheckedWindow {
-    /** More than any holder takes, even one that claims 255 keys of 255 bytes. */
+    /** This is more than any encoded holder needs, even one that claims 255 keys of 255 bytes. */
     private static final int AHEAD_BYTES = 1 << 16;
 
     private final InputStream source;
@@ -20,7 +23,7 @@ final class CheckedWindow {
         this.source = source;
     }
 
-    /** To be read from its position on: the next 64 KiB, or all that is left. */
+    /** Returns the buffer, filled with at least the next 64 KiB or else the rest of the stream. */
     ByteBuffer ahead() throws IOException {
         if (!hasEnded && window.remaining() < AHEAD_BYTES) {
             check();
@@ -33,14 +36,16 @@ final class CheckedWindow {
         return window;
     }
 
-    /** Takes eight bytes, and says whether they are the checksum of all before them. */
+    /** Consumes eight bytes and returns whether they are the checksum of all earlier bytes. */
     boolean checksumFollows() throws IOException {
         ByteBuffer next = ahead();
         check();
         return next.getLong() == checksum.getValue();
     }
 
-    /** Passes over the rest, and says whether its last eight bytes are the checksum of all before them. */
+    /**
+     * Skips to the end of the stream and returns whether its last eight bytes are the checksum of all earlier bytes.
+     */
     boolean endsInChecksum() throws IOException {
         while (ahead().remaining() > Long.BYTES) {
             window.position(window.limit() - Long.BYTES);

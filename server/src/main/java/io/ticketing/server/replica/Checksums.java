@@ -5,13 +5,16 @@ import io.ticketing.server.lock.InitialHolder;
 import java.util.zip.CRC32C;
 
 /**
- * Checksums of holders that do not depend on their order, so that they can be kept up to date with each grant and each
- * end. They find nodes that differ by a fault, not by an attack.
+ * Computes holder checksums that can be combined in any order, so that the total can be updated as grants start and
+ * end. They detect replicas that have diverged by accident, not through an attack.
  */
 final class Checksums {
     private Checksums() {}
 
-    /** Of one holder: token, owner, lease and keys; not the instant, which is each node's own. */
+    /**
+     * Returns the checksum of a holder's token, owner, lease and keys. The grant time is excluded because it differs
+     * between nodes.
+     */
     static long of(InitialHolder held) {
         CRC32C keys = new CRC32C();
         keys.update(held.keys().size());
@@ -25,7 +28,7 @@ final class Checksums {
         return mixed(mixed ^ keys.getValue());
     }
 
-    /** Spreads the bits: the finaliser of the SplitMix64 generator. */
+    /** Mixes the bits with the finalizer of the SplitMix64 generator. */
     static long mixed(long bits) {
         long z = bits + 0x9E37_79B9_7F4A_7C15L;
         z = (z ^ (z >>> 30)) * 0xBF58_476D_1CE4_E5B9L;

@@ -2,27 +2,29 @@ package io.ticketing.server.replica;
 
 import io.ticketing.protocol.KeySet;
 
-/** What the leader decided over a holder. Refusals and queues are no decisions: they change nothing that is kept. */
+/**
+ * A change of holder that the leader has decided. Refusals and queue changes are not decisions, because they change no
+ * replicated state.
+ */
 public sealed interface Decision {
-    /** The keys concerned. */
     KeySet keys();
 
     /**
-     * The keys have a holder.
+     * The keys were granted.
      *
-     * @param fencingToken unsigned, higher than any before
-     * @param owner unsigned
-     * @param leaseNanos more than 0; counted by each node from when it learns of the grant
+     * @param fencingToken an unsigned token that is higher than all earlier ones
+     * @param owner the unsigned owner
+     * @param leaseNanos the positive lease, which each node counts from the time it learns of the grant
      */
     record Granted(KeySet keys, long fencingToken, long owner, long leaseNanos) implements Decision {}
 
     /**
-     * The keys have no holder any more, if this token still is their holder's: released, expired or given back. An
-     * Expire of the specification is this with {@link Cause#EXPIRED}.
+     * The grant was released, expired or returned. This has no effect unless the token is still current. The
+     * specification's Expire command is this decision with {@link Cause#EXPIRED}.
      */
     record Ended(KeySet keys, long fencingToken, Cause cause) implements Decision {}
 
-    /** Why a holder is none any more. */
+    /** Why a grant ended. */
     enum Cause {
         RELEASED,
         EXPIRED,

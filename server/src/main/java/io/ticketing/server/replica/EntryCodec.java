@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Log entries as bytes. Every entry begins with the format's version, so that nodes of two releases can tell. */
+/**
+ * Encodes and decodes log entries. Every entry starts with a format version, so that a node can detect entries from a
+ * newer release.
+ */
 public final class EntryCodec {
     private static final int VERSION = 1;
     private static final int TAKEOVER = 1;
@@ -18,12 +21,11 @@ public final class EntryCodec {
     private static final int GRANTED = 1;
     private static final int ENDED = 2;
 
-    /** A cause is stored as its place here, so a new one goes last. */
+    /** A cause is stored as its index in this list, so new causes must be appended. */
     private static final List<Cause> CAUSES = List.of(Cause.RELEASED, Cause.EXPIRED, Cause.RETURNED);
 
     private EntryCodec() {}
 
-    /** The bytes of an entry. */
     public static byte[] encode(LogEntry entry) {
         return Bytes.written(out -> write(entry, out));
     }
@@ -70,10 +72,10 @@ public final class EntryCodec {
     }
 
     /**
-     * The entry of these bytes.
+     * Decodes an entry.
      *
-     * @throws NewerFormat if they are of a later release
-     * @throws IOException if they are damaged
+     * @throws NewerFormat if a later release wrote the entry
+     * @throws IOException if the entry is corrupt
      */
     public static LogEntry decode(byte[] bytes) throws IOException {
         try {

@@ -8,22 +8,23 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * By when grants had been made, on this node's monotonic clock. Fencing tokens rise with time, so few marks of "all up to this token
- * by then" tell it for any number of holders. They travel as ages, to other nodes and over a restart: no clocks are compared, and
- * time on the way only makes a grant seem younger, so no lease ends early by them. Immutable.
+ * Upper bounds for the times of grants, on this node's monotonic clock. Fencing tokens increase over time, so a few
+ * marks of the form "all tokens up to T were granted by time X" cover any number of holders.
+ *
+ * <p>The marks are sent to other nodes and saved to disk as ages, so clocks are never compared. Time in transit only
+ * makes a grant seem younger, so no lease expires early. Immutable.
  */
 public final class GrantTimes {
-    /** Nothing is known. */
     public static final GrantTimes NONE = new GrantTimes(List.of());
 
-    /** Marks are thinned out until a grant may seem younger by this, or by a hundredth of its age if that is more. */
+    /** Marks are thinned out until a grant may seem younger by this much, or by 1% of its age if that is more. */
     private static final long FINEST_NANOS = 500_000_000L;
 
     private static final int MARK_BYTES = 2 * Long.BYTES;
     private static final Comparator<TokenTime> BY_TOKEN =
             (one, other) -> Long.compareUnsigned(one.token(), other.token());
 
-    /** Rising in both token and time. */
+    /** The marks, in ascending order of both token and time. */
     private final List<TokenTime> marks;
 
     private record TokenTime(long token, long byNanos) {}
@@ -32,12 +33,12 @@ public final class GrantTimes {
         this.marks = marks;
     }
 
-    /** All grants up to this unsigned token had been made by this instant. */
+    /** Returns a single mark: all grants up to this unsigned token were made by this time. */
     public static GrantTimes upTo(long token, long byNanos) {
         return new GrantTimes(List.of(new TokenTime(token, byNanos)));
     }
 
-    /** What these holders tell; none of them seems older by it than it says itself. */
+    /** Derives marks from the holders. No holder appears older by the marks than its own grant time says. */
     public static GrantTimes of(List<InitialHolder> holders, long nowNanos) {
         List<TokenTime> marks = new ArrayList<>();
         holders.forEach(held -> marks.add(new TokenTime(held.fencingToken(), held.grantedNanos())));
@@ -52,7 +53,7 @@ public final class GrantTimes {
         return thinned(marks, nowNanos);
     }
 
-    /** What both know together. */
+    /** Merges the marks of both. */
     public GrantTimes with(GrantTimes other, long nowNanos) {
         List<TokenTime> all = new ArrayList<>(marks);
         all.addAll(other.marks);
@@ -60,7 +61,10 @@ public final class GrantTimes {
         return thinned(all, nowNanos);
     }
 
-    /** From the newest back. The grants of a mark that is left out count from the next newer one. */
+    /**
+     * Drops redundant and closely spaced marks, starting from the newest. Grants whose mark is dropped fall under the
+     * next newer mark.
+     */
     private static GrantTimes thinned(List<TokenTime> byToken, long nowNanos) {
         List<TokenTime> kept = new ArrayList<>();
         for (TokenTime mark : byToken.reversed()) {
@@ -79,7 +83,7 @@ public final class GrantTimes {
         return newer.byNanos() - older.byNanos() <= Math.max(FINEST_NANOS, (nowNanos - newer.byNanos()) / 100);
     }
 
-    /** The holder, granted as early as is known for certain. */
+    /** Returns the holder with the earliest grant time that is certainly not before the real one. */
     InitialHolder dated(InitialHolder held) {
         int found = Collections.binarySearch(marks, new TokenTime(held.fencingToken(), 0), BY_TOKEN);
         int next = found >= 0 ? found : -found - 1;
@@ -93,14 +97,14 @@ public final class GrantTimes {
                         held.leaseNanos());
     }
 
-    /** As ages at this instant: for each mark its token and its age in nanoseconds. */
+    /** Encodes each mark as its token and its current age in nanoseconds. */
     public byte[] toAges(long nowNanos) {
         ByteBuffer ages = ByteBuffer.allocate(marks.size() * MARK_BYTES);
         marks.forEach(mark -> ages.putLong(mark.token()).putLong(nowNanos - mark.byNanos()));
         return ages.array();
     }
 
-    /** Of what {@link #toAges} made no later than at this instant. */
+    /** Decodes the result of {@link #toAges}, which must have been encoded no later than {@code atNanos}. */
     public static GrantTimes ofAges(ByteBuffer ages, long atNanos) {
         List<TokenTime> marks = new ArrayList<>();
         while (ages.remaining() >= MARK_BYTES) {

@@ -9,8 +9,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The holders of a replica, by key and in a list. No entry is applied while they are copied, and for a million the list takes
- * milliseconds where a walk over the map takes tenths of a second. Not thread-safe.
+ * The holders of a replica, stored both by key and in a list. No entry can be applied while the holders are copied.
+ * Copying a list of a million takes milliseconds, whereas iterating the map takes tenths of a second. This class is not
+ * thread-safe.
  */
 final class Holders {
     private final KeyMap<Listed> byKey = new KeyMap<>();
@@ -32,7 +33,11 @@ final class Holders {
         return listed == null ? null : listed.held;
     }
 
-    /** @throws IllegalStateException if one of its keys is held */
+    /**
+     * Adds a holder.
+     *
+     * @throws IllegalStateException if one of its keys is already held
+     */
     void add(InitialHolder held) {
         Listed listed = new Listed(held, list.size());
         list.add(listed);
@@ -46,7 +51,7 @@ final class Holders {
         }
     }
 
-    /** Takes out the holder of this key with all its keys, if it has this token; returns it, or null. */
+    /** Removes the key's holder from all its keys if it has this token. Returns the removed holder, or null. */
     @Nullable
     InitialHolder remove(Key key, long fencingToken) {
         Listed listed = byKey.get(key);
@@ -61,7 +66,10 @@ final class Holders {
         return listed.held;
     }
 
-    /** Each holder of now, in no order and dated by these times as it is read. Immutable. */
+    /**
+     * Returns an unordered, immutable copy of the holders. Each holder's grant time is adjusted by {@code times} when
+     * it is read.
+     */
     List<InitialHolder> copy(GrantTimes times) {
         List<Listed> copied = new ArrayList<>(list);
         return new AbstractList<>() {

@@ -5,22 +5,22 @@ import java.util.List;
 /**
  * An entry of the replicated log.
  *
- * <p>A <b>leader term</b>, of which one term of Raft may have several, begins when its {@link Takeover} is applied, and is named by the log index of that entry. Its
- * decisions carry that index and are numbered. So an entry that was proposed on the strength of a state that has been
- * overtaken, by another leader or by an entry that got lost on the way, is recognised by every node alike, and ignored.
+ * <p>A <b>leader term</b> starts when a {@link Takeover} is applied, and is identified by that entry's log index. One
+ * Raft term may contain several leader terms. Each {@link Decisions} entry carries the takeover index and a sequence
+ * number. So every node can recognize and ignore an entry that was based on stale state, either because another leader
+ * took over or because an earlier entry was lost.
  */
 public sealed interface LogEntry {
-    /** This node leads from here on. */
+    /** Starts a leader term of the node in this slot. */
     record Takeover(int slot) implements LogEntry {}
 
     /**
-     * Decisions in their order; none at all if only their place in the log matters.
+     * A batch of decisions in order. The list may be empty if the entry only confirms that the leader is still current.
      *
-     * @param takeoverIndex the log index of the leader's take-over
-     * @param sequence 1 for the first of a leader term
+     * @param takeoverIndex the log index of the leader's takeover entry
+     * @param sequence the entry's number within its leader term, starting at 1
      */
     record Decisions(long takeoverIndex, long sequence, List<Decision> decisions) implements LogEntry {
-        /** Copies the list. */
         public Decisions {
             decisions = List.copyOf(decisions);
         }

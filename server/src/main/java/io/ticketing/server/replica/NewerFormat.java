@@ -2,7 +2,7 @@ package io.ticketing.server.replica;
 
 import java.io.IOException;
 
-/** An entry or a snapshot is sound, and of a release that came after this one. */
+/** Thrown if a log entry or a snapshot is intact but was written in the format of a later release. */
 public final class NewerFormat extends IOException {
     private static final long serialVersionUID = 1L;
 

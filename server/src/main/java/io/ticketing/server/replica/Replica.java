@@ -11,12 +11,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The holders as the log tells them. Every node that has applied the same entries has the same replica, but for the
- * instants of the grants, which are those of the node's own monotonic clock when it applied them, or earlier ones
- * that it has learnt of ({@link GrantTimes}): so a lease never ends
- * early by anyone's clock, and no clocks are compared. There are no queues: those are the leader's alone.
+ * The replicated state: the holders that result from applying the log. Wait queues are not replicated; only the leader
+ * has them.
  *
- * <p>Thread-safe: one thread applies, others read between two entries.
+ * <p>Nodes that have applied the same entries have the same replica, except for the grant times. A node dates each
+ * grant by its own monotonic clock when it applies the grant, or earlier if {@link GrantTimes} proves that. So clocks
+ * are never compared, and no lease expires early on any node.
+ *
+ * <p>This class is thread-safe. One thread applies entries, and other threads read between entries.
  */
 public final class Replica implements LockState {
     private Holders holders = new Holders();
@@ -25,26 +27,29 @@ public final class Replica implements LockState {
     private long checksum;
 
     /**
-     * How far the replica is.
+     * How much of the log the replica has applied.
      *
-     * @param appliedIndex of the last entry that was applied, 0 for none
-     * @param takeoverIndex of the leader whose decisions count, 0 before the first
-     * @param sequence of that leader's last decisions
-     * @param leaderSlot of that leader, -1 before the first
-     * @param highestToken of all grants ever, unsigned
+     * @param appliedIndex the index of the last applied entry, or 0
+     * @param takeoverIndex the log index of the current leader's takeover, or 0 before the first takeover
+     * @param sequence the sequence number of that leader's last applied decisions
+     * @param leaderSlot that leader's slot, or -1 before the first takeover
+     * @param highestToken the highest unsigned token ever granted
      */
     public record Progress(long appliedIndex, long takeoverIndex, long sequence, int leaderSlot, long highestToken) {
         static final Progress NEW = new Progress(0, 0, 0, -1, 0);
     }
 
     /**
-     * A replica at an instant.
+     * An immutable copy of a replica.
      *
-     * @param checksum equal on all nodes at the same applied index
-     * @param holders each once, however many keys it has
+     * @param checksum a value that is equal on all nodes at the same applied index
+     * @param holders each holder once, however many keys it has
      */
     public record Copy(Progress progress, long checksum, List<InitialHolder> holders) {
-        /** What a new generation begins with at this log index; {@code highestToken} is no lower than any holder's. */
+        /**
+         * Creates the initial state of a new generation at this log index. {@code highestToken} must be at least every
+         * holder's token.
+         */
         public static Copy of(long index, long highestToken, List<InitialHolder> holders) {
             long checksum =
                     holders.stream().mapToLong(Checksums::of).reduce(Checksums.mixed(highestToken), (a, b) -> a ^ b);
@@ -52,15 +57,18 @@ public final class Replica implements LockState {
         }
     }
 
-    /** A place in the log and what a replica there must be: marks of equal index have equal checksums on all nodes. */
+    /**
+     * An applied index with the replica's checksum at that index. Equal indexes must have equal checksums on all nodes.
+     */
     public record IndexedChecksum(long appliedIndex, long checksum) {}
 
     /**
      * Applies an entry.
      *
-     * @param index of the entry in the log, rising
-     * @param nowNanos by this node's monotonic clock
-     * @return whether it counted; decisions of another leader term, or after a gap, do not
+     * @param index the entry's log index, which must increase from call to call
+     * @param nowNanos the time on this node's monotonic clock
+     * @return false if the entry was ignored, because it belongs to another leader term or follows a gap in the
+     *     sequence
      */
     public synchronized boolean apply(LogEntry entry, long index, long nowNanos) {
         return switch (entry) {
@@ -121,12 +129,12 @@ public final class Replica implements LockState {
     }
 
     /**
-     * Becomes what a snapshot tells.
+     * Replaces the state with a snapshot.
      *
-     * @throws IllegalStateException if that does not add up to the checksum that it tells
+     * @throws IllegalStateException if the snapshot's holders do not match its checksum
      */
     public void load(Copy snapshot) {
-        // A million holders take a second, for which no reader is to wait.
+        // Build the state outside the lock. A million holders take a second, and readers must not wait that long.
         Replica loaded = new Replica();
         loaded.progress = snapshot.progress();
         snapshot.holders().forEach(loaded::begin);
@@ -141,7 +149,7 @@ public final class Replica implements LockState {
         }
     }
 
-    /** An entry that holds no decisions, such as a change of the configuration, was applied. */
+    /** Advances the applied index past an entry that Raft uses internally, such as a configuration change. */
     public synchronized void passed(long index) {
         progress = new Progress(
                 Math.max(index, progress.appliedIndex()),
@@ -151,32 +159,30 @@ public final class Replica implements LockState {
                 progress.highestToken());
     }
 
-    /** Learns when grants were made, also of those that it has yet to apply. */
+    /** Adds knowledge about grant times, which may include grants that have not been applied yet. */
     public synchronized void learn(GrantTimes known, long nowNanos) {
         grantTimes = grantTimes.with(known, nowNanos);
     }
 
-    /** All that it has learnt. */
     public synchronized GrantTimes grantTimes() {
         return grantTimes;
     }
 
-    /** How far it is. */
     public synchronized Progress progress() {
         return progress;
     }
 
-    /** All of it at one instant; soon made, however large it is. */
+    /** Returns a consistent copy of the whole state. This is fast even for a large replica. */
     public synchronized Copy copy() {
         return new Copy(progress, checksum(), holders.copy(grantTimes));
     }
 
-    /** How far it is, with the checksum at that place. */
+    /** Returns the applied index together with the checksum at that index. */
     public synchronized IndexedChecksum mark() {
         return new IndexedChecksum(progress.appliedIndex(), checksum());
     }
 
-    /** Of the holders and the highest token. */
+    /** Returns the checksum of the holders and the highest token. */
     public synchronized long checksum() {
         return checksum ^ Checksums.mixed(progress.highestToken());
     }
@@ -196,7 +202,7 @@ public final class Replica implements LockState {
         return keyCount();
     }
 
-    /** Only the leader finds that a lease has ended. */
+    /** Returns 0, because only the leader detects expired leases. */
     @Override
     public int lapsedCount() {
         return 0;
@@ -244,7 +250,7 @@ public final class Replica implements LockState {
         return List.of();
     }
 
-    /** No connection of this node holds what the log tells. */
+    /** Returns false, because replicated grants do not belong to any connection of this node. */
     @Override
     public boolean holdsAny(long connection) {
         return false;

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
-/** Snapshots of a replica as bytes, with a checksum at the end. */
+/** Encodes and decodes snapshots of a replica. The encoding ends with a checksum. */
 public final class SnapshotCodec {
-    private static final long MAGIC = 0x5443_4B53_4E41_5031L; // TCKSNAP1
+    private static final long MAGIC = 0x5443_4B53_4E41_5031L; // "TCKSNAP1" in ASCII
     private static final int VERSION = 1;
     private static final int BUFFER_BYTES = 1 << 16;
     private static final int MAX_HOLDERS_PLANNED = 1 << 16;
@@ -58,9 +58,9 @@ public final class SnapshotCodec {
     /**
      * Reads a snapshot.
      *
-     * @param nowNanos taken for the instant of every grant, which a snapshot does not tell
-     * @throws NewerFormat if it is of a later release
-     * @throws IOException if it is cut, damaged, or no snapshot at all
+     * @param nowNanos the time to assume for every grant, since a snapshot stores no grant times
+     * @throws NewerFormat if a later release wrote the snapshot
+     * @throws IOException if the data is truncated, corrupt or not a snapshot
      */
     public static Replica.Copy read(InputStream source, long nowNanos) throws IOException {
         try {
@@ -73,8 +73,8 @@ public final class SnapshotCodec {
     private static Replica.Copy read(CheckedWindow window, long nowNanos) throws IOException {
         ByteBuffer in = window.ahead();
         long magic = in.getLong();
-        // Every format ends in the checksum of all before it. That tells a newer one from a damaged byte of the
-        // version.
+        // Every format ends with a checksum of all earlier bytes, which distinguishes a newer format from a corrupt
+        // version byte.
         if (magic > MAGIC && magic >>> Byte.SIZE == MAGIC >>> Byte.SIZE && window.endsInChecksum()) {
             throw new NewerFormat("The snapshot", VERSION + (int) (magic - MAGIC), VERSION);
         }
@@ -95,7 +95,10 @@ public final class SnapshotCodec {
         return new Replica.Copy(progress, checksum, holders);
     }
 
-    /** Whether it is a snapshot of this release with the right checksum: told much sooner than it is read. */
+    /**
+     * Returns whether the stream is a snapshot in this release's format with a valid checksum. This is much faster than
+     * decoding it.
+     */
     public static boolean isSound(InputStream source) throws IOException {
         CheckedWindow window = new CheckedWindow(source);
         ByteBuffer in = window.ahead();

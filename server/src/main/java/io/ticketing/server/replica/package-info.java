@@ -1,4 +1,4 @@
-/** What all nodes of a cluster know alike: the decisions in the log, and the holders that follow from them. */
+/** The replicated state of a cluster: log entries, snapshots, and the holders that result from them. */
 @NullMarked
 package io.ticketing.server.replica;
 

@@ -12,11 +12,11 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one writer of a single server's lock table. It wakes the table at its next deadline with exactly one timer, and sweeps every
- * five seconds ({@code docs/matrix.md}, when expiry is processed).
+ * The lock loop of an in-memory single server, and the only writer of its lock table. One timer wakes the table at its
+ * next deadline, and a sweep runs every five seconds. See "when expiry is processed" in {@code docs/matrix.md}.
  */
 public final class LockLoop extends LockService {
-    /** How often expired keys without waiters are cleared. Source: {@code docs/matrix.md}. */
+    /** How often expired keys without waiters are deleted. See {@code docs/matrix.md}. */
     public static final long SWEEP_EVERY_NANOS = 5_000_000_000L;
 
     private final LockTable table;
@@ -26,10 +26,10 @@ public final class LockLoop extends LockService {
     private LoopThread.@Nullable Scheduled nextSweep;
 
     /**
-     * A loop with an empty table. {@link #start} sets its timers.
+     * Creates a loop with an empty table. Call {@link #start} to schedule the sweep.
      *
-     * @param lastToken unsigned; the first grant gets the next one
-     * @param nanoTime a clock that never goes back
+     * @param lastToken the unsigned token just below the first grant's
+     * @param nanoTime a monotonic clock
      */
     public LockLoop(LockLimits limits, long lastToken, LoopThread thread, LongSupplier nanoTime) {
         super(thread, nanoTime);
@@ -37,7 +37,7 @@ public final class LockLoop extends LockService {
         this.deadline = new DeadlineTimer(this.thread, nanoTime, this::advance);
     }
 
-    /** Starts the sweep. */
+    /** Schedules the periodic sweep. */
     public void start() {
         nextSweep = thread.schedule(this::sweep, SWEEP_EVERY_NANOS);
     }
@@ -93,7 +93,7 @@ public final class LockLoop extends LockService {
 
     private void sweep() {
         apply(new Command.Sweep());
-        // Requests come in between; without that they would wait until a million keys are gone.
+        // Continue an unfinished sweep in a new task, so that requests do not wait until a million keys are deleted.
         nextSweep = thread.schedule(this::sweep, table.lapsedCount() > 0 ? 0 : SWEEP_EVERY_NANOS);
         flush();
     }

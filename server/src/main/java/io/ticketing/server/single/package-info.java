@@ -1,4 +1,4 @@
-/** Single mode: the lock table's decisions hold at once. */
+/** The in-memory single server, in which the lock table's decisions take effect immediately. */
 @NullMarked
 package io.ticketing.server.single;
 

@@ -13,8 +13,9 @@ import java.io.UncheckedIOException;
 import java.util.function.Consumer;
 
 /**
- * A node that follows, is elected, leads and serves, all by itself and in memory. Java loads and links code when it is used first,
- * which takes longer than the use: without a warm-up all of that would come when a node is elected, while clients wait.
+ * Warms up the JVM by running an in-memory node through following, election, leading and serving. Java loads and links
+ * code on first use, which takes longer than running it. Without a warm-up, clients would wait for that when the node
+ * is first elected.
  */
 public final class WarmUp {
     private static final int TURNS = 20;
@@ -27,12 +28,15 @@ public final class WarmUp {
             new ClusterLoop(LockLimits.DEFAULT, TokenFloor.NONE, SELF, replica, this::commit, thread, thread::nanoTime);
     private long index;
 
-    /** Warms up with clients of this wire; takes some tenths of a second on the calling thread, or less where Java has a cache. */
+    /**
+     * Runs the warm-up for this wire on the calling thread. It takes a few tenths of a second, or less with a JVM start
+     * cache.
+     */
     public static void on(ServerWire wire) {
         var _ = new WarmUp().run(wire);
     }
 
-    /** Returns the last fencing token. */
+    /** Runs the warm-up and returns the last fencing token that was granted. */
     long run(ServerWire wire) {
         WarmUpClient client = new WarmUpClient(loop, wire);
         client.acquire();

@@ -17,7 +17,7 @@ import io.ticketing.server.net.RateLimitedLog;
 import java.security.SecureRandom;
 import org.slf4j.helpers.NOPLogger;
 
-/** A client behind its handshake, whose bytes go to the server without a network. */
+/** A simulated client that has completed its handshake and sends its requests without a network. */
 final class WarmUpClient {
     private static final Key KEY = Key.of("warm-up");
     private static final int SECONDS = 10;

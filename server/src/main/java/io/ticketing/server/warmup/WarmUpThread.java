@@ -3,7 +3,10 @@ package io.ticketing.server.warmup;
 import io.ticketing.server.loop.LoopThread;
 import java.util.ArrayDeque;
 
-/** The calling thread, which runs what is due when it is told to. Time passes when somebody looks, and near timers are due at once. */
+/**
+ * A {@link LoopThread} that runs its tasks on the caller's thread in {@link #runAll}. Time advances each time the clock
+ * is read.
+ */
 final class WarmUpThread implements LoopThread {
     private static final long STEP_NANOS = 1_000_000;
     private static final long SOON_NANOS = 10 * STEP_NANOS;
@@ -21,7 +24,7 @@ final class WarmUpThread implements LoopThread {
         tasks.add(task);
     }
 
-    /** A lease's end is too far away to be seen here. */
+    /** Runs a task with a short delay like any other task, and drops one with a long delay, such as a lease expiry. */
     @Override
     public Scheduled schedule(Runnable task, long delayNanos) {
         if (delayNanos < SOON_NANOS) {

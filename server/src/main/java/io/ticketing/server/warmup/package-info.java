@@ -1,4 +1,7 @@
-/** What a node does once before it joins its cluster, so that the first clients of a new leader do not wait for Java. */
+/**
+ * The warm-up that a node runs before it joins its cluster, so that a new leader's first clients do not wait for class
+ * loading.
+ */
 @NullMarked
 package io.ticketing.server.warmup;
 

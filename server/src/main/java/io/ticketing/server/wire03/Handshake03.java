@@ -12,7 +12,10 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 
-/** A line with a nonce, and a line with the digest over it. Source: {@code docs/wire.md}, wire 0.3. */
+/**
+ * The wire 0.3 handshake: the server sends a line with a nonce, and the client answers with a line that contains a
+ * digest. See {@code docs/wire.md}.
+ */
 final class Handshake03 implements ServerHandshake {
     private static final String WORD = "TICKETING ";
     private static final int NONCE_BYTES = 16;
@@ -41,7 +44,7 @@ final class Handshake03 implements ServerHandshake {
         return Handshake.isRight(((HandshakeLine) answer).bytes(), clientToken, nonce);
     }
 
-    /** This wire has no word for it. */
+    /** Writes nothing, because wire 0.3 has no acceptance message. */
     @Override
     public void writeAcceptance(ByteBuf out) {}
 

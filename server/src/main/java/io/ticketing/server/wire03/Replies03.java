@@ -8,7 +8,7 @@ import io.ticketing.wire.v03.reply.Released;
 import io.ticketing.wire.v03.reply.Reply;
 import io.ticketing.wire.v03.reply.TimedOut;
 
-/** Effects as wire 0.3 says them. Keys are single here: this wire has no sets. */
+/** Converts effects to wire 0.3 replies. This wire has no key sets, so each effect has one key. */
 final class Replies03 {
     private Replies03() {}
 

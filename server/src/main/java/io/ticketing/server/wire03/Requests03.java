@@ -13,9 +13,12 @@ import io.ticketing.wire.v03.request.Release;
 import io.ticketing.wire.v03.request.Request;
 import java.util.concurrent.TimeUnit;
 
-/** Requests of one connection. Replies carry the owner or the token, which is all that clients match them by. */
+/**
+ * Turns one connection's wire 0.3 requests into commands. Clients match replies to requests only by the owner or the
+ * token.
+ */
 final class Requests03 implements ServerWire.Requests {
-    /** Some 68 years: longer than any server runs, and no overflow in nanoseconds. */
+    /** About 68 years, which is longer than any server runs and does not overflow in nanoseconds. */
     private static final int FOREVER_SECONDS = Integer.MAX_VALUE;
 
     private final ClientConnection connection;

@@ -19,20 +19,20 @@ import io.ticketing.wire.v03.reply.Moved;
 import java.security.SecureRandom;
 import java.util.List;
 
-/** Wire 0.3. Source: {@code docs/wire.md}, wire 0.3. */
+/** The server's side of wire 0.3. See {@code docs/wire.md}. */
 public final class ServerWire03 implements ServerWire {
     private final Listener.Options options;
     private final List<HostPort> nodes;
 
-    /** For a single server. */
+    /** Creates the wire for a single server. */
     public ServerWire03(Listener.Options options) {
         this(options, List.of());
     }
 
     /**
-     * In a cluster.
+     * Creates the wire for a cluster node.
      *
-     * @param nodes where clients of this wire reach each node, in slot order, letter for letter as clients have it
+     * @param nodes each node's wire 0.3 address in slot order, spelled exactly as in the clients' configuration
      */
     public ServerWire03(Listener.Options options, List<HostPort> nodes) {
         this.options = options;
@@ -64,7 +64,10 @@ public final class ServerWire03 implements ServerWire {
         ReplyEncoder.encode(Replies03.of(reply), out);
     }
 
-    /** This wire has no word for an unknown outcome, nor for a leader that it does not reach. */
+    /**
+     * Writes the refusal. Wire 0.3 has no reply for an unknown outcome, and a leader without a 0.3 address is reported
+     * as no leader.
+     */
     @Override
     public boolean encode(Requester requester, NotServed why, ByteBuf out) {
         switch (why) {

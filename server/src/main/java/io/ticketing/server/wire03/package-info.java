@@ -1,4 +1,6 @@
-/** Wire 0.3 at the server: its handshake, requests to commands, effects to replies. */
+/**
+ * The server's side of wire 0.3: the handshake, and the conversion of requests to commands and of effects to replies.
+ */
 @NullMarked
 package io.ticketing.server.wire03;
 

@@ -9,7 +9,10 @@ import io.ticketing.wire.v04.HandshakeDecoder;
 import io.ticketing.wire.v04.ServerHello;
 import java.security.SecureRandom;
 
-/** Hello, a digest over it, and one byte that tells whether it was right. Source: {@code docs/wire.md}, wire 0.4. */
+/**
+ * The wire 0.4 handshake: the server's hello, the client's digest of it, and one byte that accepts or rejects the
+ * digest. See {@code docs/wire.md}.
+ */
 final class Handshake04 implements ServerHandshake {
     private static final int REJECTED = 0;
 

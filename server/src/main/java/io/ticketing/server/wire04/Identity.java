@@ -4,19 +4,17 @@ import io.ticketing.wire.v04.Handshake;
 import io.ticketing.wire.v04.WireLimits;
 
 /**
- * Who a server says it is. Source: {@code docs/wire.md}, wire 0.4, handshake.
+ * The identity that a server presents in the wire 0.4 handshake. See {@code docs/wire.md}.
  *
- * @param slot the node's, {@link WireLimits#NO_SLOT} in single mode
- * @param fingerprint 32 bytes, which clients must know too
+ * @param slot the node's slot, or {@link WireLimits#NO_SLOT} for a single server
+ * @param fingerprint the 32 bytes that clients must also know
  */
 @SuppressWarnings("ArrayRecordComponent") // The bytes are never changed.
 public record Identity(boolean isCluster, int slot, byte[] fingerprint) {
-    /** A server in single mode. */
     public static Identity single() {
         return new Identity(false, WireLimits.NO_SLOT, Handshake.singleModeFingerprint());
     }
 
-    /** A node of a cluster. */
     public static Identity node(int slot, byte[] fingerprint) {
         return new Identity(true, slot, fingerprint.clone());
     }

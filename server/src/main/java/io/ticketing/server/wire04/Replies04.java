@@ -16,7 +16,7 @@ import io.ticketing.wire.v04.reply.SetGranted;
 import io.ticketing.wire.v04.reply.SetReleased;
 import io.ticketing.wire.v04.reply.TimedOut;
 
-/** Effects as wire 0.4 says them: by request id, with words of their own for sets. */
+/** Converts effects to wire 0.4 replies. Replies carry the request id, and key sets have their own reply types. */
 final class Replies04 {
     private Replies04() {}
 

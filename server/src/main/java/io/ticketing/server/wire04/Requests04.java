@@ -11,14 +11,15 @@ import io.ticketing.wire.v04.request.Request;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** Requests of one connection, whose ids rise. An id that does not ends the connection. */
+/** Turns one connection's wire 0.4 requests into commands. Request ids must increase, or the connection is closed. */
 final class Requests04 implements ServerWire.Requests {
     private static final int CONNECTION_SHIFT = 32;
     private static final long ID_MASK = 0xFFFF_FFFFL;
 
     /**
-     * A wait ends so much early. The published client counts it from before it sends, and without a reply by then closes the connection
-     * under all its other requests. Enough for two round trips of 100 ms, the first to a follower, and for a commit.
+     * Waits time out this much early. The published client starts its timer before it sends, and if no reply arrives in
+     * time it closes the connection, which fails all its other requests. The margin covers a commit and two round trips
+     * of 100 ms, the first of them to a follower.
      */
     private static final long WAIT_MARGIN_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -63,7 +64,10 @@ final class Requests04 implements ServerWire.Requests {
                 out -> ReplyEncoder.encode(new ErrorReply(malformed.requestId(), malformed.code()), out));
     }
 
-    /** This wire has no owners; observers see one whose upper half stands for the connection and whose lower half is the request id. */
+    /**
+     * Makes up an owner for observers, since wire 0.4 has none. The upper 32 bits identify the connection, and the
+     * lower 32 bits the request.
+     */
     private long ownerOf(long requestId) {
         return ((ownerOffset + connection.number()) << CONNECTION_SHIFT) | (requestId & ID_MASK);
     }

@@ -15,14 +15,16 @@ import io.ticketing.wire.v04.reply.LeaderChanged;
 import java.security.SecureRandom;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Wire 0.4. Source: {@code docs/wire.md}, wire 0.4. */
+/** The server's side of wire 0.4. See {@code docs/wire.md}. */
 public final class ServerWire04 implements ServerWire {
     private final Identity identity;
 
-    /** Each node counts its connections from 1; without this, an inherited holder would look like another client of the next leader. */
+    /**
+     * A random offset for made-up owners. Each node numbers its connections from 1, so without it an inherited holder
+     * would look like an unrelated client of the next leader.
+     */
     private final int ownerOffset = ThreadLocalRandom.current().nextInt(1 << 30);
 
-    /** A wire that says hello as this server. */
     public ServerWire04(Identity identity) {
         this.identity = identity;
     }

@@ -6,12 +6,14 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
-/** Runs a call on a thread of its own, so that an interruption ends the wait for the call and not the call itself. */
+/** Runs a blocking call on its own thread, so that an interrupt ends the caller's wait but not the call itself. */
 final class Detached {
     private Detached() {}
 
     /**
-     * @param work must end in bounded time by itself
+     * Runs the work and waits for its result.
+     *
+     * @param work a call that ends by itself within a bounded time
      * @throws InterruptedIOException if the caller is interrupted; its interrupt status stays set
      */
     static <T> T call(String threadName, Callable<T> work) throws IOException {

@@ -8,14 +8,14 @@ import java.nio.ByteBuffer;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 
-/** Messages on a stream: the length in four bytes, then as many of the message. */
+/** Reads and writes length-prefixed messages: four bytes of length, followed by the message. */
 final class Envelopes {
-    /** Longer than any part of a snapshot or any run of entries that Ratis sends. */
+    /** The maximum message size. It is larger than any snapshot chunk or batch of entries that Ratis sends. */
     static final int LONGEST = 64 << 20;
 
     private Envelopes() {}
 
-    /** In one write, so that it leaves in one piece. */
+    /** Writes the length and the message in a single call, so that they are sent together. */
     static void write(MessageLite message, OutputStream out) throws IOException {
         int length = message.getSerializedSize();
         ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES + length).putInt(length);
@@ -24,10 +24,10 @@ final class Envelopes {
     }
 
     /**
-     * The bytes of the next message. Takes no more memory than what has come.
+     * Reads the next message. Memory is allocated as the bytes arrive, not according to the claimed length.
      *
      * @throws EOFException at the end of the stream
-     * @throws OtherProtocol if what comes is no message
+     * @throws OtherProtocol if the length is invalid
      */
     static byte[] read(InputStream in) throws IOException {
         int length = ByteBuffer.wrap(read(in, Integer.BYTES)).getInt();

@@ -12,15 +12,15 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
- * Lets a leader's entries and snapshots into this node's log one at a time, each in one step with the check of its term. Ratis does
- * neither; see {@code docs/adr/0020-a-follower-checks-and-appends-in-one-step.md}. Votes and heartbeats do not pass through here, so
- * they never wait for the log's disk. Thread-safe.
+ * Serializes a leader's appends and snapshot chunks on this node, and makes each write atomic with the check of its
+ * term. Ratis does neither; see {@code docs/adr/0020-a-follower-checks-and-appends-in-one-step.md}. Votes and
+ * heartbeats bypass this class, so they never wait for the log's disk. This class is thread-safe.
  */
 final class FollowerWrites {
-    /** The sender of a request has given up by then. */
+    /** After this time the request's sender has timed out anyway. */
     private static final long LONGEST_WAIT_MILLIS = SocketRpc.TIMEOUT_MILLIS;
 
-    /** Held from the start of a write until it is on the disk, which another thread reports. */
+    /** Held from the start of a write until it is on disk. It is a semaphore because another thread releases it. */
     private final Semaphore turn = new Semaphore(1, true);
 
     private final RaftServer server;
@@ -29,17 +29,17 @@ final class FollowerWrites {
         this.server = server;
     }
 
-    /** Hands a leader's request to Ratis. The future completes when the request's data are on the disk. */
+    /** Passes a leader's request to Ratis. The future completes when the request's data is on disk. */
     interface Write<T> {
         CompletableFuture<T> start() throws IOException;
     }
 
     /**
-     * Starts the write under Ratis' monitor, which votes, the election timer and every change of role also need.
+     * Starts the write while holding Ratis' monitor, which votes, the election timer and all role changes also need.
      *
      * @param leader the header of the leader's request
-     * @throws IOException if the write before this one takes too long, or if this node stands for election again; the leader then
-     *     repeats its request
+     * @throws IOException if the previous write takes too long, or if this node has become a candidate again; the
+     *     leader then retries its request
      */
     <T> CompletableFuture<T> run(RaftServer.Division division, RaftRpcRequestProto leader, long term, Write<T> write)
             throws IOException {
@@ -62,7 +62,7 @@ final class FollowerWrites {
         return written.whenComplete((_, _) -> turn.release());
     }
 
-    /** Returns when every write that has started is on the disk. */
+    /** Blocks until every write that has started is on disk. */
     void awaitDisk() throws IOException {
         takeTurn();
         turn.release();
@@ -74,8 +74,8 @@ final class FollowerWrites {
     }
 
     /**
-     * A leader or candidate that steps down waits for the threads of its old role, and those threads may need the monitor. So it steps
-     * down for an empty heartbeat first, and holds no lock while it waits.
+     * Makes this node step down by passing Ratis an empty heartbeat while holding no lock. A leader or candidate that
+     * steps down waits for the threads of its old role, and those threads may need the monitor.
      */
     private void stepDown(RaftRpcRequestProto leader, long term) throws IOException {
         var _ = server.appendEntries(AppendEntriesRequestProto.newBuilder()

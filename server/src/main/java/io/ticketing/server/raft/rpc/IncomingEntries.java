@@ -11,7 +11,10 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 
-/** Hands a leader's entries and heartbeats to Ratis, also those that arrive late or twice. Thread-safe. */
+/**
+ * Passes a leader's AppendEntries requests to Ratis, and makes late or duplicate requests safe. This class is
+ * thread-safe.
+ */
 final class IncomingEntries {
     private final RaftServer server;
     private final FollowerWrites writes;
@@ -21,7 +24,7 @@ final class IncomingEntries {
         this.writes = writes;
     }
 
-    /** Completes on another thread when the entries are on the disk. */
+    /** Appends the entries. The future completes on another thread when they are on disk. */
     CompletableFuture<AppendEntriesReplyProto> append(RaftServer.Division division, AppendEntriesRequestProto request)
             throws IOException {
         CompletableFuture<AppendEntriesReplyProto> reply = request.getEntriesCount() == 0
@@ -36,8 +39,9 @@ final class IncomingEntries {
     }
 
     /**
-     * A request that names no entry before its own says nothing of any others. Ratis takes one more for committed: the first of a
-     * node that was elected as well, and lost to another, would stay for ever, and nothing could follow it.
+     * Caps the commit index of a request without a previous entry at the last entry that the request contains. Such a
+     * request proves nothing about other entries, but Ratis would commit one more. On a node that was briefly leader
+     * itself, that would commit its own conflicting first entry, and nothing could ever be appended after it.
      */
     static AppendEntriesRequestProto vouchedFor(AppendEntriesRequestProto request) {
         if (request.hasPreviousLog()) {
@@ -53,8 +57,8 @@ final class IncomingEntries {
     }
 
     /**
-     * Ratis forgets every change of members from a request's first index on, even if its log keeps the later entries. So it gets only
-     * the entries that its log lacks, or a heartbeat if there are none.
+     * Passes Ratis only the entries that its log lacks, or a heartbeat if there are none. Ratis forgets every
+     * configuration change from a request's first index on, even if its log keeps the later entries.
      */
     private CompletableFuture<AppendEntriesReplyProto> appendWhatIsNew(RaftLog log, AppendEntriesRequestProto request)
             throws IOException {
@@ -85,8 +89,9 @@ final class IncomingEntries {
     }
 
     /**
-     * Ratis adopts a request's changes of members before it truncates its log, and the truncation discards them again. So the first
-     * entry goes ahead to cause the truncation. It commits nothing, because Ratis would then refuse the request that repeats it.
+     * Sends the first entry on its own to cause the truncation, and then the whole request. Ratis adopts a request's
+     * configuration changes before it truncates its log, and the truncation would discard them again. The first request
+     * commits nothing, because Ratis would then reject the second request, which repeats the entry.
      */
     private CompletableFuture<AppendEntriesReplyProto> truncateAndAppend(AppendEntriesRequestProto request)
             throws IOException {
@@ -98,7 +103,10 @@ final class IncomingEntries {
         return truncated.thenCombine(server.appendEntriesAsync(request), (_, reply) -> reply);
     }
 
-    /** The reply to a heartbeat names the end of this node's log, which may hold entries that the leader does not have. */
+    /**
+     * Converts a heartbeat reply into an append reply for {@code lastIndex}. A heartbeat reply reports the end of this
+     * node's log, which may contain entries that the leader does not have.
+     */
     private static AppendEntriesReplyProto asReplyToEntries(AppendEntriesReplyProto reply, long lastIndex) {
         AppendEntriesReplyProto.Builder toEntries = reply.toBuilder().setIsHearbeat(false);
         if (reply.getResult() == AppendResult.SUCCESS) {
@@ -107,7 +115,10 @@ final class IncomingEntries {
         return toEntries.build();
     }
 
-    /** If the term has moved on while the entries were written, the leader gets the new term instead of an acknowledgement. */
+    /**
+     * Replaces the acknowledgement with a rejection that carries the new term, if the term advanced while the entries
+     * were being written.
+     */
     private static AppendEntriesReplyProto unlessDeposed(
             AppendEntriesReplyProto reply, AppendEntriesRequestProto request, long currentTerm) {
         if (reply.getResult() != AppendResult.SUCCESS || currentTerm <= request.getLeaderTerm()) {

@@ -8,13 +8,18 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChu
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
-/** Hands the parts of a leader's snapshot to Ratis, and keeps those that arrive late or twice from doing harm. Thread-safe. */
+/**
+ * Passes the chunks of a leader's snapshot to Ratis, and makes late or duplicate chunks safe. This class is
+ * thread-safe.
+ */
 final class IncomingSnapshots {
     private final RaftServer server;
     private final FollowerWrites writes;
     private final PeerRules rules;
 
-    /** Null unless the latest part was accepted. Only the thread whose turn it is to write uses it. */
+    /**
+     * The next chunk to accept, or null unless the last chunk was accepted. It is guarded by {@link FollowerWrites}.
+     */
     private @Nullable Part expected;
 
     private record Part(String transfer, int index) {}
@@ -25,7 +30,11 @@ final class IncomingSnapshots {
         this.rules = rules;
     }
 
-    /** @throws IOException if the part is out of order or cannot be written; the leader then starts the transfer again */
+    /**
+     * Installs one chunk.
+     *
+     * @throws IOException if the chunk is out of order or cannot be written; the leader then restarts the transfer
+     */
     CompletableFuture<InstallSnapshotReplyProto> install(
             RaftServer.Division division, InstallSnapshotRequestProto request) throws IOException {
         return writes.run(
@@ -54,14 +63,17 @@ final class IncomingSnapshots {
         return reply;
     }
 
-    /** Ratis refuses such a part too, but then counts it as unfinished for ever, and so never stands for election again. */
+    /**
+     * Rejects an out-of-order chunk before Ratis sees it. Ratis would reject it too, but would count the request as
+     * unfinished forever and never start an election again.
+     */
     private void checkOrder(SnapshotChunkProto part) throws IOException {
         if (part.getRequestIndex() != 0 && !new Part(part.getRequestId(), part.getRequestIndex()).equals(expected)) {
             throw new IOException("Part " + part.getRequestIndex() + " of a snapshot has arrived out of order.");
         }
     }
 
-    /** Whether this node has all that the snapshot holds, and knows of a later change of members. */
+    /** Returns whether this node has already committed everything in the snapshot and knows a later configuration. */
     private static boolean isOvertaken(RaftServer.Division division, InstallSnapshotRequestProto request) {
         return division.getRaftLog().getLastCommittedIndex()
                         >= request.getSnapshotChunk().getTermIndex().getIndex()
@@ -69,7 +81,7 @@ final class IncomingSnapshots {
                         > request.getLastRaftConfigurationLogEntryProto().getIndex();
     }
 
-    /** Ratis adopts the list of members in any part, even in one that it refuses. */
+    /** Removes the configuration from a chunk, because Ratis adopts it even from a chunk that it rejects. */
     private static InstallSnapshotRequestProto withoutMembers(InstallSnapshotRequestProto request) {
         return request.toBuilder().clearLastRaftConfigurationLogEntryProto().build();
     }

@@ -22,11 +22,10 @@ import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.server.ServerFactory;
 
 /**
- * The transport of a single server's log, which opens no port: a raft port asks for no token, so any user of the machine could rewrite
- * the locks through it. Ratis finds this class by its name, and makes it without arguments.
+ * The Ratis transport of a single server, which opens no port. A raft port asks for no token, so any user of the
+ * machine could change the locks through it. Ratis loads this class by name and calls its no-argument constructor.
  */
 public final class NoPeersRpcType implements RpcType, ServerFactory {
-    /** For the properties of Ratis. */
     public static final NoPeersRpcType INSTANCE = new NoPeersRpcType();
 
     @Override

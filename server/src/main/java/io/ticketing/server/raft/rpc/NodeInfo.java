@@ -6,12 +6,12 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
 
 /**
- * A node's account of itself.
+ * A node's reply to a status request.
  *
- * @param report see {@link PeerRules#report}; empty from a release that has none
+ * @param report the bytes from {@link PeerRules#report}, or empty from an older release
  */
 public record NodeInfo(GroupInfoReplyProto group, ByteString report) {
-    /** A field that Ratis does not have, so that releases without reports pass over it. */
+    /** A protobuf field number that Ratis does not use, so that older releases ignore the report. */
     private static final int REPORT_FIELD = 1_000;
 
     static NodeInfo of(RaftNettyServerReplyProto reply) {

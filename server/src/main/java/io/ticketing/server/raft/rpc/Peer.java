@@ -12,8 +12,8 @@ import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Another node, as it is asked. Requests that are asked at the same time have a connection each; one or two stay open for the
- * next. Thread-safe.
+ * A client for one other node. Concurrent requests each use their own connection, and up to two idle connections are
+ * kept for reuse. This class is thread-safe.
  */
 final class Peer implements Closeable {
     private static final int KEPT = 2;
@@ -30,10 +30,10 @@ final class Peer implements Closeable {
     }
 
     /**
-     * Asks, and waits for the reply. A connection that was kept may have ended meanwhile, as with a node that was started
-     * again; then the request goes out once more on a new one. Every request between nodes may come twice.
+     * Sends a request and waits for the reply. If a pooled connection turns out to be closed, for example because the
+     * peer restarted, the request is sent once more on a new connection. All requests between nodes are safe to repeat.
      *
-     * @throws IOException if there is no reply in time, the thread is interrupted, or the peer says that it could not do it
+     * @throws IOException if there is no reply in time, the thread is interrupted, or the peer replies with an error
      */
     RaftNettyServerReplyProto ask(RaftNettyServerRequestProto request, int timeoutMillis) throws IOException {
         PeerSocket kept = takeFree();
@@ -95,7 +95,7 @@ final class Peer implements Closeable {
         socket.close();
     }
 
-    /** What was kept beside one that has ended has most likely ended too. */
+    /** Closes all idle connections. If one of them was broken, the others most likely are too. */
     private void dropFree() throws IOException {
         for (PeerSocket socket = takeFree(); socket != null; socket = takeFree()) {
             giveBack(socket, false);
@@ -116,7 +116,7 @@ final class Peer implements Closeable {
         }
     }
 
-    /** The peer heard the request and could not do it. */
+    /** Thrown if the peer received the request and replied with an error. */
     static final class Refused extends IOException {
         private static final long serialVersionUID = 1L;
 

@@ -18,9 +18,12 @@ import java.util.concurrent.ThreadFactory;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerReplyProto;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
 
-/** Where the other nodes come to this one. Each connection has a thread, and its requests are answered one after the other. */
+/** Listens on the raft port. Each connection has its own thread, and its requests are answered in order. */
 final class PeerListener implements Closeable {
-    /** Of a cluster of five there are some ten; more are unknown peers, or connections of nodes that were held still. */
+    /**
+     * A cluster of five needs about ten connections. Any others come from unknown peers or are left over from paused
+     * nodes.
+     */
     private static final int MOST_CONNECTIONS = 128;
 
     private final ServerSocket port = new ServerSocket();
@@ -32,7 +35,11 @@ final class PeerListener implements Closeable {
     private final ThreadFactory threads;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
 
-    /** @param longestSilenceMillis after which a connection is closed */
+    /**
+     * Creates a listener that is not bound yet.
+     *
+     * @param longestSilenceMillis the idle time after which a connection is closed
+     */
     PeerListener(
             InetSocketAddress address,
             PeerSecurity security,
@@ -49,7 +56,11 @@ final class PeerListener implements Closeable {
         this.longestSilenceMillis = longestSilenceMillis;
     }
 
-    /** @throws java.net.BindException if the address is taken */
+    /**
+     * Binds the port and starts accepting connections.
+     *
+     * @throws java.net.BindException if the address is in use
+     */
     void open() throws IOException {
         port.setReuseAddress(true);
         port.bind(address);
@@ -72,7 +83,10 @@ final class PeerListener implements Closeable {
         }
     }
 
-    /** When the process has no file handles or threads left, accepting fails at once and would be tried again without end. */
+    /**
+     * Pauses after a failed accept. Without file descriptors or threads, accepting fails immediately and the loop would
+     * spin.
+     */
     private void pauseUnlessClosed() {
         try {
             if (!port.isClosed()) {
@@ -107,7 +121,8 @@ final class PeerListener implements Closeable {
             plain.setSoTimeout(longestSilenceMillis);
             answerAll(plain, security.accepted(plain));
         } catch (SocketException | SocketTimeoutException ended) {
-            // This node stops, or the peer did, or has nothing to say: a connection that is kept for later ends so.
+            // This is a normal end: this node or the peer is stopping, or a pooled connection has been idle for too
+            // long.
         } catch (IOException why) {
             if (Causes.find(EOFException.class, why).isEmpty()) {
                 refusals.tell((InetSocketAddress) plain.getRemoteSocketAddress(), why);
@@ -134,7 +149,10 @@ final class PeerListener implements Closeable {
         }
     }
 
-    /** On whatever thread the answer is ready; the peer asks nothing else on this connection before it has it. */
+    /**
+     * Sends a reply on whichever thread completed it. The peer sends no other request on this connection until it has
+     * the reply.
+     */
     private static void send(RaftNettyServerReplyProto reply, OutputStream out, Socket plain) {
         try {
             synchronized (out) {
@@ -144,7 +162,7 @@ final class PeerListener implements Closeable {
             try {
                 plain.close();
             } catch (IOException alreadyClosed) {
-                // It is what was wanted.
+                // The socket is unusable either way.
             }
         }
     }

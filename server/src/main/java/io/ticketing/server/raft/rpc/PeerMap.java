@@ -18,9 +18,9 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 
 /**
- * The nodes and where they are reached. Of each there are two addresses, mostly the same: that of the settings, which is right after
- * ports were changed on all nodes, and that of the log, which is right after a node was replaced. When one fails the other is tried
- * next. Thread-safe.
+ * Maps each node to its address and sends requests to it. A node has two addresses, which are usually equal. The
+ * configured address is correct after ports were changed on all nodes, and the address in the Raft log is correct after
+ * a node was replaced. When one address fails, the next request tries the other. This class is thread-safe.
  */
 public final class PeerMap implements Closeable {
     private final PeerSecurity security;
@@ -33,9 +33,9 @@ public final class PeerMap implements Closeable {
     private boolean closed;
 
     /**
-     * Connects to nobody yet.
+     * Creates the map without connecting to any node.
      *
-     * @param configuredOnly whether the configured addresses are tunnels, which must not be passed by
+     * @param configuredOnly whether the configured addresses are tunnels, which must never be bypassed
      */
     public PeerMap(Collection<RaftPeer> configured, boolean configuredOnly, PeerSecurity security) {
         this.security = security;
@@ -48,7 +48,7 @@ public final class PeerMap implements Closeable {
         return HostPort.parse(peer.getAddress(), 0);
     }
 
-    /** Takes note of addresses that the log has; one that has changed is tried first. */
+    /** Records the addresses from the Raft log. An address that has changed is tried first. */
     public synchronized void add(Collection<RaftPeer> known) {
         for (RaftPeer peer : known) {
             if (configuredOnly && configured.containsKey(peer.getId())) {
@@ -63,18 +63,21 @@ public final class PeerMap implements Closeable {
         }
     }
 
-    /** A configured address that the log once had, and has no more, is that of a node that was replaced. */
+    /**
+     * Sets the test for whether the Raft log has ever had an address. A configured address that the log once had, but
+     * no longer has, belongs to a replaced node and is not used.
+     */
     public synchronized void neverFallBackTo(BiPredicate<RaftPeerId, HostPort> onceLogged) {
         wasLogged = onceLogged;
     }
 
-    /** Where the next request to this node goes. */
+    /** Returns the address that the next request to this node will use. */
     public synchronized Optional<HostPort> addressOf(RaftPeerId id) {
         return Optional.ofNullable(current.get(id));
     }
 
     /**
-     * Asks whoever listens at this node's address for its account of itself.
+     * Requests the status of whichever node listens at this node's address.
      *
      * @throws IOException if no node of this group answers in time
      */
@@ -82,7 +85,7 @@ public final class PeerMap implements Closeable {
         return NodeInfo.of(ask(id, infoRequest(id, group), timeoutMillis));
     }
 
-    /** The same at the address that is given, which is not kept. */
+    /** Requests a node's status at the given address, without remembering that address. */
     public NodeInfo infoAt(RaftPeer node, RaftGroupId group, int timeoutMillis) throws IOException {
         try (Peer once = new Peer(addressOf(node), security)) {
             return NodeInfo.of(once.ask(infoRequest(node.getId(), group), timeoutMillis));
@@ -105,7 +108,7 @@ public final class PeerMap implements Closeable {
             if (!(failure instanceof Peer.Refused) && !Thread.currentThread().isInterrupted()) {
                 tryOtherThan(id, address);
             }
-            // Wrapped, since Ratis takes a time-out for an interruption, and ends the thread that met it.
+            // Wrap the exception, because Ratis mistakes a socket timeout for an interrupt and ends the calling thread.
             throw new IOException(failure.getMessage(), failure);
         }
     }
@@ -117,7 +120,7 @@ public final class PeerMap implements Closeable {
         return connections.computeIfAbsent(address, _ -> new Peer(address, security));
     }
 
-    /** This node was not found at this address. */
+    /** Switches to the node's other address, if it has a usable one, after a request to {@code failed} has failed. */
     public synchronized void tryOtherThan(RaftPeerId id, HostPort failed) {
         HostPort other = failed.equals(logged.get(id)) ? configured.get(id) : logged.get(id);
         if (other != null && (other.equals(logged.get(id)) || !wasLogged.test(id, other))) {

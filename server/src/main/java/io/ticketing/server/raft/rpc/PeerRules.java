@@ -5,34 +5,40 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
 /**
- * What a node adds to Ratis' own rules where messages come and go. An exception keeps the message from being sent or heard, which
- * Raft always bears. Called on many threads.
+ * Hooks that the transport calls around Raft messages, to enforce rules beyond Ratis' own. If a hook throws, the
+ * message is dropped, which Raft always tolerates. The hooks are called on many threads.
  */
 public interface PeerRules {
-    /** This node is about to ask for a vote, or whether it would get one. */
+    /** Called before this node sends a vote or pre-vote request. */
     void beforeAskingForVote(long term) throws IOException;
 
-    /** This node is asked for its vote, or to stand for election itself. */
+    /** Called when this node is asked for its vote, or is asked to start an election. */
     void beforeVoting(long term) throws IOException;
 
-    /** This node has written its vote in this term, for itself or another, and is about to act on it. */
+    /**
+     * Called after this node has written its vote in this term, for itself or another node, and before it acts on that
+     * vote.
+     */
     void afterVoting(long term) throws IOException;
 
-    /** Entries, a heartbeat or a snapshot have come from the leader of this term. */
+    /** Called when entries, a heartbeat or a snapshot chunk arrive from the leader of this term. */
     void beforeFollowing(long term) throws IOException;
 
-    /** The first part of a snapshot has come from the leader. */
+    /** Called when the first chunk of a snapshot arrives from the leader. */
     void beforeReceivingSnapshot() throws IOException;
 
-    /** This node is about to tell the leader that it has what was sent. */
+    /** Called before this node acknowledges an AppendEntries request. */
     void beforeAcknowledging(AppendEntriesRequestProto request) throws IOException;
 
-    /** A connection on which a leader had sent entries or heartbeats has ended. Called on its thread, which may be kept. */
+    /**
+     * Called when a connection that carried a leader's entries or heartbeats has closed. It runs on that connection's
+     * thread and may block.
+     */
     void leaderDisconnected();
 
-    /** The leader has answered that this node is no member. */
+    /** Called when the leader has replied that this node is not a member. */
     void toldToLeave();
 
-    /** What goes with Ratis' own account of this node, to whoever asks for that. */
+    /** Returns the extra bytes to send with Ratis' reply to a status request. */
     ByteString report();
 }

@@ -14,15 +14,15 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
-/** How the connections between nodes are secured. Thread-safe. */
+/** Secures the connections between nodes. Implementations are thread-safe. */
 public sealed interface PeerSecurity {
-    /** What this node speaks on a connection that it has opened. */
+    /** Secures an outgoing connection and returns the socket to use. */
     Socket opened(Socket plain, HostPort peer) throws IOException;
 
-    /** What this node speaks on a connection that came to it. */
+    /** Secures an incoming connection and returns the socket to use. */
     Socket accepted(Socket plain) throws IOException;
 
-    /** Plain text. */
+    /** Leaves connections unencrypted. */
     record None() implements PeerSecurity {
         @Override
         public Socket opened(Socket plain, HostPort peer) {
@@ -36,9 +36,9 @@ public sealed interface PeerSecurity {
     }
 
     /**
-     * TLS, in which both show a certificate and who connects checks the host too.
+     * Mutual TLS, in which the connecting side also verifies the host name.
      *
-     * @param refusals hears, as a sentence, whose certificate this node refused when it connected
+     * @param refusals receives a message when this node rejects the certificate of a peer that it connects to
      */
     record MutualTls(SSLContext context, Consumer<String> refusals) implements PeerSecurity {
         private static final byte HANDSHAKE_RECORD = 0x16;
@@ -61,7 +61,10 @@ public sealed interface PeerSecurity {
             return socket;
         }
 
-        /** A peer without TLS and one without a certificate are found out here, since the JDK tells them apart in words only. */
+        /**
+         * Performs the handshake. It checks for a peer without TLS or without a certificate itself, because the JDK
+         * distinguishes those cases only in its message text.
+         */
         @Override
         public Socket accepted(Socket plain) throws IOException {
             byte[] first = {new DataInputStream(plain.getInputStream()).readByte()};
@@ -73,7 +76,7 @@ public sealed interface PeerSecurity {
             socket.setEnabledProtocols(TlsSetup.VERSIONS);
             socket.setWantClientAuth(true);
             socket.startHandshake();
-            // What makes the certificate a must: throws SSLPeerUnverifiedException if there was none.
+            // This makes the client certificate mandatory: it throws SSLPeerUnverifiedException if there was none.
             var _ = socket.getSession().getPeerCertificates();
             return socket;
         }

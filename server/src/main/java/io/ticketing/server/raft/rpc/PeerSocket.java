@@ -19,11 +19,13 @@ import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerReplyProto;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
 
 /**
- * A connection to a peer, on which a request waits for its reply. It is a channel's socket, because Ratis stops an appender by
- * interrupting it, and a plain socket ignores that. Used by one thread at a time; closed by any.
+ * A blocking request-reply connection to a peer. It uses a channel's socket, because Ratis stops an appender by
+ * interrupting it and a plain socket ignores interrupts. One thread at a time uses it, and any thread may close it.
  */
 final class PeerSocket implements Closeable {
-    /** The connection below TLS. Closing a TLS socket would wait for a write that has stalled. */
+    /**
+     * The TCP socket below TLS. This is the one to close, because closing a TLS socket would wait for a stalled write.
+     */
     private final Socket plain;
 
     private final StallGuard stalls;
@@ -38,9 +40,10 @@ final class PeerSocket implements Closeable {
     }
 
     /**
-     * Looks the host up, which only the system's resolver limits, and connects to the first of its addresses that accepts.
+     * Resolves the host and connects to the first of its addresses that accepts. Only the system's resolver limits the
+     * lookup time.
      *
-     * @throws InterruptedIOException if the thread is interrupted, or the peer does not respond in time
+     * @throws InterruptedIOException if the thread is interrupted or the peer does not respond in time
      */
     static PeerSocket open(HostPort peer, PeerSecurity security, int timeoutMillis) throws IOException {
         List<InetAddress> addresses =
@@ -51,7 +54,7 @@ final class PeerSocket implements Closeable {
             plain.setTcpNoDelay(true);
             plain.setSoTimeout(timeoutMillis);
             Socket secured = security.opened(plain, peer);
-            // A channel's own time-out costs four system calls for each read; the guard's costs none.
+            // Use StallGuard's timeout from here on. A channel's own timeout costs four system calls per read.
             plain.setSoTimeout(0);
             return new PeerSocket(plain, secured, timeoutMillis);
         } catch (IOException failure) {
@@ -75,8 +78,10 @@ final class PeerSocket implements Closeable {
     }
 
     /**
-     * @param timeoutMillis the longest time without progress, in sending the request or in receiving the reply
-     * @throws InterruptedIOException if the thread is interrupted, or the peer does not respond in time
+     * Sends a request and waits for the reply.
+     *
+     * @param timeoutMillis the maximum time without progress, while sending or receiving
+     * @throws InterruptedIOException if the thread is interrupted or the peer does not respond in time
      */
     RaftNettyServerReplyProto ask(RaftNettyServerRequestProto request, int timeoutMillis) throws IOException {
         stalls.limitTo(timeoutMillis);
@@ -88,7 +93,10 @@ final class PeerSocket implements Closeable {
         }
     }
 
-    /** A channel reports a write to a connection that the peer has reset as a bare IOException, but callers look for SocketException. */
+    /**
+     * Converts a channel's exceptions to those that callers expect. A channel reports a write to a reset connection as
+     * a plain IOException, but callers look for SocketException.
+     */
     private static IOException translated(IOException failure) {
         if (Thread.currentThread().isInterrupted()) {
             return new InterruptedIOException("The wait for a peer was interrupted.");

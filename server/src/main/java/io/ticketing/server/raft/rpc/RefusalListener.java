@@ -3,13 +3,9 @@ package io.ticketing.server.raft.rpc;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 
-/** Hears whom a node turned away at the port of its log. */
+/** Is notified of connections that a node refuses on its raft port. */
 @FunctionalInterface
 public interface RefusalListener {
-    /**
-     * A connection was closed for what came on it. Called on that connection's thread.
-     *
-     * @param why what was wrong with it
-     */
+    /** Called on a connection's thread after the connection was closed for invalid input or a failed TLS handshake. */
     void tell(InetSocketAddress peer, IOException why);
 }

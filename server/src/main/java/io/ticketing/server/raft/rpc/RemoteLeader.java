@@ -12,19 +12,19 @@ import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 
 /**
- * A cluster's leader, as it is asked for a change from outside. Each call waits for the answer and returns whether the change is done;
- * after false or an {@link IOException} it may be done or not. Thread-safe.
+ * Sends admin requests to a cluster's leader. Each call blocks and returns whether the change succeeded. After false or
+ * an {@link IOException}, the outcome is unknown. This class is thread-safe.
  *
- * <p>Ratis' own client is not used for this: it deserializes the Java objects in a reply, of whatever class, from whoever answers.
+ * <p>Ratis' own client is not used, because it deserializes arbitrary Java objects from whoever replies.
  */
 public record RemoteLeader(PeerMap peers, RaftGroupId group, RaftPeerId id) {
     private static final int TRANSFER_MILLIS = 3_000;
     private static final int TRANSFER_REPLY_MILLIS = TRANSFER_MILLIS + 2_000;
 
-    /** A change of members is answered when the new one has caught up. */
+    /** This timeout is long because the leader replies to a membership change only when the new node has caught up. */
     private static final int CHANGE_REPLY_MILLIS = 60_000;
 
-    /** Has it hand leadership to this node. */
+    /** Asks the leader to transfer leadership to this node. */
     public boolean transferTo(RaftPeerId successor) throws IOException {
         var transfer = new TransferLeadershipRequest(ClientId.randomId(), id, group, 0, successor, TRANSFER_MILLIS);
         return isDone(
@@ -33,7 +33,10 @@ public record RemoteLeader(PeerMap peers, RaftGroupId group, RaftPeerId id) {
                 TRANSFER_REPLY_MILLIS);
     }
 
-    /** Somebody else's change since {@code before} makes this one fail, rather than being undone by it. */
+    /**
+     * Changes the members with compare-and-set. If they no longer equal {@code before}, this fails rather than undoing
+     * the other change.
+     */
     public boolean setMembers(List<RaftPeer> before, List<RaftPeer> after) throws IOException {
         var members = SetConfigurationRequest.Arguments.newBuilder()
                 .setServersInCurrentConf(before)

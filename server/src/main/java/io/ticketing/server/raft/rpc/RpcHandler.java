@@ -21,7 +21,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
-/** What this node answers to its peers, and to who looks after the cluster. Thread-safe. */
+/** Handles the requests of other nodes and of admin clients. This class is thread-safe. */
 final class RpcHandler {
     private final RaftServer server;
     private final PeerRules rules;
@@ -35,7 +35,10 @@ final class RpcHandler {
         this.server = server;
     }
 
-    /** Always completes with a reply; entries on another thread, when they are on the disk. */
+    /**
+     * Handles a request. The future always completes with a reply, never exceptionally. For an append it completes on
+     * another thread, when the entries are on disk.
+     */
     CompletableFuture<RaftNettyServerReplyProto> to(RaftNettyServerRequestProto request) {
         try {
             return replyTo(request).exceptionally(RpcHandler::failed);
@@ -110,7 +113,10 @@ final class RpcHandler {
                 .thenApply(reply -> reply().setInstallSnapshotReply(reply).build());
     }
 
-    /** Throws for a node of another cluster, whose terms mean nothing here. */
+    /**
+     * Returns the division that the request is for. It throws for a request from another cluster, whose terms mean
+     * nothing here.
+     */
     private RaftServer.Division divisionOf(RaftRpcRequestProto request) throws IOException {
         return server.getDivision(RaftGroupId.valueOf(request.getRaftGroupId().getId()));
     }
@@ -121,7 +127,10 @@ final class RpcHandler {
         return server.startLeaderElection(request);
     }
 
-    /** Ratis answers under any name, so that by a wrong address one node would count as two. */
+    /**
+     * Rejects a request that is meant for another node. Ratis would answer it, so with a wrong address one node could
+     * count twice in a majority.
+     */
     private void checkAddressee(RaftRpcRequestProto request) throws IOException {
         RaftPeerId self = divisionOf(request).getId();
         if (!request.getReplyId().equals(self.toByteString())) {
@@ -143,7 +152,7 @@ final class RpcHandler {
                 .build();
     }
 
-    /** In words alone: nobody should have to read another node's objects. */
+    /** Encodes a failure as text, so that no node has to deserialize another node's Java objects. */
     private static RaftNettyServerReplyProto failed(Throwable failure) {
         return reply().setExceptionReply(RaftNettyExceptionReplyProto.newBuilder()
                         .setException(ByteString.copyFromUtf8(failure.toString())))

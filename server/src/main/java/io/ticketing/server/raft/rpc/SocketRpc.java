@@ -30,25 +30,35 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
-/** What a node's log asks of its peers, and where they ask it. */
+/** The Ratis transport. It sends this node's requests to its peers, and listens for theirs. */
 final class SocketRpc implements RaftServerRpc {
-    /** About so much of the log goes in one request: over a slow link a larger one would time out, and be sent again for ever. */
+    /**
+     * The approximate maximum size of the entries in one request. Over a slow link a larger request would time out and
+     * be resent forever.
+     */
     static final int PART_BYTES = 512 << 10;
 
-    /** A peer whose disk is slow answers late, and is not lost. */
+    /** The request timeout. It is generous because a peer with a slow disk answers late but is still alive. */
     static final int TIMEOUT_MILLIS = 3_000;
-    /** The last part of a snapshot is answered when all of it is in place. */
+    /** This timeout is long because the last chunk is answered only when the whole snapshot has been installed. */
     private static final int SNAPSHOT_TIMEOUT_MILLIS = (int) TimeUnit.MINUTES.toMillis(1);
 
-    /** Ratis would send a snapshot again without any pause, for as long as its follower is gone. */
+    /**
+     * The pause after a failed snapshot chunk. Ratis would otherwise resend it in a tight loop while the follower is
+     * down.
+     */
     private static final long SNAPSHOT_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    /** Peers speak several times a second. One that is silent for so long is gone, and comes again if it is not. */
+    /**
+     * The idle timeout of incoming connections. Peers send several messages a second, and one that is merely idle will
+     * reconnect.
+     */
     private static final int LONGEST_SILENCE_MILLIS = (int) TimeUnit.MINUTES.toMillis(1);
 
     /**
-     * A follower that answers when the majority has already done so gets what comes in this time all at once, for one flush of its
-     * disk. When one of that majority stalls, it is needed again and gets each entry at once, after this time at most.
+     * The pause after an append to a follower that was not needed for the majority. That follower then gets the next
+     * entries in one batch, with one disk flush. If a member of the majority stalls, the follower is needed again and
+     * gets each entry immediately, after at most this delay.
      */
     private static final long SPARE_FOLLOWER_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -95,7 +105,7 @@ final class SocketRpc implements RaftServerRpc {
         peers.add(known);
     }
 
-    /** A connection that failed is closed by then, and the next request opens another. */
+    /** Does nothing, because a failed connection has already been closed and the next request opens a new one. */
     @Override
     public void handleException(RaftPeerId peer, Exception failure, boolean reconnect) {}
 
@@ -123,8 +133,9 @@ final class SocketRpc implements RaftServerRpc {
     }
 
     /**
-     * At least one entry; Ratis goes on where the reply says. Its own limit for a request cannot be lowered, since that is also the
-     * largest entry that it reads from its log.
+     * Trims a request to about {@link #PART_BYTES}, keeping at least one entry. Ratis continues from the index in the
+     * reply. Ratis' own request limit cannot be lowered, because it also limits the size of an entry that Ratis reads
+     * from its log.
      */
     static AppendEntriesRequestProto firstPartOf(AppendEntriesRequestProto request) {
         List<LogEntryProto> entries = request.getEntriesList();
@@ -152,7 +163,10 @@ final class SocketRpc implements RaftServerRpc {
                 >= entries.getEntriesList().getLast().getIndex();
     }
 
-    /** Ratis never sends again what a follower once had, so in a quiet cluster one that lost its data would stay empty. */
+    /**
+     * Resets the match index of a follower that has lost entries. Ratis never resends entries below the match index, so
+     * in an idle cluster a follower that lost its data would stay empty.
+     */
     private void forgetLostEntries(ByteString peer, long nextIndex) {
         FollowerInfo follower = followers.get(peer);
         if (follower != null && nextIndex <= follower.getMatchIndex()) {
@@ -160,21 +174,21 @@ final class SocketRpc implements RaftServerRpc {
         }
     }
 
-    /** This node, as the leader, keeps this account of a follower from now on. */
+    /** Registers the progress that this node, as leader, tracks for a follower. */
     void leads(FollowerInfo follower) {
         followers.put(follower.getId().toByteString(), follower);
     }
 
     /**
-     * Ratis interrupts these calls at the end of each round. The request goes on all the same: if it were cut off, a peer to which
-     * connecting takes longer than a round could never be asked.
+     * Sends a vote request on a separate thread. Ratis interrupts this call at the end of each election round, but the
+     * request must continue. Otherwise a peer that takes longer than one round to connect to could never be asked.
      */
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto vote) throws IOException {
         rules.beforeAskingForVote(vote.getCandidateTerm());
         if (!vote.getPreVote()) {
-            // Until a truncation is on the disk, Ratis' flush index is too high, and a leader would count entries that
-            // it has not written.
+            // Until a truncation is on disk, Ratis' flush index is too high, and as leader this node would count
+            // entries that it has not written.
             writes.awaitDisk();
             rules.afterVoting(vote.getCandidateTerm());
         }

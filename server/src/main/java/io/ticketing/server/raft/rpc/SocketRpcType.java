@@ -12,9 +12,8 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
-/** Tells Ratis to use this package. It finds the class by its name, and makes it without arguments. */
+/** Makes Ratis use this package's transport. Ratis loads this class by name and calls its no-argument constructor. */
 public final class SocketRpcType implements RpcType {
-    /** For the properties of Ratis. */
     public static final SocketRpcType INSTANCE = new SocketRpcType();
 
     @Override

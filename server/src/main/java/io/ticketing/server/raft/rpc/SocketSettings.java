@@ -4,15 +4,15 @@ import java.net.InetSocketAddress;
 import org.apache.ratis.conf.Parameters;
 
 /**
- * What the connections of a node need to know.
+ * The settings of a node's transport.
  *
- * @param address where it listens
- * @param peers closed with the node
- * @param refusals hears whom it turned away
+ * @param address the address to listen on
+ * @param peers the other nodes; the transport closes this map when it closes
+ * @param refusals is notified of refused connections
  */
 public record SocketSettings(
         InetSocketAddress address, PeerSecurity security, PeerMap peers, PeerRules rules, RefusalListener refusals) {
-    /** As Ratis hands them on. */
+    /** Wraps these settings in the parameters that Ratis passes to {@link SocketRpcType}. */
     public Parameters parameters() {
         Parameters parameters = new Parameters();
         parameters.put(SocketSettings.class.getName(), this, SocketSettings.class);

@@ -10,12 +10,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * Closes a connection on which a read or a write makes no progress in time; the JDK has no time-out for writes. A busy connection
- * sets its timer once for each time limit and not for each request, because setting a timer wakes a thread. One thread at a time
- * uses the guarded streams.
+ * Closes a connection when a read or a write makes no progress within the timeout; the JDK has no write timeout. A busy
+ * connection sets its timer once per timeout period rather than per request, because setting a timer wakes a thread.
+ * One thread at a time may use the guarded streams.
  */
 final class StallGuard {
-    /** Each slice of a long message gets the whole time limit, so that a slow link is not taken for a stalled one. */
+    /** Each slice of a long message gets the full timeout, so that a slow link is not mistaken for a stalled one. */
     static final int SLICE_BYTES = 64 << 10;
 
     private final Closeable connection;
@@ -33,7 +33,12 @@ final class StallGuard {
         void after(long nanos, Runnable task);
     }
 
-    /** @param connection closing it must not block, and must end a read or write that is under way */
+    /**
+     * Creates a guard.
+     *
+     * @param connection the connection to close on a stall; closing it must not block, and must abort a running read or
+     *     write
+     */
     StallGuard(Closeable connection, int limitMillis, LongSupplier nanoTime, Timer timer) {
         this.connection = connection;
         this.limitNanos = TimeUnit.MILLISECONDS.toNanos(limitMillis);
@@ -41,7 +46,7 @@ final class StallGuard {
         this.timer = timer;
     }
 
-    /** Makes a guard that goes by real time, as a socket's own time-outs do. */
+    /** Creates a guard that uses real time, as a socket's own timeouts do. */
     static StallGuard of(Closeable connection, int limitMillis) {
         return new StallGuard(
                 connection, limitMillis, System::nanoTime, (nanos, task) -> CompletableFuture.delayedExecutor(
@@ -49,12 +54,12 @@ final class StallGuard {
                         .execute(task));
     }
 
-    /** Sets the time limit of the reads and writes that follow. */
+    /** Sets the timeout for later reads and writes. */
     synchronized void limitTo(int millis) {
         limitNanos = TimeUnit.MILLISECONDS.toNanos(millis);
     }
 
-    /** A read that stalls throws {@link SocketTimeoutException}. */
+    /** Wraps the stream so that a stalled read throws {@link SocketTimeoutException}. */
     InputStream guard(InputStream in) {
         return new InputStream() {
             @Override
@@ -70,7 +75,7 @@ final class StallGuard {
         };
     }
 
-    /** A write that stalls throws {@link SocketTimeoutException}. */
+    /** Wraps the stream so that a stalled write throws {@link SocketTimeoutException}. */
     OutputStream guard(OutputStream out) {
         return new OutputStream() {
             @Override
@@ -118,7 +123,10 @@ final class StallGuard {
         }
     }
 
-    /** The exception has no cause, since the failure of a socket that was closed here says nothing about the peer. */
+    /**
+     * Ends a transfer, and throws if it stalled. The exception has no cause, because the error from a socket that this
+     * guard closed says nothing about the peer.
+     */
     private synchronized void end() throws SocketTimeoutException {
         isWaiting = false;
         if (hasStalled) {

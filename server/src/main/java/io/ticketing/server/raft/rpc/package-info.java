@@ -1,4 +1,4 @@
-/** How the nodes' logs reach each other: requests and replies on plain sockets, one at a time on each. */
+/** The transport for Raft messages: blocking sockets that each carry one request and its reply at a time. */
 @NullMarked
 package io.ticketing.server.raft.rpc;
 
