@@ -15,7 +15,7 @@ import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.raft.NewGeneration;
 
-/** The rules of docs/architecture.md for the server. */
+/** Enforces the rules of {@code docs/architecture.md} for the server. */
 @AnalyzeClasses(packages = "io.ticketing.server", importOptions = ArchitectureTest.MainClasses.class)
 class ArchitectureTest {
     @ArchTest
@@ -62,7 +62,9 @@ class ArchitectureTest {
             .should()
             .callMethod(Clocks.class, "since2026");
 
-    /** As a label of what it sends; see {@code docs/adr/0004-times-on-the-observer-port.md}. */
+    /**
+     * The time of day is used only to timestamp what is sent. See {@code docs/adr/0004-times-on-the-observer-port.md}.
+     */
     @ArchTest
     static final ArchRule ONE_CLASS_TELLS_OBSERVERS_THE_TIME_OF_DAY = noClasses()
             .that()
@@ -103,7 +105,7 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAnyPackage("..server.raft..", "io.netty..");
 
-    /** ArchUnit's own option does not know the folder of the checked build. */
+    /** Selects the main classes. ArchUnit's own option does not recognize the output directory of the checked build. */
     static final class MainClasses implements ImportOption {
         @Override
         public boolean includes(Location location) {

@@ -14,7 +14,10 @@ import org.apache.ratis.util.StringUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Elections, time-outs and retries of the replicated log are Ratis' own; so its clocks are looked at too. */
+/**
+ * Checks that Ratis does not depend on the time of day either, since it times the log's elections, timeouts and
+ * retries.
+ */
 @Tag("slow")
 final class ClocksOfTheLogTest {
     private static final JavaClasses RATIS = new ClassFileImporter()

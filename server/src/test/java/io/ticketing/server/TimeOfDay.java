@@ -11,11 +11,11 @@ import java.util.Calendar;
 import java.util.Date;
 
 /**
- * Ways to read the time of day. It jumps when somebody sets it and differs from machine to machine, so nothing may be decided by
- * it; leases and time-outs are counted by clocks that only run on.
+ * Finds code that reads the time of day. That clock can be set and differs between machines, so no decision may depend
+ * on it. Leases and timeouts must use monotonic clocks.
  */
 final class TimeOfDay {
-    /** Reads it. */
+    /** Matches any access that reads the time of day. */
     static final DescribedPredicate<JavaAccess<?>> IS_READ =
             describe("read the time of day", access -> isReading(access.getTarget()));
 

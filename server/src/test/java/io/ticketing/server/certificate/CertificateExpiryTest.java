@@ -43,7 +43,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is told of certificates as the days go by; the server's own ends 20 days before its authority's. */
+/**
+ * Tests the warnings as certificates approach expiry. The server's certificate expires 20 days before its authority's.
+ */
 class CertificateExpiryTest {
     private final Instant end = Pki.daysFromNow(10).truncatedTo(ChronoUnit.SECONDS);
     private volatile Instant now = end.minus(Duration.ofDays(20));
@@ -177,7 +179,7 @@ class CertificateExpiryTest {
         return Double.parseDouble(line.substring(line.lastIndexOf(' ')));
     }
 
-    /** Status and body. */
+    /** Returns the response's status and body. */
     private static String get(TicketingServer server, String path) throws Exception {
         URI page = URI.create("http://" + server.metricsAddress().orElseThrow() + path);
         try (HttpClient http = HttpClient.newHttpClient()) {

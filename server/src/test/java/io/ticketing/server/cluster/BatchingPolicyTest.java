@@ -67,7 +67,7 @@ class BatchingPolicyTest {
         assertThat(waits(100, MANY - 1)).isEqualTo(100);
     }
 
-    /** How many of so many entries waited, when this many clients come back within the moment. */
+    /** Returns how many of the entries were delayed, if {@code comingBack} clients send their next request in time. */
     private int waits(int entries, int comingBack) {
         int waits = 0;
         for (int i = 0; i < entries; i++) {

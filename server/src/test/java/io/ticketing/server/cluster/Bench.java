@@ -31,7 +31,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
-/** The loop of node 1 in virtual time, with a log that does what the test says, and what a client of it is told. */
+/**
+ * A fixture that runs the loop of node 1 in virtual time. The test controls the log, and the fixture records the
+ * replies to one client.
+ */
 final class Bench implements ReplySink {
     static final int SLOT = 1;
     static final long SECOND = 1_000_000_000L;
@@ -54,21 +57,21 @@ final class Bench implements ReplySink {
     private long index;
     private long requests;
 
-    /** An entry on its way. */
+    /** An entry that has been proposed but not yet committed. */
     record Proposed(LogEntry entry, Consumer<DecisionLog.Failure> failed) {
         List<Decision> decisions() {
             return ((LogEntry.Decisions) entry).decisions();
         }
     }
 
-    /** A node that leads; nothing is on the way. */
+    /** Returns a leader with no pending proposals. */
     static Bench leading() {
         Bench bench = new Bench();
         bench.lead();
         return bench;
     }
 
-    /** A follower whose leader has granted "a" to this client's owner, with token 1 and for 5 seconds. */
+    /** Returns a follower whose leader has granted "a" to this client's owner, with token 1, for 5 seconds. */
     static Bench followingAGrant() {
         Bench bench = new Bench();
         bench.commit(new LogEntry.Takeover(0));
@@ -76,7 +79,7 @@ final class Bench implements ReplySink {
         return bench;
     }
 
-    /** This node is elected and begins to lead; nothing is on the way. */
+    /** Makes this node the leader, with no pending proposals. */
     void lead() {
         loop.leaderReady();
         takeOver();
@@ -89,18 +92,18 @@ final class Bench implements ReplySink {
 
     // ---- the log
 
-    /** The oldest proposal is committed and applied. */
+    /** Commits and applies the oldest proposal. */
     void commit() {
         commit(proposed.remove().entry());
     }
 
-    /** The take-over on its way is committed and applied, and the entry after it that spreads the word. */
+    /** Commits and applies the pending takeover and the empty entry that follows it. */
     void takeOver() {
         commit();
         commit();
     }
 
-    /** An entry of anybody is committed and applied; the loop hears of it. */
+    /** Commits and applies an entry from any node, and notifies the loop. */
     void commit(LogEntry entry) {
         Applied applied = apply(entry);
         tell(applied);
@@ -108,7 +111,7 @@ final class Bench implements ReplySink {
 
     record Applied(LogEntry entry, long index, boolean counted) {}
 
-    /** The replica gets an entry that the loop has not heard of yet. */
+    /** Applies an entry to the replica without notifying the loop. */
     Applied apply(LogEntry entry) {
         long at = ++index;
         return new Applied(entry, at, replica.apply(entry, at, thread.getAsLong()));
@@ -125,12 +128,12 @@ final class Bench implements ReplySink {
         }
     }
 
-    /** The oldest proposal fails, whatever becomes of it. */
+    /** Fails the oldest proposal with an unknown outcome. */
     LogEntry fail() {
         return fail(DecisionLog.Failure.IN_DOUBT);
     }
 
-    /** The same, with what is known of it. */
+    /** Fails the oldest proposal in the given way. */
     LogEntry fail(DecisionLog.Failure failure) {
         Proposed one = proposed.remove();
         one.failed().accept(failure);
@@ -138,14 +141,14 @@ final class Bench implements ReplySink {
         return one.entry();
     }
 
-    /** What the next entry on its way decides. */
+    /** Returns the decisions of the oldest pending proposal. */
     List<Decision> deciding() {
         return proposed.element().decisions();
     }
 
     // ---- the client
 
-    /** Makes the channel a further client, whose bytes go through the real front end. */
+    /** Connects the channel as another client, whose bytes go through the real front end. */
     void serve(Channel channel, ServerWire wire) {
         FrontEndContext context = new FrontEndContext(
                 loop,
@@ -168,7 +171,7 @@ final class Bench implements ReplySink {
                 new Requester(by.number(), ++requests), key(key), 7, waitSeconds * SECOND, leaseSeconds * SECOND);
     }
 
-    /** An acquire for 5 seconds through a port with {@code retry=reclaim}; the loop is not flushed. */
+    /** Submits an acquire for 5 seconds as if from a port with {@code retry=reclaim}, without flushing the loop. */
     void retry(ConnectionInfo by, String key) {
         loop.apply(new Command.Acquire(new Requester(by.number(), ++requests), key(key), 7, SECOND, 5 * SECOND, true));
     }

@@ -41,7 +41,7 @@ class ClusterLoopTest {
         assertThat(node.told).containsExactly("leader 0");
     }
 
-    // ---- while an entry is on its way
+    // ---- while an entry is in flight
 
     @Test
     void moreWaitersThanTheLogHasRoomForDecisionsAreAllQueuedAndMayAllGiveUpWithoutHoldingUpARelease() {
@@ -625,7 +625,7 @@ class ClusterLoopTest {
                 .toList();
     }
 
-    // ---- the end
+    // ---- stopping
 
     @Test
     void aLoopThatHasStoppedDecidesNothing() {

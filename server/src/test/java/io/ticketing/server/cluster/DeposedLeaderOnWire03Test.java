@@ -15,7 +15,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A client waits for the inherited key "a" on a connection that has had no reply yet, and the leader is deposed. */
+/**
+ * Tests deposing the leader while a client waits for the inherited key "a" on a connection that has had no reply yet.
+ */
 class DeposedLeaderOnWire03Test {
     private final Bench node = Bench.followingAGrant();
     private final EmbeddedChannel channel = new EmbeddedChannel();

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The rule of single mode behind a log. That of a cluster is in {@link ClusterLoopTest}. */
+/** Tests the lazy expiry of a single server with a log. {@link ClusterLoopTest} covers expiry in a cluster. */
 class LeaseExpiryTest {
     private static final long SECOND = 1_000_000_000L;
     private static final Requester CLIENT = new Requester(1, 1);

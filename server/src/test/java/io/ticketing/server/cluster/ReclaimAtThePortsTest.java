@@ -28,7 +28,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The way from a listener's option to the lock table, and back. The node has inherited "a" with token 1 and owner 7. */
+/** Tests that a listener's retry option reaches the lock table. The node has inherited "a" with token 1 and owner 7. */
 class ReclaimAtThePortsTest {
     private static final Options RECLAIMING = new Options(WaitZero.SPECIFICATION, Retry.RECLAIM);
     private static final Acquire RETRY = new Acquire(10, 5, 7, Key.of("a"));
@@ -87,7 +87,10 @@ class ReclaimAtThePortsTest {
         assertThat(tokensAfter(RETRY)).containsExactly(2L);
     }
 
-    /** The grant of "b" shows which owners the server makes up for this connection; the inherited "c" gets the next one. */
+    /**
+     * The grant of "b" reveals which owners the server makes up for this connection. The inherited "c" then gets the
+     * next of those owners.
+     */
     @Test
     void aRequestOfWire04DoesNotReclaimEvenIfItsMadeUpOwnerMatches() {
         connect(new ServerWire04(Identity.single()));

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The clocks of the nodes are hours apart, and their time of day jumps an hour, there and back, each time that it is read. */
+/**
+ * Tests a cluster whose nodes' clocks are hours apart, and whose time of day jumps back or forth by an hour on every
+ * read.
+ */
 @Tag("clusters")
 final class ClocksApartTest {
     private static final Duration APART = Duration.ofHours(1);

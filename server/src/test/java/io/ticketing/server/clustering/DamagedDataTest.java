@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that comes back to a log that is not as it left it. */
+/** Tests restarting a node whose log has been damaged. */
 @Tag("clusters")
 final class DamagedDataTest {
     private static final int KEYS = 20;
@@ -72,7 +72,7 @@ final class DamagedDataTest {
         startsAndHasAll();
     }
 
-    /** As a power cut leaves it: without the snapshot that a node takes when it is stopped. */
+    /** Writes the log as a power failure would leave it, without the snapshot that a node takes at a clean stop. */
     private void tear(byte[] log) throws IOException {
         Files.write(logFile(), log);
         delete(logFile().resolveSibling("../sm"), "*");
@@ -120,7 +120,7 @@ final class DamagedDataTest {
                 .isEqualTo(KEYS);
     }
 
-    /** As a node leaves it that is killed when it has just received a snapshot. */
+    /** A node that is killed just after receiving a snapshot leaves such a log. */
     @Test
     void aLogThatEndsBeforeItsSnapshotIsGoneOnFrom() throws IOException {
         Path early = logFile();
@@ -149,7 +149,7 @@ final class DamagedDataTest {
         assertThat(logFile()).exists();
     }
 
-    /** The log without the zeros that may follow it. */
+    /** Returns the log's bytes without the trailing zeros. */
     private byte[] written() throws IOException {
         byte[] all = Files.readAllBytes(logFile());
         int length = all.length;

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("clusters")
 final class HeldLockOverFailoverTest {
-    /** Longer than the test may take, so that no lease's end makes it pass. */
+    /** The lease is longer than the test may take, so that the test cannot pass because a lease expired. */
     private static final Duration LEASE = Duration.ofMinutes(4);
 
     @ParameterizedTest

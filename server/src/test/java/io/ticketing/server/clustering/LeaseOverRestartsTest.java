@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a lease has used up stays used up. Each start of a node has a clock of its own, and all can be put ahead together. */
+/**
+ * Tests that a restart does not reset the elapsed part of a lease. Each start of a node has its own clock, and the test
+ * can advance all clocks together.
+ */
 @Tag("clusters")
 final class LeaseOverRestartsTest {
     private static final long USED_NANOS = TimeUnit.SECONDS.toNanos(100);

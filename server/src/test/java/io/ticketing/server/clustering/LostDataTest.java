@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes that come back with no data or with old data, while a lock is held. */
+/** Tests nodes that restart with no data or with old data while a lock is held. */
 @Tag("clusters")
 final class LostDataTest {
     private static final String READY = "/health/ready";
@@ -147,7 +147,7 @@ final class LostDataTest {
                 if (name.startsWith("raft-meta")) {
                     Files.write(file, new byte[0]);
                 } else if (name.startsWith("snapshot.")) {
-                    // A full disk would have had no room for the one that a node writes as it stops.
+                    // A full disk would have had no space for the snapshot that a node writes when it stops.
                     Files.delete(file);
                 }
             }

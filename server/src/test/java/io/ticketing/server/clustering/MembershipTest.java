@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Leadership that is handed over, and nodes that are replaced for good. */
+/** Tests leadership transfers and the permanent replacement of nodes. */
 @Tag("clusters")
 final class MembershipTest {
     private static final MembershipOutcome DONE = new MembershipOutcome.Done();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes whose logs show each other certificates, and nodes that have none or a wrong one. */
+/** Tests mutual TLS between nodes, including nodes with a missing or wrong certificate. */
 @Tag("clusters")
 final class PeerTlsTest {
     @TempDir
@@ -77,7 +77,7 @@ final class PeerTlsTest {
                 assertThat(members.list()).isEmpty();
                 assertThat(members.whyNobodyAnswers().toString()).contains("--raft-tls-ca");
             }
-            // A node closes the connection before it says why.
+            // A node closes the connection before it logs the reason.
             await().atMost(TestCluster.PATIENCE).untilAsserted(() -> assertThat(refusals("comes without TLS"))
                     .hasSize(TestCluster.SIZE));
             try (ClusterAdmin members = ClusterAdmin.of(

@@ -22,17 +22,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that is far behind, at the end of a slow link, while the leader has nobody else to make a majority with. */
+/** Tests a follower that is far behind and has a slow link, while the leader needs that follower for a majority. */
 @Tag("failures")
 final class SlowLinkTest {
     private static final int LEADER = 0;
     private static final int BEHIND = 2;
-    /** 4 Mbit/s, the least that the manual asks for. */
+    /** This is 4 Mbit/s, the minimum that the manual requires. */
     private static final int BYTES_PER_SECOND = 500_000;
 
     private static final int KEYS = 30_000;
     private static final int KEY_BYTES = 128;
-    /** Leases outlast the test. */
+    /** Leases are longer than the test. */
     private static final int LEASE_SECONDS = 3_600;
 
     @TempDir
@@ -67,7 +67,7 @@ final class SlowLinkTest {
     @Test
     void itCatchesUpFromASnapshot() throws IOException {
         holdKeys();
-        // A new term begins a new file of the log, and the old one goes at a stop when enough entries follow it.
+        // A new term starts a new log segment. The old segment is purged at a stop if enough entries follow it.
         cluster.stopAll();
         List.of(0, 1).forEach(cluster::start);
         hold(KEYS, KEYS + 2_100, 1);
@@ -75,7 +75,7 @@ final class SlowLinkTest {
         assertCatchesUp(false);
     }
 
-    /** Some megabytes of the longest keys, in too few entries for a stop to shorten the log. */
+    /** Acquires a few megabytes of maximum-length keys, in so few entries that a stop does not purge the log. */
     private void holdKeys() {
         hold(0, KEYS, 1_000);
     }

@@ -50,7 +50,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Three nodes of a cluster in this process, on free ports of loopback. */
+/** A cluster of three nodes in this process, on free loopback ports. */
 final class TestCluster implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofSeconds(90);
     static final int SIZE = 3;
@@ -71,17 +71,17 @@ final class TestCluster implements AutoCloseable {
         IntStream.range(0, SIZE).forEach(_ -> servers.add(Optional.empty()));
     }
 
-    /** Starts all three; the data of each lies under the directory. */
+    /** Starts all three nodes, with their data directories under {@code directory}. */
     static TestCluster start(Path directory) {
         return start(directory, Collections.nCopies(SIZE, Optional.empty()));
     }
 
-    /** The same, the logs of each with what stands at its slot. */
+    /** Starts all three nodes, each with the raft TLS settings for its slot. */
     static TestCluster start(Path directory, List<Optional<PeerTls>> tls) {
         return started(new TestCluster(directory, tls, _ -> Clocks.system()));
     }
 
-    /** The same, each with the clocks of its slot. */
+    /** Starts all three nodes, each with the clocks for its slot. */
     static TestCluster start(Path directory, IntFunction<Clocks> clocks) {
         return started(new TestCluster(directory, Collections.nCopies(SIZE, Optional.empty()), clocks));
     }
@@ -115,7 +115,7 @@ final class TestCluster implements AutoCloseable {
                 .withCluster(placeOf(slot));
     }
 
-    /** The same node as somebody would start it a second time, at other addresses. */
+    /** Returns the configuration for starting the same node a second time, on other ports. */
     ServerConfig onFreePorts(int slot) {
         HostPort free = new HostPort("127.0.0.1", 0);
         return new ServerConfig(
@@ -135,7 +135,6 @@ final class TestCluster implements AutoCloseable {
         return ClusterConfigs.withLogsVia(ClusterConfigs.withPeerTls(plain, tls.get(slot)), logsVia);
     }
 
-    /** Where the node keeps its data. */
     Path dataOf(int slot) {
         return directory.resolve("node-" + slot);
     }
@@ -152,7 +151,7 @@ final class TestCluster implements AutoCloseable {
         start(slot, configOf(slot));
     }
 
-    /** Starts a successor of the node, without its data, that waits to be taken in. */
+    /** Starts a replacement for the node, which has no data and waits to be added. */
     void startSuccessor(int slot) {
         ClusterConfig place = ClusterConfigs.plain(slot, nodes, directory.resolve("successor-" + slot), FINGERPRINT);
         start(slot, configOf(slot).withCluster(ClusterConfigs.joining(place)));
@@ -170,27 +169,27 @@ final class TestCluster implements AutoCloseable {
         servers.set(slot, Optional.empty());
     }
 
-    /** Stops the node, and starts it with this between the logs. */
+    /** Restarts the node with other raft TLS settings. */
     void restartWith(int slot, Optional<PeerTls> other) {
         stop(slot);
         tls.set(slot, other);
         start(slot);
     }
 
-    /** Stops the node and takes its data away; says where they are now. */
+    /** Stops the node, moves its data away, and returns the new location. */
     Path empty(int slot) throws IOException {
         stop(slot);
         return Files.move(
                 dataOf(slot), Files.createTempDirectory(directory, "taken").resolve("data"));
     }
 
-    /** Nodes that start from now on are told another address of this one's log. */
+    /** Gives this node another raft address in the configuration of all nodes that start from now on. */
     void moveLog(int slot) {
         ClusterNode node = nodes.get(slot);
         nodes.set(slot, new ClusterNode(node.clients(), TestPorts.next(), node.observer()));
     }
 
-    /** Nodes that start from now on reach this one's log there. */
+    /** Makes nodes that start from now on reach this node's raft port through the relay. */
     void reachVia(int slot, HostPort relay) {
         logsVia = IntStream.range(0, SIZE)
                 .mapToObj(each -> each == slot ? relay : raftAddress(each))
@@ -203,7 +202,7 @@ final class TestCluster implements AutoCloseable {
                 .allMatch(slot -> servers.get(slot).isEmpty() || figures(slot).getLeaderSlot() >= 0));
     }
 
-    /** Waits until the node says why it cannot go on, and stops it. */
+    /** Waits until the node reports a fatal error, stops it, and returns the message. */
     String awaitEnd(int slot) {
         String why = server(slot)
                 .broken()
@@ -214,7 +213,7 @@ final class TestCluster implements AutoCloseable {
         return why;
     }
 
-    /** Waits until this page of the node's metrics port has these words. */
+    /** Waits until this page of the node's metrics port contains the given strings. */
     void awaitPage(int slot, String path, String... words) {
         URI page = URI.create("http://" + server(slot).metricsAddress().orElseThrow() + path);
         try (HttpClient http = HttpClient.newHttpClient()) {
@@ -225,7 +224,7 @@ final class TestCluster implements AutoCloseable {
         }
     }
 
-    /** Takes the key for 200 s; says with which token. */
+    /** Acquires the key for 200 s and returns the fencing token. */
     long acquire(String key) {
         try (TicketingClient client = client(WireVersion.V0_4)) {
             AcquireOutcome outcome = client.acquire(new AcquireRequest(KeySet.of(Key.of(key)), 60, 200, 1))
@@ -235,7 +234,7 @@ final class TestCluster implements AutoCloseable {
         }
     }
 
-    /** Who holds the key, as this node has it. */
+    /** Returns the key's holder according to this node. */
     Optional<KeyView.HolderView> holder(int slot, String key) {
         return onLoop(slot, server -> server.loop().state().view(Key.of(key)).map(KeyView::holder));
     }
@@ -248,7 +247,7 @@ final class TestCluster implements AutoCloseable {
         return servers.get(slot).orElseThrow();
     }
 
-    /** A client that knows all nodes of one wire. */
+    /** Opens a client that knows all nodes' addresses for this wire. */
     TicketingClient client(WireVersion wire) {
         return NettyTicketingClient.open(clientOptions(wire));
     }
@@ -260,7 +259,7 @@ final class TestCluster implements AutoCloseable {
         return ClientOptions.to(addresses.getFirst()).withAddresses(addresses).withIdentity(Optional.of(FINGERPRINT));
     }
 
-    /** What the node would tell an observer. */
+    /** Returns the status that the node would send to an observer. */
     NodeFigures figures(int slot) {
         return onLoop(slot, server -> server.place().build());
     }
@@ -280,14 +279,14 @@ final class TestCluster implements AutoCloseable {
         return IntStream.range(0, SIZE).filter(this::leads).findFirst();
     }
 
-    /** Waits for a leader. */
+    /** Waits for a leader and returns its slot. */
     int awaitLeader() {
         return await().atMost(PATIENCE)
                 .until(this::leader, OptionalInt::isPresent)
                 .orElseThrow();
     }
 
-    /** Waits until every running node has applied the same and has the same state; says at which index. */
+    /** Waits until all running nodes have the same applied index and state, and returns that index. */
     long awaitAgreement() {
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(marks().distinct()).hasSize(1));

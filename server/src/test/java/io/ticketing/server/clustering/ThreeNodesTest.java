@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What clients see of a cluster while its nodes come and go. */
+/** Tests what clients see of a cluster while its nodes stop and start. */
 final class ThreeNodesTest {
     private static final int LEASE_SECONDS = 200;
     private static final Duration ONE_TRY = Duration.ofSeconds(30);
@@ -100,7 +100,7 @@ final class ThreeNodesTest {
                 await().atMost(TestCluster.PATIENCE).until(() -> holder.get() != null);
                 assertThat(holder).hasValueMatching(seen -> seen.presence() == ObservedHolder.Presence.NOT_SEEN);
             }
-            // On a busy machine the leader may change once more, and the next has to be asked and watched.
+            // On a busy machine the leader may change again, and the test must then repeat this with the new leader.
             long term = term();
             while (!isFoundByAnAcquire(client, "stock", token)) {
                 long missedIn = term;
@@ -132,7 +132,7 @@ final class ThreeNodesTest {
             cluster.stopAll();
             cluster.startAll();
             cluster.awaitLeader();
-            // First one that waits: a request without a wait does not outlast a slow election.
+            // Start with a request that waits, because one without a wait would fail during a slow election.
             assertThat(granted(acquire(client, "other", WAIT_SECONDS))).isGreaterThan(token);
             assertThat(acquire(client, "stock", 0)).isEqualTo(new AcquireOutcome.TimedOut());
         }

@@ -1,4 +1,4 @@
-/** Three nodes in one process, over TCP. */
+/** Tests of three nodes that run in one process and communicate over TCP. */
 @NullMarked
 package io.ticketing.server.clustering;
 

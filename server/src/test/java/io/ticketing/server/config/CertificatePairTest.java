@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Certificate files as people put them together and save them. */
+/** Tests the various ways in which users assemble and save certificate files. */
 class CertificatePairTest {
     @TempDir
     private Path directory;
@@ -47,7 +47,11 @@ class CertificatePairTest {
                 Files.readString(pki.caFile()));
     }
 
-    /** @param order of key, server's certificate, intermediate and root, by their first letters */
+    /**
+     * Builds the text of a PEM file.
+     *
+     * @param order the initial letters of the parts to include: key, server certificate, intermediate and root
+     */
     private String text(String order) {
         return order.chars()
                 .mapToObj(part -> parts.get((char) part))

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Nodes' configurations for tests that do not read them from settings. */
+/** Builds cluster configurations for tests that do not read them from settings. */
 public final class ClusterConfigs {
     private ClusterConfigs() {}
 
-    /** A node that has been there from the beginning, with the usual times, its log in plain text. */
+    /** Returns the configuration of a founding member with default timing and no TLS. */
     public static ClusterConfig plain(int slot, List<ClusterNode> nodes, Path data, IdentityFingerprint fingerprint) {
         ClusterTiming timing = TimingReader.read(new ConfigCheck(Optional.empty(), Map.of(), ServerFlags.NONE));
         return new ClusterConfig(
@@ -27,22 +27,20 @@ public final class ClusterConfigs {
                 false);
     }
 
-    /** The same, waiting to be taken in. */
+    /** Returns a copy for a node that waits to be added. */
     public static ClusterConfig joining(ClusterConfig node) {
         return copy(node, node.timing(), node.peerTls(), node.logsVia(), true);
     }
 
-    /** The same with this between the nodes' logs. */
     public static ClusterConfig withPeerTls(ClusterConfig node, Optional<PeerTls> tls) {
         return copy(node, node.timing(), tls, node.logsVia(), node.joins());
     }
 
-    /** The same, reaching the others' logs at these addresses. */
+    /** Returns a copy that dials the other nodes at these addresses. */
     public static ClusterConfig withLogsVia(ClusterConfig node, List<HostPort> via) {
         return copy(node, node.timing(), node.peerTls(), via, node.joins());
     }
 
-    /** The same with these election time-outs. */
     public static ClusterConfig withTiming(ClusterConfig node, ClusterTiming timing) {
         return copy(node, timing, node.peerTls(), node.logsVia(), node.joins());
     }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A server's configuration is valid, or its problems are told. */
+/** Checks that any configuration file is either accepted or rejected with problems. */
 class ConfigFileFuzzTest extends FuzzTarget {
     @Override
     protected List<byte[]> examples() {
@@ -42,7 +42,7 @@ class ConfigFileFuzzTest extends FuzzTarget {
     @Override
     protected boolean read(byte[] input, Path folder) throws IOException {
         Path file = Files.write(folder.resolve("server.yaml"), input);
-        // Files that the fuzzer names are not opened: they could be any of this machine.
+        // Skip inputs that name files, because the fuzzer could name any file on this machine.
         if (ConfigFile.read(file, new ArrayList<>()).keySet().stream()
                 .anyMatch(setting -> setting.type().shape() == SettingType.Shape.FILE)) {
             return false;

@@ -49,7 +49,7 @@ class DataDirectoryReaderTest {
                 .contains(folder.resolve("single"));
     }
 
-    /** The container's image and the sample file switch it on for all who use them. */
+    /** The container image and the sample file turn this setting on for all their users. */
     @Test
     void keepLocksGivesASingleServerADirectoryAndMovesNobodysData() throws IOException {
         Map<String, String> image = Map.of("TICKETING_KEEP_LOCKS", "on", "XDG_STATE_HOME", folder.toString());

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The reference in the manual and the sample file are made from the table of settings. */
+/** Checks that the reference in the manual and the sample file match the table of settings, and can regenerate them. */
 class SettingsReferenceTest {
     private static final String COMMAND = "REWRITE=1 ./test SettingsReferenceTest";
     private static final String HEAD =
@@ -88,7 +88,7 @@ class SettingsReferenceTest {
             int dot = setting.key().indexOf('.');
             String section = setting.key().substring(0, Math.max(dot, 0));
             String indent = section.isEmpty() ? "" : "  ";
-            // YAML would take the brackets around an optional part for a list.
+            // YAML would read the brackets around an optional part as a list.
             String value = setting.byDefault().isEmpty()
                     ? setting.type().label().replaceAll("[\\[\\]]|\\|.*", "")
                     : setting.byDefault();

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Settings as people write them. Nothing is bound or connected. */
+/** Tests the various ways in which users type settings. Nothing is bound or connected. */
 class TypedSettingsTest {
     private static final String NODE = "cluster:\n  self: 6831\n  peers: 6831,6832,6833\n";
 

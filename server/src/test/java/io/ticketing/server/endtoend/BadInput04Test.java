@@ -33,9 +33,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Whatever a peer sends on wire 0.4: the answer of {@code docs/wire.md} or a closed connection, at most one line in the
- * log, nobody else disturbed, no lock lost. A bystander holds a lock and waits for another through every test, and both
- * are there afterwards.
+ * Sends invalid input on wire 0.4. The server must reply as {@code docs/wire.md} says or close the connection, and log
+ * at most one line. A bystander holds one lock and waits for another during every test, and must be unaffected.
  */
 class BadInput04Test {
     private static final int BAD_KEY = 1;
@@ -76,7 +75,7 @@ class BadInput04Test {
         }
     }
 
-    // ---- whole frames with wrong content
+    // ---- complete frames with invalid content
 
     static Stream<Arguments> wrongContent() {
         return Stream.of(
@@ -155,7 +154,7 @@ class BadInput04Test {
         assertThat(log.lines()).isEmpty();
     }
 
-    // ---- frames that are none
+    // ---- invalid frames
 
     static Stream<Arguments> framesThatAreNone() {
         return Stream.of(

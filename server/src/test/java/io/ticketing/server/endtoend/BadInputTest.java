@@ -31,9 +31,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Whatever a peer sends on wire 0.3: the answer of {@code docs/wire.md} or a closed connection, at most one line in the log, nobody
- * else disturbed, no lock lost. A bystander holds a lock and waits for another through every test, and both are there
- * afterwards.
+ * Sends invalid input on wire 0.3. The server must reply as {@code docs/wire.md} says or close the connection, and log
+ * at most one line. A bystander holds one lock and waits for another during every test, and must be unaffected.
  */
 class BadInputTest {
     private static final String LONGEST_KEY = "k".repeat(128);
@@ -117,7 +116,8 @@ class BadInputTest {
             try {
                 peer.say(all(acquire(0, 30, 9, "k"), frame));
             } catch (SocketException _) {
-                // The server hangs up a second after its last reply, also on a writer that has stalled.
+                // The server closes the connection one second after its last reply, even if the client is still
+                // writing.
             }
             peer.hears(all(granted(3, 9, "k"), error(reason)));
             peer.hearsTheEnd();
@@ -312,7 +312,7 @@ class BadInputTest {
         assertThat(server.ownerOf("k")).contains(9L);
     }
 
-    /** Asks for replies without reading them, until both sockets are full and the server reads no more. */
+    /** Sends requests without reading the replies, until both socket buffers are full and the server stops reading. */
     private CompletableFuture<Void> pourUntilNothingGoesOutAnyMore(RawSocket deaf) {
         byte[] thousand = repeat(release(7, "nobody"), 1_000);
         AtomicLong said = new AtomicLong();
@@ -323,14 +323,14 @@ class BadInputTest {
                     said.addAndGet(1_000);
                 }
             } catch (IOException _) {
-                // reset by the test
+                // The test has reset the connection.
             }
         });
         long[] seen = {0};
         await().pollInterval(Duration.ofMillis(300)).until(() -> {
             long before = seen[0];
             boolean hasUnread = said.get() > before;
-            // With this answer the server has looked at its sockets: it did not just stand still.
+            // This reply proves that the server has polled its sockets and was not merely paused.
             bystander.exchange(acquire(0, 600, 5, "mine"), timedOut(5, "mine"));
             seen[0] = server.count(MatrixRow.R4);
             return hasUnread && seen[0] == before && before > 0;

@@ -8,7 +8,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** The hello of each wire, and clients of both on one lock table. */
+/** Tests the hello of each wire, and clients of both wires on one lock table. */
 class BothWiresTest {
     @AutoClose
     private final TestServer server = TestServer.start();

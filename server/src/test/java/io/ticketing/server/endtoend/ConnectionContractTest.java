@@ -23,7 +23,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of requests and locks as connections carry many of them, break, and come back. */
+/** Tests requests and locks when connections pipeline many requests, break, and reconnect. */
 class ConnectionContractTest extends WireContract {
     @Test
     void aThousandRequestsOnOneConnectionAreAnsweredInTheirOrder() {
@@ -138,8 +138,8 @@ class ConnectionContractTest extends WireContract {
     }
 
     /**
-     * On the server's own thread, so that it has seen nothing of the reset when it hands over. The kernel has: it took
-     * another connection since.
+     * Runs on the server's loop thread, so that the server has not seen the reset when it hands the key over. The
+     * kernel has seen it, because it has accepted another connection since.
      */
     private boolean releaseBehindAReset(TicketingServer busy, CuttableRelay relay, long token) {
         relay.reset();
@@ -159,9 +159,8 @@ class ConnectionContractTest extends WireContract {
                 options().withoutRetry().withReplyGrace(Duration.ofMillis(50)).withOnConnection(states::add));
         states.clear();
 
-        // The server stands still until the client dials again: the outcome comes a moment before the reset leaves, and
-        // a
-        // grant that the socket takes in that moment counts as delivered.
+        // Block the server until the client reconnects. The client reports the outcome just before it sends the reset,
+        // and a grant that the socket accepts in between would count as delivered.
         AcquireOutcome lost = server.read(_ -> {
             CompletableFuture<AcquireOutcome> asked = impatient.acquire(request("k", 0, 4 * LONG_SECONDS));
             await().until(() -> states.stream().anyMatch(ConnectionState.Connecting.class::isInstance));

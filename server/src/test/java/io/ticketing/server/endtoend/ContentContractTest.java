@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What keys, owners, tokens, waits and leases can be, and sets of keys. */
+/** Tests the allowed values of keys, owners, tokens, waits, leases and key sets. */
 class ContentContractTest extends WireContract {
     static Stream<String> keys() {
         return Stream.of(

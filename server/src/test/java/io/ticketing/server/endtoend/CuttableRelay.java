@@ -12,7 +12,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
 
-/** Passes bytes on between a peer and its server, until the test cuts the connections. New ones are passed on again. */
+/** A TCP relay whose connections the test can cut. New connections are relayed again afterwards. */
 public final class CuttableRelay implements AutoCloseable {
     private final ServerSocket listening;
     private final HostPort target;
@@ -20,19 +20,19 @@ public final class CuttableRelay implements AutoCloseable {
     private final Queue<Thread> passing = new ConcurrentLinkedQueue<>();
     private volatile long nanosAByte;
 
-    /** In front of this server, on a free port. */
+    /** Starts a relay to this server on a free port. */
     public CuttableRelay(HostPort target) throws IOException {
         this.target = target;
         this.listening = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
         Thread.ofVirtual().start(this::acceptAll);
     }
 
-    /** Where to connect instead of to the server. */
+    /** Returns the address to connect to instead of the server's. */
     public HostPort address() {
         return new HostPort("127.0.0.1", listening.getLocalPort());
     }
 
-    /** From now on each connection carries no more than this, in either direction. */
+    /** Limits the throughput of each connection in each direction. */
     public void limitTo(int bytesPerSecond) {
         nanosAByte = 1_000_000_000L / bytesPerSecond;
     }
@@ -73,21 +73,24 @@ public final class CuttableRelay implements AutoCloseable {
                 to.getOutputStream().write(bytes, 0, count);
             }
         } catch (IOException cut) {
-            // what is cut ends here
+            // The connection was cut.
         }
     }
 
-    /** Ends all connections at both ends, as a process that ends. */
+    /** Closes both ends of all connections, as when a process exits. */
     public void cut() {
         end(_ -> {});
     }
 
-    /** Ends all connections at both ends with a reset, so that not one more byte is taken from either. */
+    /** Resets both ends of all connections, so that no further byte is accepted from either side. */
     public void reset() {
         end(socket -> socket.setSoLinger(true, 0));
     }
 
-    /** All are prepared before one is closed, since its threads close its other half. Returns when they have. */
+    /**
+     * Closes all sockets and waits for the relay threads. All sockets are prepared before any is closed, because
+     * closing one makes its thread close the other half.
+     */
     private synchronized void end(Preparation preparation) {
         try {
             sockets.removeIf(Socket::isClosed);

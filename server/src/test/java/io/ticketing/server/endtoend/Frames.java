@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Frames of wire 0.3, put together from {@code docs/wire.md} alone and not with the product's codec. Keys are text with
- * one byte for each character, so that they may be wrong.
+ * Builds wire 0.3 frames from {@code docs/wire.md} alone, without the product's codec. Keys are strings with one byte
+ * per character, so that they can be invalid.
  */
 final class Frames {
     private Frames() {}
@@ -54,7 +54,7 @@ final class Frames {
         return line(ByteBuffer.allocate(1 + reason.length() + 1).put((byte) 'E'), reason);
     }
 
-    /** One after the other. */
+    /** Concatenates the frames. */
     static byte[] all(byte[]... frames) {
         ByteArrayOutputStream joined = new ByteArrayOutputStream();
         for (byte[] frame : frames) {

@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Frames of wire 0.4, put together from {@code docs/wire.md} alone and not with the product's codec. Keys are text with
- * one byte for each character, so that they may be wrong.
+ * Builds wire 0.4 frames from {@code docs/wire.md} alone, without the product's codec. Keys are strings with one byte
+ * per character, so that they can be invalid.
  */
 final class Frames04 {
     private Frames04() {}
@@ -18,17 +18,17 @@ final class Frames04 {
         return frame('R', number(requestId), number(token), text(key));
     }
 
-    /** With whatever stands in the place of count and records. */
+    /** Builds an acquire for a key set, with arbitrary bytes as the count and the key records. */
     static byte[] acquireSet(long requestId, int leaseSeconds, byte[] countAndRecords) {
         return frame('S', number(requestId), bytes(0, leaseSeconds), countAndRecords);
     }
 
-    /** With whatever stands in the place of count and records. */
+    /** Builds a release for a key set, with arbitrary bytes as the count and the key records. */
     static byte[] releaseSet(long requestId, long token, byte[] countAndRecords) {
         return frame('G', number(requestId), number(token), countAndRecords);
     }
 
-    /** The count and a record for each key, in this order. */
+    /** Encodes the count, followed by one record per key. */
     static byte[] set(int count, String... keys) {
         byte[] records = bytes(count);
         for (String key : keys) {
@@ -66,7 +66,7 @@ final class Frames04 {
         return Frames.all(header(opcode, body.length), body);
     }
 
-    /** A header that may lie about its body. */
+    /** Builds a header whose body length need not be correct. */
     static byte[] header(char opcode, int bodyLength) {
         return bytes(opcode, bodyLength >> 8, bodyLength & 0xFF);
     }

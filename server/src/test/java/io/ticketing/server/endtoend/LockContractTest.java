@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Who gets a key, who waits for it, and how it comes free. */
+/** Tests granting, waiting for and freeing a key. */
 class LockContractTest extends WireContract {
     @Test
     void aFreeKeyIsGrantedAtOnceHeldAgainstOthersAndFreeAgainAfterItsRelease() {
@@ -105,7 +105,7 @@ class LockContractTest extends WireContract {
     @Test
     void aWaiterGetsAKeyWhoseLeaseHasEndedAndTheOldTokenIsNotCurrentAnyMore() {
         TicketingClient client = client();
-        // Both wait before the short lease begins.
+        // Both requests are queued before the short lease starts.
         long first = take(client, "k");
         CompletableFuture<AcquireOutcome> brief = client.acquire(request("k", LONG_SECONDS, 1));
         server.awaitWaiters(1);

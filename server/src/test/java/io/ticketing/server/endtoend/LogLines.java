@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.LoggerFactory;
 
-/** What the server writes into its log while this is open, from INFO on, however quiet other tests want it. */
+/** Captures the server's log at level INFO and above until it is closed, regardless of the tests' log level. */
 public final class LogLines implements AutoCloseable {
     private final Logger log = (Logger) LoggerFactory.getLogger("io.ticketing.server");
     private final List<String> lines = new CopyOnWriteArrayList<>();
@@ -19,7 +19,7 @@ public final class LogLines implements AutoCloseable {
         }
     };
 
-    /** Listens from now on. */
+    /** Starts capturing. */
     public LogLines() {
         appender.setContext(log.getLoggerContext());
         appender.start();
@@ -28,12 +28,12 @@ public final class LogLines implements AutoCloseable {
         log.setAdditive(false);
     }
 
-    /** All so far, in order. */
+    /** Returns the captured lines in order. */
     public List<String> lines() {
         return List.copyOf(lines);
     }
 
-    /** From here on only what comes now. */
+    /** Discards the lines captured so far. */
     void forget() {
         lines.clear();
     }

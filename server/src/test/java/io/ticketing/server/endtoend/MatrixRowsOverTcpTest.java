@@ -20,9 +20,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Every row of {@code docs/matrix.md} as the bytes that a client sends and gets. */
+/** Tests every row of {@code docs/matrix.md} by the bytes that a client sends and receives. */
 class MatrixRowsOverTcpTest {
-    private static final long OWNER = 0xF00D_0A0D_0000_0A01L; // line feeds inside: the fixed part is read by count
+    private static final long OWNER = 0xF00D_0A0D_0000_0A01L; // Contains line feeds, which must not end the frame.
 
     private TestServer server = TestServer.start();
 
@@ -76,7 +76,7 @@ class MatrixRowsOverTcpTest {
     @Test
     void a4AWaitingRequestIsGrantedByExpiryThoughNobodySaysAnything() throws IOException {
         try (RawSocket client = server.client()) {
-            // In one piece, so that the second waits before the lease can end.
+            // Send both requests in one write, so that the second is queued before the lease can expire.
             client.exchange(
                     all(acquire(0, 1, 1, "k"), acquire(60, 60, OWNER, "k")),
                     all(granted(1, 1, "k"), granted(2, OWNER, "k")));

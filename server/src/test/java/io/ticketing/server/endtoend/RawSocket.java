@@ -16,7 +16,7 @@ import java.util.HexFormat;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** A socket that says and expects exact bytes. Waits a minute for what should come. */
+/** A socket that sends and expects exact bytes. Reads time out after a minute. */
 final class RawSocket implements AutoCloseable {
     private static final int PATIENCE_MILLIS = 60_000;
 
@@ -26,7 +26,7 @@ final class RawSocket implements AutoCloseable {
         this.socket = socket;
     }
 
-    /** Connected; nothing is read or said. */
+    /** Connects without reading or sending anything. */
     static RawSocket open(HostPort server) throws IOException {
         Socket socket = new Socket(server.host(), server.port());
         socket.setTcpNoDelay(true);
@@ -34,7 +34,7 @@ final class RawSocket implements AutoCloseable {
         return new RawSocket(socket);
     }
 
-    /** Connected and through the handshake, without a client token. */
+    /** Connects and completes the wire 0.3 handshake without a client token. */
     static RawSocket greeted(HostPort server) throws IOException {
         RawSocket socket = open(server);
         String line = socket.readLine();
@@ -42,14 +42,17 @@ final class RawSocket implements AutoCloseable {
         return socket;
     }
 
-    /** The same over wire 0.4, accepted. */
+    /** Connects and completes the wire 0.4 handshake without a client token. */
     static RawSocket greeted04(HostPort server) throws IOException {
         RawSocket socket = open(server);
         byte[] hello = socket.read(28);
         return socket.say(answerTo(hello)).hears(new byte[] {1});
     }
 
-    /** By {@code docs/wire.md} and not by the product: the HMAC with an empty key, of a server in single mode. */
+    /**
+     * Computes the handshake answer for a single server without a token. It follows {@code docs/wire.md} and does not
+     * use the product's code.
+     */
     static byte[] answerTo(byte[] hello) {
         try {
             Mac mac = Mac.getInstance("HmacSHA256");
@@ -83,14 +86,14 @@ final class RawSocket implements AutoCloseable {
         return say(text.getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /** The next bytes, so many. */
+    /** Reads exactly this many bytes. */
     byte[] read(int length) throws IOException {
         byte[] heard = socket.getInputStream().readNBytes(length);
         assertThat(heard).hasSize(length);
         return heard;
     }
 
-    /** The next bytes are these. */
+    /** Asserts that these bytes arrive next. */
     RawSocket hears(byte[] expected) throws IOException {
         byte[] heard = socket.getInputStream().readNBytes(expected.length);
         assertThat(HexFormat.ofDelimiter(" ").formatHex(heard))
@@ -98,7 +101,7 @@ final class RawSocket implements AutoCloseable {
         return this;
     }
 
-    /** Says that, and the next bytes are these. */
+    /** Sends the bytes and asserts the response. */
     RawSocket exchange(byte[] said, byte[] expected) throws IOException {
         return say(said).hears(expected);
     }
@@ -114,12 +117,12 @@ final class RawSocket implements AutoCloseable {
         return line.toString(StandardCharsets.ISO_8859_1);
     }
 
-    /** The server has closed the connection, and nothing more came before. */
+    /** Asserts that the server closes the connection without sending anything more. */
     void hearsTheEnd() throws IOException {
         assertThat(readToTheEnd()).isEmpty();
     }
 
-    /** All until the server closes; a reset is an end too. */
+    /** Reads until the server closes or resets the connection. */
     byte[] readToTheEnd() throws IOException {
         ByteArrayOutputStream heard = new ByteArrayOutputStream();
         try {
@@ -130,12 +133,12 @@ final class RawSocket implements AutoCloseable {
         return heard.toByteArray();
     }
 
-    /** Ends the output; input can still come. */
+    /** Shuts down the output. The socket can still receive. */
     void endOutput() throws IOException {
         socket.shutdownOutput();
     }
 
-    /** Ends as a process that dies: nothing that was not sent will be, and nothing more is taken. */
+    /** Resets the connection as a crashed process does. Unsent data is discarded and no more is accepted. */
     void reset() throws IOException {
         socket.setSoLinger(true, 0);
         socket.close();

@@ -17,11 +17,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Thousands of connections that never say anything, on either wire, and a client that works meanwhile. */
+/** Tests that a client is served while thousands of connections stay silent, on either wire. */
 @Tag("slow")
 class SilentConnectionsTest {
     private static final int SILENT = 5_000;
-    /** Both ends of each are in this process. */
+    /** Each connection needs two file descriptors, because both its ends are in this process. */
     private static final int FILES = 2 * SILENT + 500;
 
     private final List<RawSocket> silent = new ArrayList<>();
@@ -95,7 +95,10 @@ class SilentConnectionsTest {
         }
     }
 
-    /** A client that counts its requests, as wire 0.4 wants it, and its tokens, which are nobody else's. */
+    /**
+     * A client that numbers its requests, as wire 0.4 requires. It can predict its tokens, because no other client gets
+     * any.
+     */
     private static final class Worker implements AutoCloseable {
         private final RawSocket socket;
         private final WireVersion wire;

@@ -44,7 +44,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a single server remembers, in memory and with a data directory. Kills and power cuts are in {@code SingleServerChaosTest}. */
+/**
+ * Tests what a single server remembers after a restart, with and without a data directory.
+ * {@code SingleServerChaosTest} covers kills and power failures.
+ */
 class SingleServerRestartTest {
     private static final ServerFlags IN_MEMORY = ServerFlags.NONE
             .with(ServerSettings.LISTEN, List.of("0.3=127.0.0.1:0", "0.4=127.0.0.1:0"))
@@ -78,7 +81,7 @@ class SingleServerRestartTest {
         }
     }
 
-    /** The bytes are compared one by one, so a word about a leader would be noticed. */
+    /** The replies are compared byte by byte, so any message about a leader would fail the test. */
     @Test
     void withADataDirectoryLocksOutlastARestartAndBothWiresSeeASingleServer() throws IOException {
         try (TicketingServer server = start(durable());
@@ -210,7 +213,7 @@ class SingleServerRestartTest {
         }
     }
 
-    /** Consecutive tokens show a lost entry, which the time of day would hide. */
+    /** Uses consecutive tokens, which reveal a lost entry. Tokens based on the time of day would hide it. */
     private ServerFlags durable() {
         return IN_MEMORY.with(DATA_DIRECTORY, directory.toString()).with(CONSECUTIVE_TOKENS, "on");
     }

@@ -31,8 +31,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
- * A server on a free port whose clock can be put forward. The clock runs by itself as well, and its timers are real, so
- * that what they do can be waited for; a jump is for what a command must see as past.
+ * A server on a free port whose clock can jump forward. The clock also runs normally and the timers are real, so tests
+ * can wait for timers. Use a jump to make the next command see a deadline as passed.
  */
 final class TestServer implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -77,18 +77,17 @@ final class TestServer implements AutoCloseable {
         return new TestServer(bothWires(limits));
     }
 
-    /** One that clients must know this token of. */
+    /** Starts a server that requires this client token. */
     static TestServer start(ClientToken token) {
         return new TestServer(bothWires(LockLimits.DEFAULT).withClientToken(token));
     }
 
-    /** Another one on the same ports, which this one must have left. */
+    /** Starts another server on the same ports. This server must have been closed. */
     TestServer successor() {
         return new TestServer(
                 new ServerConfig(server.addresses(), Optional.empty(), config.limits(), config.clientToken()));
     }
 
-    /** Where clients of this wire connect. */
     HostPort address(WireVersion wire) {
         return server.addresses().stream()
                 .filter(listener -> listener.wire() == wire)
@@ -97,12 +96,12 @@ final class TestServer implements AutoCloseable {
                 .address();
     }
 
-    /** A connection of wire 0.3 through its handshake. */
+    /** Opens a wire 0.3 connection and completes its handshake. */
     RawSocket client() throws IOException {
         return client(WireVersion.V0_3);
     }
 
-    /** A connection of this wire through its handshake. */
+    /** Opens a connection and completes its handshake. */
     RawSocket client(WireVersion wire) throws IOException {
         return switch (wire) {
             case V0_3 -> RawSocket.greeted(address(wire));
@@ -110,30 +109,33 @@ final class TestServer implements AutoCloseable {
         };
     }
 
-    /** A connection to the 0.3 listener that has said nothing. */
+    /** Opens a wire 0.3 connection without starting the handshake. */
     RawSocket beforeHandshake() throws IOException {
         return beforeHandshake(WireVersion.V0_3);
     }
 
-    /** A connection to the listener of this wire that has said nothing. */
+    /** Opens a connection without starting the handshake. */
     RawSocket beforeHandshake(WireVersion wire) throws IOException {
         return RawSocket.open(address(wire));
     }
 
-    /** Puts the server's clock forward, at a moment when the next sweep is seconds away: it would clear what has expired by this. */
+    /**
+     * Advances the server's clock. It first waits until the next sweep is seconds away, because a sweep would delete
+     * the keys that this expires.
+     */
     void jump(Duration time) {
         await().atMost(PATIENCE).until(() -> System.nanoTime() - sweptNanos < LockLoop.SWEEP_EVERY_NANOS / 5);
         jumpedNanos.addAndGet(time.toNanos());
     }
 
-    /** Reads something on the server's own thread. */
+    /** Runs the function on the server's loop thread and returns its result. */
     <T> T read(Function<TicketingServer, T> question) {
         return CompletableFuture.supplyAsync(() -> question.apply(server), server.loop())
                 .orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS)
                 .join();
     }
 
-    /** Who holds the key. */
+    /** Returns the owner that holds the key, if any. */
     Optional<Long> ownerOf(String key) {
         return read(it -> it.loop().state().view(Key.of(key)))
                 .map(KeyView::holder)
@@ -152,17 +154,20 @@ final class TestServer implements AutoCloseable {
         await().atMost(PATIENCE).until(() -> waiters() == count);
     }
 
-    /** Open connections, those in their handshake too. */
+    /** Waits for this number of open connections, including those still in their handshake. */
     void awaitConnections(int count) {
         await().atMost(PATIENCE).until(() -> read(it -> it.figures().openCount()) == count);
     }
 
-    /** How often this row was carried out. */
+    /** Returns how often this row has been applied. */
     long count(MatrixRow row) {
         return read(it -> it.rows().of(row));
     }
 
-    /** A count only rises, so that it cannot be missed as a state can that passes. */
+    /**
+     * Waits until the row has been applied this often. Unlike a passing state, a count only increases and cannot be
+     * missed.
+     */
     void awaitCount(MatrixRow row, long count) {
         await().atMost(PATIENCE).until(() -> count(row) >= count);
     }

@@ -3,12 +3,12 @@ package io.ticketing.server.endtoend;
 import io.ticketing.protocol.WireVersion;
 
 /**
- * The wires, and all that an application of the client library notices of which one it is on. Whatever is not named here is
- * the same on both, and the tests of {@link WireContract} hold both to it.
+ * Lists every difference between the wires that an application can notice through the client library. Everything else
+ * is the same on both wires, and the {@link WireContract} tests verify that.
  *
- * <p>Two more differences are seen by no application: on 0.3 a LF between frames keeps a connection alive, which on 0.4
- * ends it ({@link BadInputTest}, {@link BadInput04Test}); and an error reply names its request on 0.4 alone. A server can
- * be told that on a port of wire 0.3 wait 0 waits for ever; on 0.4 it never does.
+ * <p>Applications cannot see two further differences. A line feed between frames is a keep-alive on 0.3 but closes a
+ * 0.4 connection ({@link BadInputTest}, {@link BadInput04Test}). And only on 0.4 does an error reply identify its
+ * request. In addition, a 0.3 port can be configured so that a wait of 0 waits forever, and a 0.4 port cannot.
  */
 enum Wire {
     V0_3(WireVersion.V0_3),
@@ -24,47 +24,55 @@ enum Wire {
         return version;
     }
 
-    /** 0.3 sends the owner and gets it back; 0.4 sends none, and the server makes one of connection and request id. */
+    /**
+     * Wire 0.3 sends and echoes the owner. Wire 0.4 has none, and the server derives one from the connection and the
+     * request id.
+     */
     boolean carriesTheOwner() {
         return this == V0_3;
     }
 
-    /** 0.3 tells an acquire by owner and key, so a second one at the same time is refused; 0.4 tells it by its id. */
+    /**
+     * Wire 0.3 identifies an acquire by owner and key, so a concurrent duplicate is refused. Wire 0.4 identifies it by
+     * its request id.
+     */
     boolean takesAnOwnerTwiceAtATime() {
         return this == V0_4;
     }
 
-    /** 0.4 grants and releases sets of 2 to 16 keys whole; on 0.3 they are refused before anything is sent. */
+    /** Wire 0.4 supports sets of 2 to 16 keys. On wire 0.3 the client refuses them before sending anything. */
     boolean takesKeySets() {
         return this == V0_4;
     }
 
-    /** 0.3 asks the server for token 0, which is never current; 0.4 knows no token 0, and the client refuses it. */
+    /**
+     * Wire 0.3 sends a release of token 0, which is never current. Wire 0.4 has no token 0, and the client refuses it.
+     */
     boolean asksForTokenZero() {
         return this == V0_3;
     }
 
-    /** Two bytes on 0.3, one on 0.4. */
+    /** The wait has two bytes on wire 0.3 and one byte on wire 0.4. */
     int longestWaitSeconds() {
         return this == V0_3 ? 65_535 : 255;
     }
 
-    /** Two bytes on 0.3; 0.4 sets a limit of its own. */
+    /** The lease has two bytes on wire 0.3. Wire 0.4 defines its own limit. */
     int longestLeaseSeconds() {
         return this == V0_3 ? 65_535 : 250;
     }
 
-    /** 0.4 wants 16 bytes of a client token, if there is one; a shorter one the client does not even send. */
+    /** Wire 0.4 requires a client token to have at least 16 bytes. The client does not even try a shorter one. */
     int shortestTokenBytes() {
         return this == V0_3 ? 1 : 16;
     }
 
-    /** The digest of 0.4 fills a token up with NULs to 64 bytes, so NULs at its end make no other token there. */
+    /** The digest of wire 0.4 pads a token with NULs to 64 bytes, so trailing NULs make no difference there. */
     boolean tellsTokensApartByNulsAtTheEnd() {
         return this == V0_3;
     }
 
-    /** As in the configuration. */
+    /** Returns the wire's label, as used in the configuration. */
     @Override
     public String toString() {
         return version.label();

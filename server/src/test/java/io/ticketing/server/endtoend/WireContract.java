@@ -24,7 +24,9 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The client library against the server, over either wire. What differs between the wires stands in {@link Wire}. */
+/**
+ * The base of tests that run the client library against the server over both wires. {@link Wire} lists the differences.
+ */
 @ParameterizedClass(name = "wire {0}")
 @EnumSource(Wire.class)
 abstract class WireContract {
@@ -44,7 +46,6 @@ abstract class WireContract {
         server.close();
     }
 
-    /** Another server instead of the one so far. */
     void replaceServer(TestServer other) {
         server.close();
         server = other;
@@ -58,7 +59,7 @@ abstract class WireContract {
         return ClientOptions.to(address());
     }
 
-    /** A client that is connected. */
+    /** Returns a connected client. */
     TicketingClient client() {
         return connected(options());
     }
@@ -83,12 +84,12 @@ abstract class WireContract {
         return state.cast(await().until(client::connection, state::isInstance));
     }
 
-    /** Asks for it with a new owner, to wait so long, for a long lease. */
+    /** Sends an acquire with a new owner and a long lease. */
     CompletableFuture<AcquireOutcome> ask(TicketingClient client, String key, int waitSeconds) {
         return client.acquire(request(key, waitSeconds, LONG_SECONDS));
     }
 
-    /** Asks for it as the next in the queue: it waits at the server when this returns. */
+    /** Sends an acquire, and returns once the server has queued it. */
     CompletableFuture<AcquireOutcome> queue(TicketingClient client, String key) {
         int before = server.waiters();
         CompletableFuture<AcquireOutcome> waiting = ask(client, key, LONG_SECONDS);
@@ -104,7 +105,7 @@ abstract class WireContract {
         return KeySet.sorted(List.of(keys).stream().map(Key::of).toList());
     }
 
-    /** Takes a free key and returns its token. */
+    /** Acquires a free key and returns its token. */
     long take(TicketingClient client, String key) {
         return granted(ask(client, key, 0));
     }

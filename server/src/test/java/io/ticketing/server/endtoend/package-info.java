@@ -1,4 +1,4 @@
-/** A whole server over TCP, byte by byte: the rows of the specification, and everything that is not the protocol. */
+/** Tests of a whole server over TCP, byte by byte. They cover the rows of the specification and invalid input. */
 @NullMarked
 package io.ticketing.server.endtoend;
 

@@ -50,7 +50,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
-/** How long a handshake and a wait may take, in virtual time. Source: {@code docs/wire.md}. */
+/** Tests the timeouts of handshakes and waits in virtual time. See {@code docs/wire.md}. */
 class TimeLimitsTest {
     private static final KeySet KEY = KeySet.of(Key.of("k"));
 
@@ -158,7 +158,7 @@ class TimeLimitsTest {
         return replies04(peer);
     }
 
-    /** Holds the key with token 1, and waits for it with request 2. */
+    /** Returns a connection that holds the key with token 1, and waits for the same key with request 2. */
     private EmbeddedChannel waiting04(int waitSeconds) {
         EmbeddedChannel peer = connect(WireVersion.V0_4);
         say(peer, Handshake.answer(new byte[0], Handshake.singleModeFingerprint(), ServerHello.read(heard(peer))));
@@ -168,7 +168,7 @@ class TimeLimitsTest {
         return peer;
     }
 
-    /** Past the decoder, which hands on what is not bytes. */
+    /** Injects a request object. The decoder passes on anything that is not bytes. */
     private static void ask(EmbeddedChannel peer, Request request) {
         peer.writeInbound(request);
     }

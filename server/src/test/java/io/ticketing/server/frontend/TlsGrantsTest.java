@@ -40,9 +40,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** What becomes of grants when the socket below TLS fails: none is taken back that its client may have read. */
+/** Tests that, when the socket below TLS fails, no grant is returned that the client may have read. */
 class TlsGrantsTest {
-    /** So many requests fit into one record, and their replies do not. */
+    /** This many requests fit into one TLS record, but their replies do not. */
     private static final int MANY = 800;
 
     @TempDir
@@ -141,7 +141,7 @@ class TlsGrantsTest {
         return Handshake.answer(new byte[0], nonce) + "\n";
     }
 
-    /** What the client could read since it was last asked. */
+    /** Returns what the client has received since the last call. */
     private String heard() {
         StringBuilder all = new StringBuilder();
         for (ByteBuf next = client.readInbound(); next != null; next = client.readInbound()) {
@@ -151,7 +151,7 @@ class TlsGrantsTest {
         return all.toString();
     }
 
-    /** Both ways, until neither has more to say. */
+    /** Transfers bytes in both directions until neither side has any left. */
     private void carry() {
         while (carry(client, server) || carry(server, client)) {}
     }
@@ -165,7 +165,7 @@ class TlsGrantsTest {
         return any;
     }
 
-    /** Takes as many writes as it is told, and fails from then on as one whose peer is gone. */
+    /** Accepts a set number of writes, and then fails like a socket whose peer is gone. */
     private static final class Socket extends ChannelOutboundHandlerAdapter {
         private int left = Integer.MAX_VALUE;
 

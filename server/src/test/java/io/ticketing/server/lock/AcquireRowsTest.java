@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Rows A1 to A5 and the sentences beneath their table. Source: {@code docs/matrix.md}. */
+/** Tests rows A1 to A5 of {@code docs/matrix.md} and the notes below their table. */
 class AcquireRowsTest {
     private final TableDriver driver = new TableDriver();
 

@@ -12,8 +12,8 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * What clients saw of a run: each request was called a little before it was applied, its reply arrived a little later, and
- * some replies were lost. Instants are {@value #SCALE} times those of the run, so that there is something between them.
+ * Builds the client history of a run. Each request is called shortly before it is applied, its reply arrives shortly
+ * after, and some replies are lost. Times are multiplied by {@value #SCALE} to leave gaps between them.
  */
 public final class ClientHistory {
     private static final long SCALE = 10;
@@ -34,7 +34,7 @@ public final class ClientHistory {
         return new ArrayList<>(seen.operations.values());
     }
 
-    /** A grant is given back when it was not delivered. */
+    /** Records the grants that were returned because they could not be delivered. */
     private void noteGivenBack(Run.Applied applied) {
         if (applied.command() instanceof Command.ReturnGrant returned) {
             givenBack.add(returned.fencingToken());
@@ -75,7 +75,7 @@ public final class ClientHistory {
         }
     }
 
-    /** What a client takes this reply for. */
+    /** Converts a reply to the outcome that a client would record. */
     public static Outcome outcomeOf(Effect.Reply reply) {
         return switch (reply) {
             case Effect.Granted granted -> new Outcome.Granted(granted.fencingToken());

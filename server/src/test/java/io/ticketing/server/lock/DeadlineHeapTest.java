@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Deadlines come in order, and removed ones never. */
+/** Tests that deadlines come out in order, and that removed ones never come out. */
 class DeadlineHeapTest {
     private static final Comparator<Item> IN_ORDER =
             Comparator.comparingLong(Item::endNanos).thenComparing(Item::order, Long::compareUnsigned);

@@ -18,7 +18,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** Whatever the table does is a possible history; what no table does is none, and few operations show it. */
+/**
+ * Tests the history checker against the table. It must accept every history that the table produces, and reject
+ * impossible ones with a small counterexample.
+ */
 class HistoriesOfTheTableTest {
     private static final LockLimits LIMITS = new LockLimits(3, 6, 3, 100, 100);
 
@@ -102,7 +105,10 @@ class HistoriesOfTheTableTest {
         assertThat(found).as("runs in which a lease was overtaken").hasPositiveValue();
     }
 
-    /** Whether its grant is known, nobody may have released it, and somebody was granted one of its keys afterwards. */
+    /**
+     * Returns whether the expired grant is in the history, cannot have been released, and had one of its keys granted
+     * again later.
+     */
     private static boolean isOvertaken(Effect.Expired expired, List<Operation> operations) {
         boolean known = only(operations, Outcome.Granted.class).stream()
                 .anyMatch(grant -> tokenOf(grant) == expired.fencingToken());
@@ -132,7 +138,7 @@ class HistoriesOfTheTableTest {
                                 && release.fencingToken() == request.fencingToken());
     }
 
-    /** The same history, but nobody's lease was ever over. */
+    /** Returns the same history with leases so long that none expires. */
     private static List<Operation> longLeases(List<Operation> operations) {
         return operations.stream()
                 .map(it -> it.request() instanceof Request.Acquire acquire ? longLease(it, acquire) : it)
@@ -172,7 +178,10 @@ class HistoriesOfTheTableTest {
         ((Verdict.Broken) verdict).violations().forEach(HistoriesOfTheTableTest::isMinimal);
     }
 
-    /** The evidence shows the violation alone, and does not without any one of its grants or refused releases. */
+    /**
+     * Asserts that the evidence alone shows the violation, and no longer does if any one grant or refused release is
+     * removed.
+     */
     private static void isMinimal(Violation violation) {
         assertThat(check(violation.evidence())).isInstanceOf(Verdict.Broken.class);
         if (violation.rule() == Violation.Rule.NO_ORDER) {
@@ -188,7 +197,7 @@ class HistoriesOfTheTableTest {
                 .toList();
     }
 
-    /** A grant goes with its releases. */
+    /** Returns whether both operations concern the same grant, since a grant is removed together with its releases. */
     private static boolean isSharedGrant(Operation one, Operation other) {
         return tokenMoved(one) != 0 && tokenMoved(one) == tokenMoved(other);
     }

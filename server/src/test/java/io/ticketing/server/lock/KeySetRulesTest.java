@@ -12,7 +12,7 @@ import io.ticketing.server.config.LockLimits;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How requests for several keys behave. Source: {@code docs/adr/0002-key-sets.md}. */
+/** Tests requests for several keys. See {@code docs/adr/0002-key-sets.md}. */
 class KeySetRulesTest {
     private final TableDriver driver = new TableDriver();
 

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A leader's table inherits holders, and its leases begin when their grants are certain. */
+/** Tests that a leader's table inherits holders, and starts leases when their grants are committed. */
 class LeaderTableTest {
     private static final InitialHolder INHERITED = new InitialHolder(keys("a", "b"), 1, 5, 10, 1_000);
 

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** What must hold whatever happens, judged by the effects alone and without the model. */
+/** Checks the table's invariants on random runs, using only the effects and not the reference model. */
 class LockInvariantsTest {
     private static final LockLimits TIGHT = new LockLimits(3, 5, 4, 1, 1);
 
@@ -167,7 +167,7 @@ class LockInvariantsTest {
         });
     }
 
-    /** Every wait is as long as no queue of such a run can last. */
+    /** Makes the step's wait so long that it never times out during the run. */
     private static Step patient(Step step) {
         return step instanceof Step.Acquire it
                 ? new Step.Acquire(it.pause(), it.connection(), it.keys(), 100_000, it.lease())

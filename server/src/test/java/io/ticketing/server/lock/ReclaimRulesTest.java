@@ -11,7 +11,10 @@ import io.ticketing.server.config.LockLimits;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A new leader has inherited "a" with token 50 and the set of "b" and "c" with token 51, both for 30 seconds. */
+/**
+ * Tests reclaims at a new leader. It has inherited "a" with token 50, and the set of "b" and "c" with token 51, both
+ * for 30 seconds.
+ */
 class ReclaimRulesTest {
     private static final long OWNER = 7;
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The table does what the plain reference model does, effect by effect, and shows the same. */
+/** Checks that the table has the same effects and the same visible state as the simple reference model. */
 class ReferenceModelTest {
     private record Change(MatrixRow row, long nanos) {}
 
@@ -63,7 +63,7 @@ class ReferenceModelTest {
         assertThat(table.keys()).containsExactlyInAnyOrderElementsOf(model.registered());
     }
 
-    /** The views equal the model's, and these must agree with the views. */
+    /** Checks the table's counts and indexes against its key views, which are already known to match the model. */
     private static void assertIndexesAgree(LockTable table) {
         List<KeyView> views =
                 table.keys().stream().flatMap(key -> table.view(key).stream()).toList();
@@ -121,7 +121,7 @@ class ReferenceModelTest {
                 waiting.request().leaseNanos());
     }
 
-    /** Keeps what the effects say about the last change of each key. */
+    /** Records each key's last change according to the effects. */
     private static void note(Effect effect, long nowNanos, Map<Key, Change> changes) {
         boolean changesKeys =
                 switch (effect) {

@@ -18,11 +18,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The specification once more, slow and plain: a list of holders, one list of waiters in order of arrival, and every
- * question answered by looking at all of them. No heap, no links, no counts, no indexes.
+ * A slow and simple second implementation of the specification. It has one list of holders and one list of waiters in
+ * order of arrival, and answers every question by scanning them.
  */
 public final class ReferenceTable {
-    /** {@code leaseRuns} is false as long as a leader's grant is not certain. */
+    /** A grant. {@code leaseRuns} is false until a leader's grant is committed. */
     record Held(Command.Acquire request, long token, long grantedNanos, boolean leaseRuns) {
         long endNanos() {
             return leaseRuns ? grantedNanos + request.leaseNanos() : Long.MAX_VALUE;
@@ -57,13 +57,13 @@ public final class ReferenceTable {
     private List<Effect> effects = new ArrayList<>();
     private long highestToken;
 
-    /** An empty table. */
+    /** Creates an empty table. */
     public ReferenceTable(LockLimits limits) {
         this.limits = limits;
         this.leasesBeginAtOnce = true;
     }
 
-    /** A leader's table with the holders of another state, and nobody waiting. */
+    /** Creates a leader's table with the holders of the given state and no waiters. */
     public ReferenceTable(LockLimits limits, LockState state) {
         this.limits = limits;
         this.leasesBeginAtOnce = false;
@@ -86,13 +86,13 @@ public final class ReferenceTable {
         }
     }
 
-    /** A grant is certain. Nothing when it has ended, or its lease runs. */
+    /** Starts the lease of a committed grant. Does nothing if the grant has ended or its lease has already started. */
     public void beginLease(long token, long now) {
         held.replaceAll(
                 old -> old.token() == token && !old.leaseRuns() ? new Held(old.request(), token, now, true) : old);
     }
 
-    /** What the command does, in its order. */
+    /** Applies the command and returns its effects in order. */
     public List<Effect> apply(Command command, long now) {
         effects = new ArrayList<>();
         endWaits(now);
@@ -157,7 +157,7 @@ public final class ReferenceTable {
         grant(retry, MatrixRow.A2, MatrixRow.DISCONNECT, 0, now);
     }
 
-    /** Validly held, or not held but waited for. */
+    /** Returns whether the key has a valid holder, or is free but reserved for a waiter. */
     private boolean isTaken(Key key, long now) {
         Held holder = holderOf(key);
         return holder == null ? waiting.stream().anyMatch(waiter -> waiter.covers(key)) : !holder.hasEnded(now);
@@ -311,7 +311,9 @@ public final class ReferenceTable {
         lapsed.remove(old);
     }
 
-    /** Whoever came first among those who want a key has a right to it; it takes all its keys or none. */
+    /**
+     * Grants free keys to waiters. The earliest waiter for a key has priority, and gets either all its keys or none.
+     */
     private void handOver(MatrixRow cause, long now) {
         Set<Key> claimed = new HashSet<>();
         for (Waiting waiter : List.copyOf(waiting)) {
@@ -345,7 +347,7 @@ public final class ReferenceTable {
                 waited));
     }
 
-    // ---- what can be read
+    // ---- queries
 
     Set<Key> registered() {
         Set<Key> keys = new HashSet<>();
@@ -383,7 +385,7 @@ public final class ReferenceTable {
                 .orElse(Long.MAX_VALUE);
     }
 
-    /** In the order of the keys. */
+    /** Returns the holders in the order of the keys. */
     private List<Held> holdersOf(KeySet keys) {
         List<Held> holders = new ArrayList<>();
         for (Key key : keys.keys()) {

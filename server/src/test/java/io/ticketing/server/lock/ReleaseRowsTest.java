@@ -11,7 +11,7 @@ import io.ticketing.protocol.MatrixRow;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Rows R1 to R4, and grants that could not be delivered. Source: {@code docs/matrix.md}. */
+/** Tests rows R1 to R4 of {@code docs/matrix.md}, and grants that could not be delivered. */
 class ReleaseRowsTest {
     private final TableDriver driver = new TableDriver();
 

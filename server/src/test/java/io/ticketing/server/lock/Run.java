@@ -6,9 +6,9 @@ import io.ticketing.server.config.LockLimits;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A table that random steps are applied to, and all that it did. */
+/** Applies random steps to a table and records all effects. */
 final class Run {
-    /** What one command did. */
+    /** A command with its time and its effects. */
     record Applied(Command command, long nowNanos, List<Effect> effects) {}
 
     final LockTable table;
@@ -27,13 +27,13 @@ final class Run {
         return nowNanos;
     }
 
-    /** Time goes by, then the step happens. */
+    /** Advances the time by the step's pause, and then applies the step. */
     Applied take(Step step) {
         nowNanos += step.pause();
         return apply(commandOf(step));
     }
 
-    /** As {@link #take}, but before it the table is advanced at each of its deadlines, on time. */
+    /** Like {@link #take}, but first advances the table at each deadline that falls into the pause. */
     Applied takePunctually(Step step) {
         long until = nowNanos + step.pause();
         advanceUntil(until);
@@ -41,7 +41,7 @@ final class Run {
         return apply(commandOf(step));
     }
 
-    /** Advances at each deadline up to and at this instant. */
+    /** Advances the table at each deadline up to and including this time. */
     void advanceUntil(long lastNanos) {
         while (table.nextDeadlineNanos() <= lastNanos) {
             nowNanos = Math.max(nowNanos, table.nextDeadlineNanos());
@@ -49,7 +49,7 @@ final class Run {
         }
     }
 
-    /** Advances until nothing is due any more. */
+    /** Advances the table until no deadline is left, and then sweeps it. */
     void drain() {
         advanceUntil(Long.MAX_VALUE - 1);
         apply(new Command.Sweep());
@@ -91,7 +91,7 @@ final class Run {
         return new Requester(connection, ++requests);
     }
 
-    /** A grant of the past; one that never was while there were not so many. */
+    /** Returns an earlier grant, or a made-up one if there have not been that many. */
     private Effect.Granted grant(int ago) {
         return ago < grants.size() ? grants.get(grants.size() - 1 - ago) : NEVER_GRANTED;
     }

@@ -9,11 +9,10 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * One step of a random run: first time goes by, then something happens. Grants are named by how many grants ago they
- * were made, so that steps can be drawn before any is taken.
+ * One step of a random run: a pause followed by an action. A step refers to a grant by how many grants ago it was made,
+ * so that all steps can be generated in advance.
  */
 sealed interface Step {
-    /** The keys of a random run. */
     List<Key> KEYS = List.of(Key.of("a"), Key.of("b"), Key.of("c"), Key.of("d"));
 
     int pause();
@@ -32,7 +31,7 @@ sealed interface Step {
 
     record Sweep(int pause) implements Step {}
 
-    /** Any steps; many instants are the same, many leases and waits end together. */
+    /** Generates random steps. Many share the same time, and many leases and waits end together. */
     static List<Step> sequence(Random random, int longest) {
         return Seeds.list(random, longest, () -> any(random));
     }

@@ -8,7 +8,7 @@ import io.ticketing.server.config.LockLimits;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A lock table with a virtual clock in seconds, and what each command did. */
+/** Drives a lock table with a virtual clock in seconds, and returns the effects of each command. */
 final class TableDriver {
     static final LockLimits ROOMY = new LockLimits(100, 100, 100, 100, 100);
     static final long SECOND = 1_000_000_000L;
@@ -28,7 +28,7 @@ final class TableDriver {
         table = new LockTable(limits, 0, effects::add);
     }
 
-    /** A new leader's table. Its holders were granted at {@link #START_NANOS}, and its first token is 101. */
+    /** Creates a new leader's table. Its holders were granted at {@link #START_NANOS}, and its first token is 101. */
     TableDriver(LockLimits limits, InitialHolder... inherited) {
         table = new LockTable(limits, 100, List.of(inherited), effects::add);
     }
@@ -41,7 +41,7 @@ final class TableDriver {
         return nowNanos;
     }
 
-    /** Lets time go by; nothing is told to the table. */
+    /** Advances the clock without applying any command. */
     void pass(long seconds) {
         nowNanos += seconds * SECOND;
     }
@@ -52,13 +52,13 @@ final class TableDriver {
         return List.copyOf(effects);
     }
 
-    /** An acquire by an owner on a connection of the same number. */
+    /** Applies an acquire from the connection that has the same number as the owner. */
     List<Effect> acquire(long owner, long waitSeconds, long leaseSeconds, String... names) {
         return apply(new Command.Acquire(
                 new Requester(owner, ++requests), keys(names), owner, waitSeconds * SECOND, leaseSeconds * SECOND));
     }
 
-    /** The same through a port with {@code retry=reclaim}. */
+    /** Applies an acquire as if from a port with {@code retry=reclaim}. */
     List<Effect> retry(long owner, long waitSeconds, long leaseSeconds, String... names) {
         return apply(new Command.Acquire(
                 new Requester(owner, ++requests),
@@ -69,12 +69,12 @@ final class TableDriver {
                 true));
     }
 
-    /** Acquires free keys; returns the token. */
+    /** Acquires free keys and returns the token. */
     long hold(long owner, long leaseSeconds, String... names) {
         return granted(acquire(owner, 0, leaseSeconds, names)).fencingToken();
     }
 
-    /** Acquires held keys: the request waits. */
+    /** Requests held keys and asserts that the request is queued. */
     void queue(long owner, long waitSeconds, String... names) {
         assertThat(only(acquire(owner, waitSeconds, 10, names))).isInstanceOf(Effect.Queued.class);
     }
@@ -107,7 +107,7 @@ final class TableDriver {
         return table.view(Key.of(name)).isPresent();
     }
 
-    /** The token that holds the key. */
+    /** Returns the token of the key's holder. */
     long holderOf(String name) {
         KeyView.HolderView holder = view(name).holder();
         assertThat(holder).as("holder of %s", name).isNotNull();
@@ -125,12 +125,12 @@ final class TableDriver {
         return effects.getFirst();
     }
 
-    /** The one grant among the effects. */
+    /** Returns the only grant among the effects. */
     static Effect.Granted granted(List<Effect> effects) {
         return the(Effect.Granted.class, effects);
     }
 
-    /** The one effect of this kind. */
+    /** Returns the only effect of this type. */
     static <T extends Effect> T the(Class<T> kind, List<Effect> effects) {
         List<T> found =
                 effects.stream().filter(kind::isInstance).map(kind::cast).toList();
@@ -138,7 +138,7 @@ final class TableDriver {
         return found.getFirst();
     }
 
-    /** The kinds of the effects in order. */
+    /** Returns the effects' class names in order. */
     static List<String> kinds(List<Effect> effects) {
         return effects.stream().map(effect -> effect.getClass().getSimpleName()).toList();
     }

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Advance, sweep, disconnect, and what observers read. Source: {@code docs/matrix.md}, when expiry is processed. */
+/**
+ * Tests advance, sweep and disconnect, and the state that observers read. See "when expiry is processed" in
+ * {@code docs/matrix.md}.
+ */
 class TimeAndConnectionsTest {
     private final TableDriver driver = new TableDriver();
 

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.function.LongSupplier;
 
-/** A loop's thread in virtual time: the test's own thread, which runs what is due when the test says so. */
+/** A {@link LoopThread} in virtual time. It runs due tasks on the test's thread when the test asks it to. */
 public final class ManualLoopThread implements LoopThread, LongSupplier {
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
     private final PriorityQueue<Timer> timers = new PriorityQueue<>(Comparator.comparingLong(Timer::atNanos));
@@ -30,19 +30,19 @@ public final class ManualLoopThread implements LoopThread, LongSupplier {
         return () -> timers.remove(timer);
     }
 
-    /** Timers that are set. */
+    /** Returns the number of pending timers. */
     public int timerCount() {
         return timers.size();
     }
 
-    /** Runs what was handed to the loop. */
+    /** Runs all submitted tasks. */
     public void runTasks() {
         for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
             task.run();
         }
     }
 
-    /** Lets time pass; every timer runs at its own instant. */
+    /** Advances the time, running each timer at its own deadline. */
     public void advanceSeconds(double seconds) {
         long endNanos = nowNanos + Math.round(seconds * 1e9);
         while (!timers.isEmpty() && timers.peek().atNanos() <= endNanos) {

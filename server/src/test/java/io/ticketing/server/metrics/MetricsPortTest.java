@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Over HTTP, as those who watch servers ask. */
+/** Tests the metrics port over HTTP, as monitoring systems use it. */
 class MetricsPortTest {
     private static final HostPort FREE = new HostPort("127.0.0.1", 0);
 
@@ -193,7 +193,7 @@ class MetricsPortTest {
                             answered.incrementAndGet();
                         }
                     } catch (IOException hungUpOn) {
-                        // One of too many.
+                        // The server closed this connection because there were too many.
                     } finally {
                         ended.countDown();
                     }
@@ -203,7 +203,7 @@ class MetricsPortTest {
             ended.await();
         }
         assertThat(answered).hasPositiveValue();
-        // The server sees the ends of those connections a moment later.
+        // The server notices a moment later that those connections have closed.
         await().ignoreExceptionsInstanceOf(IOException.class)
                 .until(() -> get("/metrics").statusCode() == 200);
     }
@@ -264,7 +264,7 @@ class MetricsPortTest {
         stopping.join();
     }
 
-    /** Empty when the server hung up. */
+    /** Returns the response, or an empty string if the server closed the connection. */
     private static String answerOf(Socket socket, String path) throws SocketTimeoutException {
         try {
             byte[] request = ("GET " + path + " HTTP/1.1\r\nHost: x\r\n\r\n").getBytes(StandardCharsets.ISO_8859_1);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** When a server takes up another certificate, look by look. */
+/** Tests, check by check, when a server reloads its certificate. */
 class ServerTlsTest {
     private static final int MANY = 5;
 

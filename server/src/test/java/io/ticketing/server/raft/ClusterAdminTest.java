@@ -27,7 +27,7 @@ import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** What answers at a node's address need not be a sound node. */
+/** Tests the admin client against peers that do not behave like correct nodes. */
 class ClusterAdminTest {
     private static final AtomicBoolean WAS_DESERIALIZED = new AtomicBoolean();
 

@@ -29,7 +29,7 @@ import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.server.storage.RaftStorageMetadataFile;
 import org.apache.ratis.util.ProtoUtils;
 
-/** A follower's log that agrees to all that its peers ask, writes none of it, and keeps what it was asked. */
+/** A fake Ratis follower that accepts and records every request without writing anything. */
 final class FakeRatis {
     static final RaftGroupId GROUP = RaftGroupId.valueOf(new UUID(1, 2));
     static final RaftPeerId ID = Peers.idOf(1);
@@ -44,7 +44,7 @@ final class FakeRatis {
             .setServerReply(RaftRpcReplyProto.newBuilder().setSuccess(true))
             .build();
 
-    /** Ratis' messages, in order. */
+    /** The messages that reached Ratis, in order. */
     final List<Object> heard = new ArrayList<>();
 
     final RaftServer.Division division = fake(
@@ -81,7 +81,7 @@ final class FakeRatis {
                     "transferLeadershipAsync",
                     FakeRatis::refuse));
 
-    /** The rules of a node with these files that has this log open. */
+    /** Returns the rules of a node that has these files and uses this fake as its log. */
     Participation rules(NodeFiles files) throws IOException {
         Files.writeString(files.termCeiling(), "1000\n");
         Participation rules =

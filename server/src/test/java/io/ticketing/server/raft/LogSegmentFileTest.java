@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Files of three entries, 7 to 9, as Ratis writes them, with and without damage. */
+/** Tests log segments with the entries 7 to 9 in Ratis' format, both intact and damaged. */
 class LogSegmentFileTest {
     private static final String OPEN = "log_inprogress_7";
     private static final String CLOSED = "log_7-9";
@@ -38,7 +38,7 @@ class LogSegmentFileTest {
         whole = joined(header, first, second, third);
     }
 
-    /** An entry of so many bytes, none of which is 0. */
+    /** Encodes an entry of this many non-zero bytes. */
     private static byte[] frame(int length) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(bytes);

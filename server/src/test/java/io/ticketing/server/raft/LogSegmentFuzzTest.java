@@ -15,8 +15,9 @@ import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogFormat;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 
 /**
- * The check of a log file keeps each whole entry, or says that the file is damaged and leaves it alone. Each line of the input becomes
- * an entry with its length and checksum; what follows the last is the file's end as it is.
+ * Checks that validating a log segment either keeps every complete entry, or reports damage and leaves the file
+ * unchanged. Each line of the input becomes an entry with a length and a checksum, and the rest of the input is
+ * appended as it is.
  */
 class LogSegmentFuzzTest extends FuzzTarget {
     @Override

@@ -27,8 +27,8 @@ import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerReplyProto;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
 
 /**
- * What another node says of itself is understood and can be passed on, or counts as no answer. What it asks is always answered, and
- * comes to the log only if that is safe.
+ * Fuzzes messages from other nodes. A status reply must either be parsed and usable, or count as no answer. A request
+ * must always be answered, and may reach the log only if it is safe.
  */
 class NodeFramesFuzzTest extends FuzzTarget {
     private static final RaftPeerProto PEER = Peers.peer(1, HostPort.DEFAULT).getRaftPeerProto();
@@ -61,7 +61,10 @@ class NodeFramesFuzzTest extends FuzzTarget {
         return new NodeInfo(group.build(), report.toBytes(0));
     }
 
-    /** Each kind in turn, as each replaces the one before in the builder. */
+    /**
+     * Returns one request of each kind. They are built one at a time, because each kind replaces the previous one in
+     * the builder.
+     */
     private static List<RaftNettyServerRequestProto> requests() {
         RaftRpcRequestProto to = FakeRatis.TO_IT;
         var request = RaftNettyServerRequestProto.newBuilder();
@@ -144,7 +147,10 @@ class NodeFramesFuzzTest extends FuzzTarget {
         }
     }
 
-    /** It is meant for this node, of this cluster and generation, and no restart makes the node vote twice in its term. */
+    /**
+     * Asserts that the request is for this node, cluster and generation, and that a restart cannot make the node vote
+     * twice in the term.
+     */
     private static void assertSafe(RaftRpcRequestProto to, long term, NodeFiles files) throws IOException {
         assertThat(to.getReplyId()).isEqualTo(FakeRatis.ID.toByteString());
         assertThat(to.getRaftGroupId().getId()).isEqualTo(FakeRatis.GROUP.toByteString());

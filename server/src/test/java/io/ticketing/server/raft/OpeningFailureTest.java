@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A node whose address is not this machine's. Its peers are ports of this machine where nothing listens. */
+/** Tests a node whose address does not belong to this machine. Its peers are local ports on which nothing listens. */
 class OpeningFailureTest {
     private final int clientPort = TestPorts.next().port();
     private final int raftPort = TestPorts.next().port();

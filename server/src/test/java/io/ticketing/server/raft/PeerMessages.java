@@ -24,7 +24,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.MD5FileUtil;
 
-/** Writes the well-formed messages that the other members of a cluster send to one node. */
+/** Builds the well-formed messages that the other members of a cluster send to one node. */
 final class PeerMessages {
     private static final int SNAPSHOT_PARTS = 3;
     private static final ClientId PROPOSER = ClientId.randomId();
@@ -37,7 +37,7 @@ final class PeerMessages {
         this.slot = node.slot();
     }
 
-    /** The state machine gets {@link #contentOf} for this entry. */
+    /** Builds an entry whose content for the state machine is {@link #contentOf}. */
     static LogEntryProto entry(long term, long index) {
         var entry = LogEntryProto.newBuilder().setTerm(term).setIndex(index);
         entry.getStateMachineLogEntryBuilder()
@@ -51,7 +51,10 @@ final class PeerMessages {
         return new LogEntry.Decisions(term, index, List.of());
     }
 
-    /** A change of members. Each has its own label, in an address that nodes never use, so that a test can tell which one counts. */
+    /**
+     * Builds a configuration entry. Each has a unique label in an address field that nodes never use, so that a test
+     * can tell which configuration is in effect.
+     */
     LogEntryProto members(long term, long index) {
         var members = RaftConfigurationProto.newBuilder();
         for (RaftPeer peer : group.getPeers()) {
@@ -69,7 +72,11 @@ final class PeerMessages {
         return members.getPeers(0).getAdminAddress();
     }
 
-    /** @param previous with index -1 if the entries are the first of the log */
+    /**
+     * Builds an AppendEntries request.
+     *
+     * @param previous the entry before the new ones, with index -1 at the start of the log
+     */
     RaftNettyServerRequestProto append(
             int leader, long term, TermIndex previous, long commitIndex, List<LogEntryProto> entries) {
         var request = RaftNettyServerRequestProto.newBuilder();
@@ -93,7 +100,7 @@ final class PeerMessages {
         return request.build();
     }
 
-    /** Makes the node stand for election, as {@link EarlyElection} also does. */
+    /** Builds the request that makes the node start an election, which {@link EarlyElection} also uses. */
     RaftNettyServerRequestProto handOver(int leader, TermIndex lastEntry) {
         var request = RaftNettyServerRequestProto.newBuilder();
         request.getStartLeaderElectionRequestBuilder()
@@ -102,7 +109,10 @@ final class PeerMessages {
         return request.build();
     }
 
-    /** Asks the node, as the leader, to hand over, and to keep trying for longer than a test takes. */
+    /**
+     * Builds a request that makes the node, as leader, transfer leadership and keep trying for longer than the test
+     * runs.
+     */
     RaftNettyServerRequestProto transferTo(int successor) {
         var transfer = new TransferLeadershipRequest(
                 PROPOSER, Peers.idOf(slot), group.getGroupId(), 0, Peers.idOf(successor), 600_000);
@@ -117,7 +127,7 @@ final class PeerMessages {
         return request.build();
     }
 
-    /** The three parts of one transfer of a snapshot in which nobody holds a lock. */
+    /** Builds the three chunks of one transfer of a snapshot without holders. */
     List<RaftNettyServerRequestProto> snapshot(
             int leader, long term, String transfer, TermIndex at, LogEntryProto members) throws IOException {
         ByteArrayOutputStream file = new ByteArrayOutputStream();

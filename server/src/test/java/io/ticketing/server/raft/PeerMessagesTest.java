@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Plays late, repeated and overlapping messages against a real node, each in an order that the test forces. Every test begins with a
- * follower in term 1 that has the entries 0 and 1. {@link RaftInvariantsTest} plays random orders.
+ * Sends late, repeated and overlapping messages to a real node, in orders that each test forces. Every test starts with
+ * a follower in term 1 that has the entries 0 and 1. {@link RaftInvariantsTest} tries random orders.
  */
 class PeerMessagesTest {
     /** Ratis' hook between the append of a request's entries and their flush. */
@@ -41,7 +41,7 @@ class PeerMessagesTest {
     private static final TermIndex LAST = TermIndex.valueOf(1, 1);
     private static final TermIndex SNAPSHOT = TermIndex.valueOf(1, 20);
 
-    /** Whatever a test holds back goes on when this completes. */
+    /** Completing this future releases everything that a test has blocked. */
     private final CompletableFuture<Boolean> released = new CompletableFuture<>();
 
     private RealNode node;
@@ -119,7 +119,7 @@ class PeerMessagesTest {
         assertThat(reply.getTerm()).isEqualTo(2);
     }
 
-    /** Until the truncation is written, Ratis reports the replaced entry's place as flushed. */
+    /** Until the truncation is written, Ratis reports the replaced entry's index as flushed. */
     @Test
     @Tag("slow")
     void whileATruncationIsNotOnTheDiskARepeatedRequestIsRefusedAndNoVoteIsAskedFor() throws IOException {
@@ -238,8 +238,8 @@ class PeerMessagesTest {
     }
 
     /**
-     * A candidate that hears of a leader waits for its election to end, after Ratis has checked the leader's term and before it
-     * appends. The peers keep that election going by not answering.
+     * Delays an append between Ratis' term check and the append itself. A candidate that hears from a leader waits
+     * there for its election to end, and the peers keep that election going by not answering.
      */
     private Sent delayWhileTheNodeStepsDown(RaftNettyServerRequestProto append) throws IOException {
         node.peers.answer(request -> released.thenApply(_ -> PlayedPeers.vote(request, false)));
@@ -271,7 +271,7 @@ class PeerMessagesTest {
                                 .anyMatch(frame -> frame.getMethodName().equals(method))));
     }
 
-    /** The leader of a term has the slot of the same number, and has committed nothing. */
+    /** Builds an append from the term's leader, whose slot equals the term and which has committed nothing. */
     private RaftNettyServerRequestProto append(int term, TermIndex previous, LogEntryProto... entries) {
         return messages.append(term, term, previous, -1, List.of(entries));
     }

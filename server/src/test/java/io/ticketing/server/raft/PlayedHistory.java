@@ -10,14 +10,14 @@ import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
 import org.apache.ratis.server.protocol.TermIndex;
 
 /**
- * Invents what four of five members do, within Raft's rules, and writes what they send to the fifth. They are a majority, so they
- * elect and commit whatever the fifth answers.
+ * Generates a random but valid Raft history for four of five members, and the messages that they send to the fifth.
+ * They form a majority, so they elect and commit regardless of the fifth member's replies.
  */
 final class PlayedHistory {
     private final Random random;
     private final PeerMessages messages;
 
-    /** The log of each term's leader. A term whose candidates all lost is missing. */
+    /** The log of each term's leader. A term in which no candidate won has no entry. */
     private final NavigableMap<Long, List<LogEntryProto>> logs = new TreeMap<>();
 
     private long highestTerm = 1;
@@ -29,7 +29,11 @@ final class PlayedHistory {
         logs.put(1L, new ArrayList<>(List.of(messages.members(1, 0))));
     }
 
-    /** @param nodeLast the end of the fifth member's log, which leaders find out */
+    /**
+     * Generates the next messages for the fifth member.
+     *
+     * @param nodeLast the last entry in the fifth member's log, which a real leader would discover
+     */
     List<RaftNettyServerRequestProto> nextMessages(TermIndex nodeLast) {
         int choice = random.nextInt(20);
         if (choice < 14) {
@@ -48,13 +52,13 @@ final class PlayedHistory {
             elect(candidateLog);
             return List.of(lastOfOldLeader, vote, rival, replicate(nodeLast));
         }
-        // The next leader comes at once, since the old one gets no further with a member that has seen this term.
+        // Elect the next leader right away, because a member that has seen this term rejects the old leader.
         highestTerm++;
         elect(new ArrayList<>(latestLog()));
         return List.of(lastOfOldLeader, vote, rival);
     }
 
-    /** Elects a last leader, and returns the request in which it sends and commits all that the fifth member lacks. */
+    /** Elects a final leader, and returns the request that sends and commits everything that the fifth member lacks. */
     RaftNettyServerRequestProto settle(long nodeTerm, TermIndex nodeLast) {
         highestTerm = Math.max(highestTerm, nodeTerm) + 1;
         elect(new ArrayList<>(latestLog()));
@@ -96,7 +100,10 @@ final class PlayedHistory {
         return length;
     }
 
-    /** By Raft's log matching, its last entry tells all of a log. */
+    /**
+     * Returns the log that ends with this entry. By Raft's Log Matching property, the last entry determines the whole
+     * log.
+     */
     List<LogEntryProto> logEndingAt(TermIndex last) {
         return last.getIndex() < 0 ? List.of() : logOf(last.getTerm()).subList(0, (int) last.getIndex() + 1);
     }
@@ -105,7 +112,10 @@ final class PlayedHistory {
         return latestLog().subList(0, commitIndex + 1);
     }
 
-    /** Whether a leader after the first term, up to and including the second, lacks this entry and so may have removed it. */
+    /**
+     * Returns whether the leader of any term in {@code (afterTerm, upToTerm]} lacks this entry, and so may have removed
+     * it.
+     */
     boolean isDroppedBetween(long afterTerm, long upToTerm, LogEntryProto entry) {
         return logs.subMap(afterTerm, false, upToTerm, true).values().stream().anyMatch(log -> !has(log, entry));
     }

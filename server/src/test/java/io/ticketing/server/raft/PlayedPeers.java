@@ -15,7 +15,7 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerReplyProto;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
 
-/** One port at which a node reaches all its peers. They refuse every vote unless a test tells them what to answer. */
+/** One port that acts as all peers of a node. The peers refuse every vote unless a test supplies other answers. */
 final class PlayedPeers implements Closeable {
     private final ServerSocket port = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
     private final List<RaftNettyServerRequestProto> heard = new CopyOnWriteArrayList<>();
@@ -30,12 +30,12 @@ final class PlayedPeers implements Closeable {
         return new HostPort("127.0.0.1", port.getLocalPort());
     }
 
-    /** Each reply leaves when its future completes. */
+    /** Sets the function that answers requests. Each reply is sent when its future completes. */
     void answer(Function<RaftNettyServerRequestProto, CompletableFuture<RaftNettyServerReplyProto>> from) {
         answers = from;
     }
 
-    /** Raft's requests that the node has sent so far. */
+    /** Returns the Raft requests that the node has sent so far. */
     List<RaftNettyServerRequestProto> heard() {
         return List.copyOf(heard);
     }

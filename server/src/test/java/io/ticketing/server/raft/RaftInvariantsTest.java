@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Sends a real node the messages of a random history: reordered, duplicated, delayed, lost, and several at once. A seed fixes the
- * random choices but not the order of the node's threads, so a failure may need a few runs to come back.
+ * Sends a real node the messages of a random Raft history: reordered, duplicated, delayed, lost and concurrent. The
+ * seed fixes the random choices but not the thread schedule, so a failure may take a few runs to reproduce.
  */
 class RaftInvariantsTest {
     private static final int MAX_DELAYED = 8;
@@ -180,9 +180,12 @@ class RaftInvariantsTest {
             }
         }
 
-        /** The node catches up with a last leader; then all its votes are compared with all that it has acknowledged. */
+        /**
+         * Lets the node catch up with a final leader, and then checks all its votes against everything that it has
+         * acknowledged.
+         */
         void settle() throws IOException {
-            // The node may still be a candidate, whose term rises.
+            // The node may still be a candidate, whose term keeps increasing.
             await().until(() -> node.status().role() == RaftStatus.Role.FOLLOWER);
             RaftNettyServerRequestProto all = history.settle(node.status().term(), node.lastEntry());
             note(all, node.ask(all));

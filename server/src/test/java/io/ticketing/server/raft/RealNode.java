@@ -31,15 +31,15 @@ import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
 import org.apache.ratis.server.protocol.TermIndex;
 
 /**
- * A node with Ratis, its disk and its port, in a cluster of five whose other members a test plays. Its election time-out is longer
- * than any test, so it stands for election only when it is told to. Used by one thread.
+ * A real node with Ratis, a disk and a raft port, in a cluster of five whose other members the test simulates. Its
+ * election timeout is longer than any test, so it starts an election only on request. This class is not thread-safe.
  */
 final class RealNode implements Closeable {
     static final int MEMBERS = 5;
 
     private static final ClusterTiming NEVER_TIMES_OUT = new ClusterTiming(1_000, 3_600_000, 3_600_001);
 
-    /** Less than the minute that a leader waits for the reply to a part of a snapshot. */
+    /** This is shorter than the minute that a leader waits for the reply to a snapshot chunk. */
     private static final int REPLY_MILLIS = 40_000;
 
     record Applied(long index, LogEntry entry) {}
@@ -63,7 +63,7 @@ final class RealNode implements Closeable {
         config = ClusterConfigs.withTiming(
                 ClusterConfigs.plain(0, nodes, directory, IdentityFingerprint.parse("ab".repeat(32))), NEVER_TIMES_OUT);
         messages = new PeerMessages(config);
-        // A node that finds the file of its vote takes part at once.
+        // A node that finds a term file does not count as new, and so may vote immediately.
         new Metadata(Files.createDirectories(NodeFiles.of(config).log())).writeTerm(0);
         Files.createDirectory(NodeFiles.of(config).snapshots());
         node = start();
@@ -78,7 +78,7 @@ final class RealNode implements Closeable {
         node = start();
     }
 
-    /** A request that is on its way, on a connection that no other request uses meanwhile. */
+    /** A request in flight, on a connection of its own. */
     interface Sent {
         RaftNettyServerReplyProto reply() throws IOException;
     }
@@ -132,7 +132,7 @@ final class RealNode implements Closeable {
         return PeerMessages.labelOf(info().getConf());
     }
 
-    /** Ratis' election timer does nothing while this count is above 0. */
+    /** Returns Ratis' count of unfinished requests. The election timer is suspended while it is above 0. */
     int unfinishedRequests() throws IOException {
         return info().getRole().getFollowerInfo().getOutstandingOp();
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Handshakes at the port of a node's log. */
+/** Tests the messages for failed handshakes on the raft port. */
 class RefusedPeerTest {
     @TempDir
     private Path directory;

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Snapshots that are written while the node goes on, and what they leave on a disk that is full, or was when the power went. */
+/** Tests writing snapshots in the background, and what they leave on disk after a full disk or a power failure. */
 class SnapshotsOnDiskTest {
     private static final Path FULL = Path.of("/dev/full");
     private static final long MINUTE_NANOS = 60_000_000_000L;
@@ -61,7 +61,7 @@ class SnapshotsOnDiskTest {
         return finish() == index;
     }
 
-    /** Returns the index of the newest, -1 for none. */
+    /** Finishes the snapshot in progress, and returns the newest snapshot's index or -1. */
     private long finish() {
         snapshots.finish();
         SnapshotInfo newest = snapshots.latest();

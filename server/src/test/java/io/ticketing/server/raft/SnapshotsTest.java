@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that starts again from a snapshot that it took when it stopped. */
+/** Tests restarting a node from the snapshot that it took when it stopped. */
 @Tag("clusters")
 class SnapshotsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -80,7 +80,10 @@ class SnapshotsTest {
         return RaftStart.of(configOf(slot), replica, new RecordedEvents(slot), System::nanoTime);
     }
 
-    /** Whoever leads is asked until all have it: what comes twice does not count, and on a busy machine leaders change. */
+    /**
+     * Proposes a grant to the current leader until all replicas have it. Duplicates are ignored, and on a busy machine
+     * the leader may change.
+     */
     private void grant(List<RaftNode> running, List<Replica> replicas) {
         await().atMost(PATIENCE).until(() -> {
             int leader = ready.get();
@@ -107,7 +110,7 @@ class SnapshotsTest {
         }
     }
 
-    /** Alone it learns of no entry that counts: what it has comes from the snapshot. */
+    /** A node without peers cannot learn that any entry is committed, so its state must come from the snapshot. */
     @Test
     void aNodeAloneHasWhatIsInItsSnapshotAndADigestThatIsMissingIsMadeAnew() throws IOException {
         Path digest = MD5FileUtil.getDigestFileForFile(snapshot.toFile()).toPath();
@@ -146,7 +149,7 @@ class SnapshotsTest {
         assertThat(snapshot).hasBinaryContent(bytes);
     }
 
-    /** Hears when entries may be proposed at a node, and nothing else. */
+    /** Records which node accepts proposals, and ignores all other events. */
     private final class RecordedEvents implements RaftEvents {
         private final int slot;
 

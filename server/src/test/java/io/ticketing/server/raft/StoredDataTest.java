@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a node finds when it starts. */
+/** Tests the validation of a node's data at startup. */
 class StoredDataTest {
     @TempDir
     private Path directory;
@@ -138,7 +138,7 @@ class StoredDataTest {
         Files.write(directory.resolve("current").resolve("log_inprogress_" + first), header);
     }
 
-    /** Up to entry 10. */
+    /** Writes a snapshot that covers the log up to entry 10. */
     private Path snapshot() throws IOException {
         Path file = directory.resolve("sm").resolve("snapshot.1_10");
         try (OutputStream out = Files.newOutputStream(file)) {

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.ratis.protocol.RaftPeer;
 
-/** Answers of nodes, made up. */
+/** Builds fake status replies of nodes. */
 final class Surveys {
     static final long LAST_INDEX = 40;
 
@@ -34,7 +34,7 @@ final class Surveys {
         return node(slot, Role.FOLLOWER, LAST_INDEX, 3, new NodeReport(term, true, flushNanos, GrantTimes.NONE, false));
     }
 
-    /** A follower that has found its leader's process ended. */
+    /** Returns a follower that has found that the leader's process has exited. */
     static SurveyedNode leaderless(int slot, long term, long lastIndex) {
         return node(slot, Role.FOLLOWER, lastIndex, 3, new NodeReport(term, true, 0, GrantTimes.NONE, true));
     }

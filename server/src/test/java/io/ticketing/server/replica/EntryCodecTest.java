@@ -62,7 +62,7 @@ class EntryCodecTest {
                 .isInstanceOf(IOException.class);
     }
 
-    /** Whatever a damaged byte makes of it: another entry, or none, but nothing else goes wrong. */
+    /** A corrupt byte may yield another entry or a decoding error, but no other failure. */
     @ParameterizedTest
     @MethodSource("entries")
     @Tag("slow")
@@ -96,7 +96,7 @@ class EntryCodecTest {
                 .hasMessageContaining("reads 1");
     }
 
-    /** Written by every release before: these bytes must stay readable. */
+    /** Every earlier release wrote these bytes, so they must stay readable. */
     @Test
     void theFormatStays() {
         assertThat(HexFormat.of().formatHex(EntryCodec.encode(new LogEntry.Takeover(2))))

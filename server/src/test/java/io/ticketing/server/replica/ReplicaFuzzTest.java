@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
-/** What is read as a log entry or as a snapshot is written as the same bytes. A snapshot gets its checksum here. */
+/**
+ * Checks that any input that decodes as a log entry or a snapshot encodes to the same bytes again. The test adds a
+ * snapshot's checksum.
+ */
 class ReplicaFuzzTest extends FuzzTarget {
     @Override
     protected int seededInputs() {

@@ -17,7 +17,7 @@ class ReplicaTest {
 
     private final Replica replica = led();
 
-    /** Node 2 has taken over at index 1. */
+    /** Returns a replica in which node 2 has taken over at index 1. */
     private static Replica led() {
         Replica replica = new Replica();
         replica.apply(new LogEntry.Takeover(2), 1, 0);
@@ -172,7 +172,7 @@ class ReplicaTest {
         assertThat(replica.mark()).isEqualTo(new Replica.IndexedChecksum(2, fresh.checksum()));
     }
 
-    /** Snapshots hold it, and nodes of two releases compare it. */
+    /** The checksum must not change, because snapshots store it and nodes of different releases compare it. */
     @Test
     void theChecksumStays() {
         assertThat(checksum(granted(A, 5))).isEqualTo(0xC22F_ACA4_BD0D_6521L);

@@ -12,7 +12,7 @@ import org.jetbrains.lincheck.datastructures.Operation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The log's thread applies while others read: all must be as if the calls had come one after the other. */
+/** Checks that the replica is linearizable while one thread applies entries and others read. */
 @Tag("slow")
 class ReplicaThreadsTest {
     @Test
@@ -34,7 +34,7 @@ class ReplicaThreadsTest {
                 .actorsBefore(0)
                 .actorsAfter(0)
                 .minimizeFailedScenario(false)
-                // A loop over all shards would pass for a livelock, and use up the orders that are tried.
+                // Lincheck would mistake a loop over all shards for a livelock, and spend its interleavings on it.
                 .loopBound(4 * KeyMap.SHARDS)
                 .addGuarantee(ManagedStrategyGuaranteeKt.forClasses(KeyMap.class.getName())
                         .allMethods()
@@ -42,7 +42,7 @@ class ReplicaThreadsTest {
                 .check(calls);
     }
 
-    /** What Lincheck calls. */
+    /** The operations that Lincheck calls. */
     public static class Calls {
         private static final LogEntry GRANT = new LogEntry.Decisions(
                 0, 1, List.of(new Decision.Granted(KeySet.of(Key.of("a"), Key.of("b")), 1, 2, 3)));

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where a node learns who vouches for its peers, and what it says when they would refuse it. */
+/** Tests the settings for TLS between nodes, and the errors for a certificate that the peers would reject. */
 final class PeerTlsSettingsTest {
     private static final String PEERS = "127.0.0.1:5225,127.0.0.1:5226,127.0.0.1:5227";
 

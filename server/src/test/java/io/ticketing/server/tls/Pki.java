@@ -11,14 +11,14 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** An authority, and certificates of it, as files of a directory. */
+/** A test certificate authority that issues certificates and writes them to a directory. */
 public final class Pki {
     private static final AtomicLong RENEWALS = new AtomicLong();
 
     private final Path directory;
     private final X509Bundle authority;
 
-    /** A new authority, whose certificate is in {@link #caFile}. */
+    /** Creates an authority and writes its certificate to {@link #caFile}. */
     public Pki(Path directory) throws Exception {
         this.directory = directory;
         this.authority = valid(new CertificateBuilder().ecp256().subject("CN=Test authority"))
@@ -31,32 +31,34 @@ public final class Pki {
         return builder.notBefore(daysFromNow(-1)).notAfter(daysFromNow(30));
     }
 
-    /** Negative for the past. */
     public static Instant daysFromNow(int days) {
         return Instant.now().plus(days, ChronoUnit.DAYS);
     }
 
-    /** The authority's certificate. */
+    /** Returns the file with the authority's certificate. */
     public Path caFile() {
         return directory.resolve("ca.pem");
     }
 
-    /** For this machine, valid now. */
+    /** Returns a builder for a currently valid certificate for 127.0.0.1. */
     public static CertificateBuilder ofLoopback() {
         return valid(new CertificateBuilder().ecp256().subject("CN=loopback").addSanIpAddress("127.0.0.1"));
     }
 
-    /** For a host of this name, valid now. */
+    /** Returns a builder for a currently valid certificate for this host name. */
     public static CertificateBuilder forHost(String name) {
         return valid(new CertificateBuilder().ecp256().subject("CN=" + name).addSanDnsName(name));
     }
 
-    /** Signed by the authority. */
+    /** Builds a certificate that this authority signs. */
     public X509Bundle issue(CertificateBuilder builder) throws Exception {
         return builder.buildIssuedBy(authority);
     }
 
-    /** Writes certificate and key under this name; again for a renewal, which is seen by its time. */
+    /**
+     * Writes the certificate and the key under this name. Writing again simulates a renewal, with a new modification
+     * time.
+     */
     public TlsFiles write(String name, X509Bundle bundle) throws IOException {
         TlsFiles files = new TlsFiles(directory.resolve(name + ".pem"), directory.resolve(name + ".key"));
         Files.writeString(files.certificate(), bundle.getCertificatePathPEM());

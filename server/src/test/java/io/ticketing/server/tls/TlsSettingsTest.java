@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where a server learns of its certificate, and what it says of one that cannot be used. */
+/** Tests the certificate settings, and the errors for unusable certificates. */
 final class TlsSettingsTest {
     @TempDir
     private Path directory;

@@ -73,7 +73,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** TLS between real clients and a real server. */
+/** Tests TLS between real clients and a real server. */
 final class TlsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -127,7 +127,7 @@ final class TlsTest {
         }
     }
 
-    /** Back and forth, until one has no more to say. */
+    /** Transfers bytes back and forth until one side has nothing more to send. */
     private static void carry(EmbeddedChannel from, EmbeddedChannel to) {
         Object[] said = from.outboundMessages().toArray();
         from.outboundMessages().clear();
@@ -320,7 +320,7 @@ final class TlsTest {
                     })
                     .connect("127.0.0.1", address(WireVersion.V0_4).port())
                     .sync();
-            // Only then has the server finished its side of the TLS handshake.
+            // The greeting proves that the server has finished its side of the TLS handshake.
             assertThat(greeted.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
             server.orElseThrow().close();
             assertThat(tls.sslCloseFuture().await(PATIENCE.toMillis())).isTrue();
@@ -455,7 +455,7 @@ final class TlsTest {
         return Pki.daysFromNow(days).truncatedTo(ChronoUnit.DAYS).toString().substring(0, 10);
     }
 
-    /** By both ports, in the same words. */
+    /** Asserts that the client port and the observer port are both refused with the same message. */
     private void assertRefused(ClientTls tls, String... words) {
         Refusal refusal = rejection(tls).refusal();
         assertThat(refusal.reason()).isEqualTo(Refusal.Reason.TLS);

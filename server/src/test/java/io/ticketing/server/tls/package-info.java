@@ -1,4 +1,4 @@
-/** Servers with certificates made for the test, and clients that look at them. */
+/** Tests of servers and clients that use generated certificates. */
 @NullMarked
 package io.ticketing.server.tls;
 

@@ -18,7 +18,7 @@ import java.io.InputStream;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/** A blocking 0.3 client of sockets and codecs alone, for tests that want every byte in hand. */
+/** A blocking wire 0.3 client that uses only a socket and the codecs, for tests that need control over every byte. */
 public final class RawClient implements AutoCloseable {
     private static final int PATIENCE_MILLIS = 60_000;
 
@@ -29,7 +29,7 @@ public final class RawClient implements AutoCloseable {
         this.socket = socket;
     }
 
-    /** Connects and says nothing. */
+    /** Connects without sending anything. */
     public static RawClient silent(HostPort server) throws IOException {
         Socket socket = new Socket(server.host(), server.port());
         socket.setTcpNoDelay(true);
@@ -37,26 +37,26 @@ public final class RawClient implements AutoCloseable {
         return new RawClient(socket);
     }
 
-    /** Connects and shakes hands without a token. */
+    /** Connects and completes the handshake without a token. */
     public static RawClient connect(HostPort server) throws IOException {
         return connect(server, "");
     }
 
-    /** Connects and shakes hands with a token. */
+    /** Connects and completes the handshake with a token. */
     public static RawClient connect(HostPort server, String token) throws IOException {
         RawClient client = silent(server);
         client.answer(token);
         return client;
     }
 
-    /** Answers the server's line. */
+    /** Reads the server's hello line and answers it. */
     public void answer(String token) throws IOException {
         byte[] nonce = Handshake.nonceOf(readLine().getBytes(StandardCharsets.ISO_8859_1))
                 .orElseThrow();
         sendText(Handshake.answer(token.getBytes(StandardCharsets.UTF_8), nonce) + "\n");
     }
 
-    /** Up to LF, without it. */
+    /** Reads a line and returns it without the line feed. */
     public String readLine() throws IOException {
         InputStream in = socket.getInputStream();
         ByteArrayOutputStream line = new ByteArrayOutputStream();
@@ -69,32 +69,29 @@ public final class RawClient implements AutoCloseable {
         return line.toString(StandardCharsets.ISO_8859_1);
     }
 
-    /** Sends an acquire. */
     public void acquire(String key, long owner, int waitSeconds, int leaseSeconds) throws IOException {
         ByteBuf bytes = Unpooled.buffer();
         RequestEncoder.encode(new Acquire(waitSeconds, leaseSeconds, owner, Key.of(key)), bytes);
         send(bytes);
     }
 
-    /** Sends a release. */
     public void release(String key, long token) throws IOException {
         ByteBuf bytes = Unpooled.buffer();
         RequestEncoder.encode(new Release(token, Key.of(key)), bytes);
         send(bytes);
     }
 
-    /** Sends these bytes. */
     public void send(ByteBuf bytes) throws IOException {
         bytes.readBytes(socket.getOutputStream(), bytes.readableBytes());
         bytes.release();
     }
 
-    /** Sends text, a byte for each character. */
+    /** Sends the text with one byte per character. */
     public void sendText(String text) throws IOException {
         socket.getOutputStream().write(text.getBytes(StandardCharsets.ISO_8859_1));
     }
 
-    /** The next reply; fails when none comes in ten seconds or the server closes. */
+    /** Returns the next reply. It fails if the read times out or the server closes the connection. */
     public Reply next() throws IOException {
         for (Reply reply = decoder.readInbound(); ; reply = decoder.readInbound()) {
             if (reply != null) {
@@ -104,7 +101,7 @@ public final class RawClient implements AutoCloseable {
         }
     }
 
-    /** Reads until the server has closed the connection, as fast as it comes; only then are replies made of it. */
+    /** Reads as fast as possible until the server closes the connection, and decodes the replies only afterwards. */
     public void readToTheEnd() throws IOException {
         decoder.writeInbound(Unpooled.wrappedBuffer(socket.getInputStream().readAllBytes()));
     }
@@ -118,17 +115,16 @@ public final class RawClient implements AutoCloseable {
         decoder.writeInbound(Unpooled.wrappedBuffer(bytes, 0, length));
     }
 
-    /** Whether the server closes without another reply. */
+    /** Returns whether the server closes the connection without another reply. */
     public boolean endsNow() throws IOException {
         return decoder.readInbound() == null && socket.getInputStream().read() < 0;
     }
 
-    /** The socket, for what only a test does. */
     public Socket socket() {
         return socket;
     }
 
-    /** Ends the connection with a reset, as a process that dies with unread input does. */
+    /** Resets the connection, as a process that dies with unread input does. */
     public void reset() throws IOException {
         socket.setSoLinger(true, 0);
         socket.close();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Two ports on one table: on one of them wait 0 waits for ever. */
+/** Tests two ports that share one table, where a wait of 0 waits forever on one of the ports. */
 class WaitZeroTest {
     private static final HostPort FREE = new HostPort("127.0.0.1", 0);
     private static final KeySet KEY = KeySet.of(Key.of("order-1"));
@@ -78,7 +78,7 @@ class WaitZeroTest {
     void onAPortWhereItMeansForEverWaitZeroQueuesAndGetsTheKeyOnRelease() {
         acquire(specified, 1).join();
         CompletableFuture<AcquireOutcome> waiting = acquire(patient, 2);
-        // Answered only once the server has the request that came before it on the same connection.
+        // This reply proves that the server has received the previous request on the same connection.
         patient.release(new ReleaseRequest(KeySet.of(Key.of("other")), 9)).join();
         assertThat(waiting).isNotDone();
 

@@ -122,7 +122,8 @@ class Wire03ServerTest {
             try {
                 client.send(bytes);
             } catch (SocketException _) {
-                // The server hangs up a second after its last reply, also on a writer that has stalled.
+                // The server closes the connection one second after its last reply, even if the client is still
+                // writing.
             }
 
             assertThat(client.next()).isInstanceOf(Granted.class);
@@ -167,7 +168,10 @@ class Wire03ServerTest {
         }
     }
 
-    /** A server that ends waits two seconds for its clients to read, which a busy machine must not spend on decoding. */
+    /**
+     * Reads everything before decoding. A stopping server waits only two seconds for clients to read, and a busy
+     * machine must not spend them on decoding.
+     */
     private static long countRepliesToTheEnd(RawClient client) throws IOException {
         client.readToTheEnd();
         long count = 0;
@@ -177,7 +181,7 @@ class Wire03ServerTest {
                 if (reply instanceof NotCurrent answer) {
                     assertThat(answer.fencingToken()).isEqualTo(count++);
                 } else {
-                    // Reading makes room, so the server may read more requests while it stops.
+                    // Reading frees buffer space, so the server may read more requests while it stops.
                     assertThat(reply).isEqualTo(new ErrorReply(ErrorReply.NOT_ACTIVE));
                 }
             }
@@ -249,14 +253,16 @@ class Wire03ServerTest {
         await().until(() -> onLoop(() -> server.loop().state().waiterCount()) == count);
     }
 
-    /** Releases of nothing, whose replies the client leaves where they are. */
+    /** Sends releases of unknown keys without reading the replies, until the server stops reading. */
     private void pourUntilTheServerReadsNoMore(RawClient deaf) {
         CompletableFuture<Void> writing = inBackground(() -> pour(deaf, 10_000_000));
         awaitStandstill();
         assertThat(writing).isNotDone();
     }
 
-    /** On a thread of its own: the common pool has one worker on a small machine, and pouring blocks. */
+    /**
+     * Runs the task on its own thread, because it blocks and the common pool has only one worker on a small machine.
+     */
     private static CompletableFuture<Void> inBackground(Runnable task) {
         return CompletableFuture.runAsync(task, Thread::startVirtualThread);
     }
@@ -267,7 +273,7 @@ class Wire03ServerTest {
                 deaf.send(releases(sent, 1_000));
             }
         } catch (IOException _) {
-            // the test has ended the connection
+            // The test has closed the connection.
         }
     }
 
@@ -279,7 +285,7 @@ class Wire03ServerTest {
         return bytes;
     }
 
-    /** Until releases have arrived and for a while no more of them do. */
+    /** Waits until some releases have arrived and then no more arrive for a while. */
     private void awaitStandstill() {
         AtomicLong last = new AtomicLong();
         await().pollInterval(ofMillis(300)).until(() -> {

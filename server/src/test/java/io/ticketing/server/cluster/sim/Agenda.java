@@ -4,7 +4,10 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.Random;
 
-/** True time, what is to happen in it, and chance. Things of one instant happen in the order in which they were planned. */
+/**
+ * The simulation's real time, event queue and random source. Events for the same instant run in the order in which they
+ * were scheduled.
+ */
 final class Agenda {
     static final long MICRO = 1_000;
     static final long MILLI = 1_000_000;
@@ -43,24 +46,24 @@ final class Agenda {
         nowNanos = endNanos;
     }
 
-    // ---- chance
+    // ---- randomness
 
     boolean chance(double probability) {
         return random.nextDouble() < probability;
     }
 
-    /** From 0 to below the bound. */
+    /** Returns a random number from 0 up to but excluding the bound. */
     int pick(int bound) {
         return random.nextInt(bound);
     }
 
-    /** Short more often than long. */
+    /** Returns a random duration in the range, biased toward short ones. */
     long between(long leastNanos, long mostNanos) {
         double unit = random.nextDouble();
         return leastNanos + (long) (unit * unit * (mostNanos - leastNanos));
     }
 
-    /** Around zero, as far as this to both sides. */
+    /** Returns a random number between {@code -most} and {@code most}. */
     double spread(double most) {
         return (random.nextDouble() * 2 - 1) * most;
     }

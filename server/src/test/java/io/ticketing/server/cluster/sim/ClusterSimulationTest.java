@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Short runs with faults, one for each of the {@link Seeds}. */
+/** Runs a short simulation with faults for each of the {@link Seeds}. */
 class ClusterSimulationTest {
 
     private static final int FLAWED_RUNS = 200;
@@ -89,7 +89,7 @@ class ClusterSimulationTest {
                 .containsExactlyInAnyOrder(Trouble.values());
     }
 
-    /** Were the cluster wrong in this way, would its clients' histories show it? */
+    /** Checks that the client histories would reveal a cluster with this flaw. */
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     @Tag("slow")

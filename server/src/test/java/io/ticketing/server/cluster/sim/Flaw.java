@@ -1,12 +1,12 @@
 package io.ticketing.server.cluster.sim;
 
-/** What is deliberately wrong in a run, to see that a run with a fault like it would be noticed. */
+/** A deliberate bug in a simulation, which proves that the checks would notice a similar real bug. */
 enum Flaw {
     NONE,
-    /** A leader answers as soon as it has proposed, and does not wait until a majority has the entry. */
+    /** The leader replies as soon as it has proposed an entry, without waiting for a majority. */
     ANSWERS_BEFORE_COMMIT,
-    /** A node is elected that lacks entries which are committed, as one that has lost its disk and votes all the same. */
+    /** A node that lacks committed entries is elected, as could happen if a node lost its disk and still voted. */
     ELECTS_WHO_LACKS_ENTRIES,
-    /** The clocks of some nodes run at twice the speed of the others: their leases end early. */
+    /** Some nodes' clocks run twice as fast as the others, so their leases expire early. */
     CLOCKS_RACE
 }

@@ -3,7 +3,7 @@ package io.ticketing.server.cluster.sim;
 import io.ticketing.server.lock.Effect;
 import io.ticketing.server.loop.NotServed;
 
-/** What a node says to a client. */
+/** A message from a node to a client. */
 sealed interface Message {
     record Answered(long request, Effect.Reply reply) implements Message {}
 

@@ -1,6 +1,6 @@
 package io.ticketing.server.cluster.sim;
 
-/** Things that take different times and yet happen in the order in which they were sent: a link, a queue. */
+/** Delivers events with varying delays but in the order in which they were sent, like a TCP connection or a queue. */
 final class Ordered {
     private final Agenda agenda;
     private long lastNanos;

@@ -12,8 +12,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Within a leader term, what a node lets out is what the reference model does on the same commands, in the same order: the queues
- * are fair, and nothing is left out or told twice.
+ * Checks that, within a leader term, a node publishes the same effects in the same order as the reference model. That
+ * proves that the queues are fair and that no effect is lost or duplicated.
  */
 final class QueueOrder implements LockWatcher {
     private final LockLimits limits;
@@ -26,7 +26,10 @@ final class QueueOrder implements LockWatcher {
         this.nanoTime = nanoTime;
     }
 
-    /** Only a leader's own table takes commands; what the last leader term has not published yet may still be. */
+    /**
+     * Only a leader's own table takes commands. The unpublished effects of the last leader term may still be published
+     * later.
+     */
     @Override
     public void onStateReplaced(LockState after, long nowNanos) {
         if (after instanceof Replica) {

@@ -1,11 +1,13 @@
 package io.ticketing.server.cluster.sim;
 
-/** What the clients of a run do when an acquire is not answered. */
+/** What the simulated clients do when an acquire is not answered. */
 enum Retries {
-    /** They give it up, and their ports follow the specification. */
+    /** Clients give up, and the ports follow the specification. */
     NONE,
-    /** They ask again with the same owner, which is new for each acquire, at ports with {@code retry=reclaim}. */
+    /** Clients retry with the same owner at ports with {@code retry=reclaim}. Each new acquire has a new owner. */
     RECLAIMING,
-    /** The same, but all clients count their owners from the same number, as forked Python workers do. */
+    /**
+     * Like {@link #RECLAIMING}, but all clients count their owners from the same number, as forked Python workers do.
+     */
     RECLAIMING_WITH_SHARED_OWNERS
 }

@@ -14,8 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client with one request at a time: it acquires, holds, releases, goes where it is sent, tries again, and now and then
- * loses patience, forgets to release, or names what it does not hold.
+ * A simulated client with one request at a time. It acquires, holds and releases keys, follows redirects and retries.
+ * Sometimes it gives up early, forgets to release, or releases something that it does not hold.
  */
 final class SimClient {
     private static final List<Key> KEYS = List.of(Key.of("a"), Key.of("b"), Key.of("c"), Key.of("d"), Key.of("e"));
@@ -30,10 +30,10 @@ final class SimClient {
     private @Nullable Open open;
     private int target;
     private int roundsLeft;
-    /** Whether an attempt of the current acquire may still be on its way to a node. */
+    /** Whether an earlier attempt of the current acquire may still be in transit to a node. */
     private boolean hasAbandonedAttempt;
 
-    /** The request that waits for its answer. */
+    /** The request that is awaiting its reply. */
     private record Open(SimConnection by, long number, Request request, HistoryRecorder.Call call, int triesLeft) {}
 
     SimClient(int number, int rounds, Retries retries, SimCluster cluster, Agenda agenda, HistoryRecorder recorder) {
@@ -48,7 +48,7 @@ final class SimClient {
         agenda.in(agenda.between(0, 200 * Agenda.MILLI), this::begin);
     }
 
-    /** Every request has had its answer, or its connection has closed. */
+    /** Asserts that every request was answered or its connection was closed. */
     void isAnswered() {
         Truth.require(open == null, "Every request is answered in the end: " + open);
     }
@@ -88,7 +88,7 @@ final class SimClient {
         return agenda.between(100 * Agenda.MILLI, SimCluster.LONGEST_LEASE);
     }
 
-    // ---- asking
+    // ---- requests
 
     private void ask(Request request, int triesLeft) {
         SimConnection by = connected();
@@ -122,7 +122,7 @@ final class SimClient {
         return connection;
     }
 
-    @SuppressWarnings("ReferenceEquality") // A later request may be an equal one.
+    @SuppressWarnings("ReferenceEquality") // Compares by identity, because a later request may be equal to this one.
     private void losePatience(Open asked) {
         if (open == asked) {
             asked.by().close();
@@ -144,7 +144,7 @@ final class SimClient {
         tryAgain(asked);
     }
 
-    // ---- answers
+    // ---- replies
 
     void received(Message message, SimConnection by) {
         switch (message) {
@@ -164,8 +164,8 @@ final class SimClient {
     }
 
     private void answered(Open asked, Effect.Reply reply) {
-        // An abandoned attempt that arrives late may replace the client's grant. Its release then reads
-        // "not current" within the lease, as the manual says. That nobody else got the key is still checked.
+        // An abandoned attempt that arrives late may replace the client's grant. The release then gets "not current"
+        // during the lease, as the manual says. The check still verifies that no other client got the key.
         boolean mayBeReplaced = hasAbandonedAttempt && reply instanceof Effect.NotCurrent;
         asked.call().returned(mayBeReplaced ? new Outcome.Unknown() : ClientHistory.outcomeOf(reply));
         if (reply instanceof Effect.Granted granted) {

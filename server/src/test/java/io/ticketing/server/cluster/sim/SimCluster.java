@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes, what happens to them, and their connections. */
+/** The simulated nodes, their connections, and the faults that are injected into them. */
 final class SimCluster {
     static final long LONGEST_LEASE = 3 * Agenda.SECOND;
 
@@ -52,7 +52,7 @@ final class SimCluster {
         return alive;
     }
 
-    /** A new connection, or null while the node is down. */
+    /** Opens a connection, or returns null if the node is down. */
     @Nullable
     SimConnection connect(int slot, SimClient client) {
         SimProcess node = processes.get(slot);
@@ -66,7 +66,7 @@ final class SimCluster {
 
     // ---- faults
 
-    /** What was done to nodes so far, where it had something to be done to. */
+    /** Returns the kinds of fault that have actually affected a node so far. */
     Set<Trouble> troubles() {
         return Set.copyOf(troubles);
     }
@@ -119,7 +119,7 @@ final class SimCluster {
         agenda.in(agenda.between(50 * Agenda.MILLI, 3 * Agenda.SECOND), () -> startAgain(slot));
     }
 
-    /** Without it no majority could be reached. */
+    /** Returns whether there would be no majority without this process. */
     private boolean isNeeded(SimProcess process) {
         long others = alive().stream()
                 .filter(other -> other != process && other.canHear() && other.canSend())
@@ -133,7 +133,7 @@ final class SimCluster {
         }
     }
 
-    /** A stopped leader is deposed once the others miss it, if it is still stopped then. */
+    /** Pauses a process. A paused leader is deposed if it is still paused when the others time out. */
     private void stop(int slot) {
         SimProcess process = processes.get(slot);
         if (process == null) {
@@ -149,14 +149,14 @@ final class SimCluster {
         });
     }
 
-    // ---- cuts
+    // ---- network partitions
 
     private int leaderOr(int slot) {
         SimProcess leader = log.leader();
         return leader == null || agenda.chance(0.3) ? slot : leader.slot;
     }
 
-    /** Both ways, or one. */
+    /** Cuts a node off from its peers, in one direction or both. */
     private void cutFromPeers(int slot) {
         SimProcess process = processes.get(slot);
         if (process == null || isNeeded(process)) {
@@ -178,7 +178,7 @@ final class SimCluster {
         });
     }
 
-    /** A leader that hears of no majority steps down by itself; one that nobody hears is replaced. */
+    /** Changes the leader. A leader that hears from no majority steps down, and one that no node hears is replaced. */
     private void leadAnother() {
         if (agenda.chance(0.3)) {
             loseTheLeader();
@@ -203,7 +203,9 @@ final class SimCluster {
         agenda.in(howLong(), process::heal);
     }
 
-    /** Now and then for longer than a client is left in doubt. */
+    /**
+     * Returns a random fault duration, which sometimes exceeds the time that a client waits for an in-doubt request.
+     */
     private long howLong() {
         return agenda.chance(0.1)
                 ? agenda.between(10 * Agenda.SECOND, 15 * Agenda.SECOND)
@@ -215,7 +217,7 @@ final class SimCluster {
         return process == null ? null : process.snapshot();
     }
 
-    /** A follower gets the snapshot of a node that is further. */
+    /** Installs the snapshot of a more up-to-date node on a follower. */
     private void install(int slot) {
         SimProcess behind = processes.get(slot);
         if (behind == null || behind == log.leader() || !behind.isReached()) {
@@ -240,7 +242,7 @@ final class SimCluster {
         });
     }
 
-    /** This node leads, or the next one that can. */
+    /** Makes this node the leader, or else the next node that is able to lead. */
     private void lead(int slot) {
         for (int i = 0; i < size(); i++) {
             SimProcess next = processes.get((slot + i) % size());
@@ -253,9 +255,9 @@ final class SimCluster {
         agenda.in(100 * Agenda.MILLI, () -> lead(slot));
     }
 
-    // ---- the end
+    // ---- the end of a run
 
-    /** Nothing more goes wrong, and what is wrong is mended. */
+    /** Stops injecting faults and repairs the existing ones. */
     void stopFaults() {
         faultsStopped = true;
         for (int slot = 0; slot < size(); slot++) {
@@ -265,7 +267,7 @@ final class SimCluster {
         lead(0);
     }
 
-    /** Long after. */
+    /** Asserts the state that must hold long after the last fault and the last request. */
     void isSettled() {
         truth.nobodyHolds();
         for (SimProcess process : alive()) {

@@ -16,8 +16,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection, both its ends and what is on the way. Nothing overtakes; what was on the way when an end closed may be
- * lost; a node may find out when it writes, and then gives back the grants that it could not write.
+ * A simulated connection with both its ends. Messages stay in order, and those in transit may be lost when an end
+ * closes. A node may notice the close when it writes, and then returns the grants that it could not send.
  */
 final class SimConnection implements ReplySink {
     private static final HostPort SOMEWHERE = new HostPort("127.0.0.1", 1);
@@ -61,7 +61,7 @@ final class SimConnection implements ReplySink {
         return !closedByClient;
     }
 
-    /** Sends a request; returns its number. */
+    /** Sends a request and returns its number. */
     long send(Function<Requester, Command> command) {
         long request = ++lastRequest;
         asked.add(request);
@@ -78,7 +78,7 @@ final class SimConnection implements ReplySink {
         atNode(this::disconnect);
     }
 
-    /** The process at the other end has died. */
+    /** Tells the client, after a delay, that the node's process has died. */
     void lost() {
         toClient.in(
                 latency(),

@@ -9,10 +9,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replicated log as simple as can be: one committed sequence. What the leader of the day proposes is appended, or dropped,
- * and committed in order a little later. When the leader changes, the first few that were appended are still committed and
- * the others lost, but for an entry now and then that comes late. Whoever proposed is told of a failure whenever the entry was
- * lost, and sometimes though it was not.
+ * A minimal model of a replicated log, with one committed sequence. The current leader's proposals are appended or
+ * dropped, and are committed in order a little later. When the leader changes, a prefix of the appended entries is
+ * still committed and the rest is lost, except that an occasional entry arrives late. The proposer is always told of a
+ * lost entry, and sometimes gets a failure for an entry that was not lost.
  */
 final class SimLog {
     private final Agenda agenda;
@@ -26,11 +26,15 @@ final class SimLog {
     private boolean stuck;
     private boolean unheard;
 
-    /** @param isHeard whether it reaches the other nodes, who may keep it */
+    /**
+     * An entry that has been appended but not committed.
+     *
+     * @param isHeard whether the entry reached the other nodes, which may then keep it
+     */
     private record Appended(LogEntry entry, Runnable failed, boolean isHeard) {}
 
     /**
-     * An empty log.
+     * Creates an empty log.
      *
      * @param told called after each commit
      */
@@ -74,7 +78,7 @@ final class SimLog {
         commits.in(delay(), () -> commitNext(by));
     }
 
-    /** Whatever the log lets through of a leader of before, it must not count. */
+    /** Sometimes commits an old leader's entry late. Replicas must ignore such an entry. */
     private void comeLate(SimProcess from, LogEntry entry) {
         if (from.canSend() && entry instanceof LogEntry.Decisions && agenda.chance(0.2)) {
             agenda.in(agenda.between(0, Agenda.SECOND), () -> commit(entry));
@@ -101,18 +105,21 @@ final class SimLog {
         told.run();
     }
 
-    /** From here on the leader hears of nobody: nothing is committed until another one comes, but the others may keep it. */
+    /**
+     * Stops replies to the leader. Nothing is committed until the next leader, but the other nodes may keep the
+     * entries.
+     */
     void stick() {
         stuck = true;
     }
 
-    /** From here on the leader reaches nobody: what it appends is lost. */
+    /** Stops the leader's messages, so that everything it appends from now on is lost. */
     void unhear() {
         stuck = true;
         unheard = true;
     }
 
-    /** Another process leads, the same one again, or none. */
+    /** Changes the leader to another process, to the same one again, or to none. */
     void lead(@Nullable SimProcess next) {
         SimProcess before = leader;
         int heard = (int) appended.stream().filter(Appended::isHeard).count();

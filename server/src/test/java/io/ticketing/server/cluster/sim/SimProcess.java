@@ -14,7 +14,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.function.Consumer;
 
-/** One life of a node, from its start to its death: the real loop and replica, and what applies the log to them. */
+/**
+ * One process of a node, from start to death. It contains the real loop and replica, and applies the simulated log to
+ * them.
+ */
 final class SimProcess {
     private static final LockLimits LIMITS = new LockLimits(2, 6, 100, 100, 100);
 
@@ -23,7 +26,7 @@ final class SimProcess {
     final ClusterLoop loop;
     final SimWay fromClients = new SimWay();
     final SimWay toClients = new SimWay();
-    /** What this node hears of the others; entries of the log wait outside. */
+    /** Carries the messages from other nodes, except for log entries, which are held back separately. */
     private final SimWay fromPeers = new SimWay();
 
     private final SimWay toPeers = new SimWay();
@@ -37,7 +40,10 @@ final class SimProcess {
     private boolean pumping;
     private boolean leads;
     private long hearsUpTo = Long.MAX_VALUE;
-    /** Entries from here on are applied once this node knows that it was deposed, unless it learns that late. */
+    /**
+     * Later entries are applied only once this node knows that it was deposed, unless the simulation makes it learn
+     * that late.
+     */
     private long knowsUpTo = Long.MAX_VALUE;
 
     private long readyAt = Long.MAX_VALUE;
@@ -66,7 +72,7 @@ final class SimProcess {
 
     // ---- the network
 
-    /** Nothing comes from the other nodes; what they commit meanwhile it gets after healing. */
+    /** Blocks messages from the other nodes. The node gets the entries that they commit after the network heals. */
     void cutHearing() {
         fromPeers.cut();
         hearsUpTo = Math.min(hearsUpTo, log.lastIndex());
@@ -75,7 +81,7 @@ final class SimProcess {
         }
     }
 
-    /** Nothing reaches the other nodes. */
+    /** Blocks messages to the other nodes. */
     void cutSending() {
         toPeers.cut();
         if (log.leader() == this) {
@@ -91,7 +97,7 @@ final class SimProcess {
         return toPeers.isOpen();
     }
 
-    /** Whether it can take part in what the nodes do together. */
+    /** Returns whether the process is running and can communicate in both directions. */
     boolean isReached() {
         return thread.isRunning() && canHear() && canSend();
     }
@@ -120,7 +126,7 @@ final class SimProcess {
         return Math.min(log.lastIndex(), Math.min(knowsUpTo, hearsUpTo));
     }
 
-    /** Applies what is committed, entry by entry, each a little later. */
+    /** Applies the committed entries one by one, each after a short delay. */
     void pump() {
         if (!pumping && applied() < canApplyUpTo()) {
             pumping = true;
@@ -171,7 +177,7 @@ final class SimProcess {
         return bytes.toByteArray();
     }
 
-    /** Begins with a snapshot. */
+    /** Loads a snapshot at startup. */
     void load(byte[] snapshot) {
         try {
             replica.load(SnapshotCodec.read(new ByteArrayInputStream(snapshot), thread.getAsLong()));
@@ -181,7 +187,7 @@ final class SimProcess {
         truth.checksum(replica.mark());
     }
 
-    /** Gets a snapshot from another node, since it is far behind. */
+    /** Installs a snapshot from another node, as a follower that is far behind does. */
     void install(byte[] snapshot) {
         load(snapshot);
         loop.execute(loop::replaced);
@@ -233,7 +239,7 @@ final class SimProcess {
         pump();
     }
 
-    /** Hears who leads; the leader itself knows. */
+    /** Tells the process who the leader is. The leader itself already knows. */
     void hear(int leaderSlot) {
         raftEvents.in(
                 agenda.between(0, 300 * Agenda.MILLI),

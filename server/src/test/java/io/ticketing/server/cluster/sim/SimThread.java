@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * The threads and the clock of one process. The clock is hours apart from the others', has a speed of its own, and runs
- * on while the process is stopped; what was to happen meanwhile happens when it goes on. A killed process does nothing any more.
+ * The simulated threads and clock of one process. The clock is hours apart from the others and has its own speed. It
+ * keeps running while the process is paused, and overdue tasks run when the process resumes. A killed process runs
+ * nothing more.
  */
 final class SimThread implements LoopThread, LongSupplier {
     private static final double CLOCK_ERROR = 0.000_5;
@@ -22,7 +23,11 @@ final class SimThread implements LoopThread, LongSupplier {
     private boolean stopped;
     private boolean dead;
 
-    /** @param races whether the clock is not one to rely on */
+    /**
+     * Creates the thread.
+     *
+     * @param races whether the clock runs far too fast
+     */
     SimThread(Agenda agenda, boolean races) {
         this.agenda = agenda;
         this.tasks = new Ordered(agenda);
@@ -56,7 +61,7 @@ final class SimThread implements LoopThread, LongSupplier {
         return () -> cancelled[0] = true;
     }
 
-    /** Does it on another thread of the process, after this time. */
+    /** Runs the task after the delay, as if on another thread of the process. */
     void later(long delayNanos, Runnable task) {
         agenda.in(delayNanos, () -> run(task));
     }

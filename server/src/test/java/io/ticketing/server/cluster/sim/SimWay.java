@@ -2,12 +2,12 @@ package io.ticketing.server.cluster.sim;
 
 import java.util.ArrayDeque;
 
-/** One direction of a network. What is sent while it is cut arrives after healing, in order, as over TCP. */
+/** One direction of a network link. Messages sent while it is cut arrive in order after it heals, as with TCP. */
 final class SimWay {
     private final ArrayDeque<Runnable> held = new ArrayDeque<>();
     private boolean open = true;
 
-    /** Arrives now, or after healing. */
+    /** Delivers a message now, or after the link heals. */
     void pass(Runnable arrival) {
         if (open) {
             arrival.run();

@@ -11,12 +11,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** One run: a cluster, its clients, some seconds of trouble, then none. The seed decides everything. */
+/**
+ * One simulation run: a cluster and its clients go through a few seconds of faults and then recover. The seed
+ * determines everything.
+ */
 final class Simulation {
     private static final long TROUBLE = 8 * Agenda.SECOND;
-    /** Longer than any wait, lease, or doubt. */
+    /** The recovery phase is longer than any wait, lease or in-doubt period. */
     private static final long RECOVERY = 40 * Agenda.SECOND;
-    /** A node's clock is fast by at most one part in two thousand; both its ends may be. */
+    /** The tolerance for clock drift. Each node's clock is off by at most 1 in 2,000, and two clocks are involved. */
     private static final long SLACK = SimCluster.LONGEST_LEASE / 1_000;
 
     private final Agenda agenda;
@@ -33,7 +36,7 @@ final class Simulation {
         this(seed, Flaw.NONE, retries);
     }
 
-    /** With something wrong in it that only its clients may notice. */
+    /** Creates a run with a deliberate flaw that must be detected from the client history alone. */
     Simulation(long seed, Flaw flaw) {
         this(seed, flaw, Retries.NONE);
     }
@@ -49,7 +52,7 @@ final class Simulation {
         }
     }
 
-    /** Throws an {@link AssertionError} if a promise was broken. */
+    /** Runs the simulation, and throws an {@link AssertionError} if an invariant is violated. */
     BoundedHistory run() {
         agenda.runUntil(TROUBLE);
         cluster.stopFaults();
@@ -60,22 +63,25 @@ final class Simulation {
         return history;
     }
 
-    /** How many grants were reclaimed and answered. */
+    /** Returns the number of reclaims that were answered. */
     int reclaimCount() {
         return truth.reclaimCount();
     }
 
-    /** What was done to its nodes. */
+    /** Returns the kinds of fault that affected the nodes. */
     Set<Trouble> troubles() {
         return cluster.troubles();
     }
 
-    /** What its clients' history shows of a run with a flaw, as far as that goes: it may stop at a node that finds itself broken. */
+    /**
+     * Runs a flawed simulation and returns the verdict on its client history. The run may end early if a node detects
+     * the flaw itself.
+     */
     Verdict verdictOfClients() {
         try {
             agenda.runUntil(TROUBLE);
         } catch (IllegalStateException broken) {
-            // What had been answered until then is a history all the same.
+            // The requests that were answered so far are still a valid history to check.
         }
         return verdict();
     }

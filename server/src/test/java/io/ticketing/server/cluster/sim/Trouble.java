@@ -1,13 +1,15 @@
 package io.ticketing.server.cluster.sim;
 
-/** What can happen to a node. */
+/** A kind of fault that the simulation injects. */
 enum Trouble {
     KILLED,
     STOPPED,
     GIVEN_A_SNAPSHOT,
-    /** It led, heard nothing of the others, and was replaced; what it sent they may have kept. */
+    /**
+     * The leader received nothing from the other nodes and was replaced. They may have kept the entries that it sent.
+     */
     LEADER_DEAF,
-    /** It led, the others heard nothing of it, and replaced it; it heard of that. */
+    /** The other nodes received nothing from the leader and replaced it. The old leader learned of that. */
     LEADER_UNHEARD,
     LEADER_WITHOUT_CLIENTS,
     FOLLOWER_WITHOUT_CLIENTS

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What the committed log says, told once more in the plainest way, and what must always be true of it: one holder for each
- * key, tokens that rise, decisions that fit. Nodes at one place in the log have one checksum. A silent truth demands nothing:
- * what is wrong must then be seen by the clients.
+ * A simple model of the committed log that checks its invariants: each key has one holder, tokens increase, decisions
+ * are consistent, and nodes at the same index have the same checksum. In silent mode it asserts nothing, so that flaws
+ * must be detected from the client history.
  */
 final class Truth {
     private final Map<Key, Long> holders = new HashMap<>();
@@ -30,7 +30,7 @@ final class Truth {
         this.silent = silent;
     }
 
-    /** A broken promise. */
+    /** Throws an {@link AssertionError} that names the invariant if the condition is false. */
     static void require(boolean kept, String promise) {
         if (!kept) {
             throw new AssertionError(promise);
@@ -82,12 +82,12 @@ final class Truth {
         ended.add(end.fencingToken());
     }
 
-    /** A node answers that this was granted. */
+    /** Checks that a grant that a node reports has been committed. */
     void acknowledgedGrant(long token) {
         require(silent || granted.contains(token), "A grant is answered once it is committed: " + token);
     }
 
-    /** A node answers that a retry has replaced the grant with this token. */
+    /** Checks that the grant that a retry has replaced has ended in the committed log. */
     void reclaimed(long token) {
         require(silent || ended.contains(token), "A reclaim ends the grant that it replaces: " + token);
         reclaimCount++;
@@ -97,7 +97,7 @@ final class Truth {
         return reclaimCount;
     }
 
-    /** A node answers that this was released. */
+    /** Checks that a release that a node reports has been committed. */
     void acknowledgedRelease(long token) {
         require(silent || ended.contains(token), "A release is answered once it is committed: " + token);
     }
@@ -107,7 +107,7 @@ final class Truth {
         require(silent || known == null || known == mark.checksum(), "Equal places have equal checksums: " + mark);
     }
 
-    /** A node that has applied all says the same. */
+    /** Checks that a replica that has applied the whole log matches this model. */
     void isTold(Replica.Copy copy) {
         Map<Key, Long> told = new HashMap<>();
         for (InitialHolder held : copy.holders()) {
@@ -117,7 +117,7 @@ final class Truth {
         require(copy.progress().highestToken() == highestToken, "A replica has the highest token of the log");
     }
 
-    /** Long after the last request every lease has ended. */
+    /** Checks that every lease has ended, long after the last request. */
     void nobodyHolds() {
         require(holders.isEmpty(), "Every lease ends: " + holders);
     }

@@ -1,4 +1,7 @@
-/** A seeded simulation of a cluster in virtual time: real loops and replicas, a simple log, and faults. */
+/**
+ * A seeded simulation of a cluster in virtual time, with real loops and replicas, a simplified log, and injected
+ * faults.
+ */
 @NullMarked
 package io.ticketing.server.cluster.sim;
 

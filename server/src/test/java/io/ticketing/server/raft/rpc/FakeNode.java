@@ -13,7 +13,7 @@ import org.apache.ratis.proto.RaftProtos.RaftClientReplyProto;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerReplyProto;
 import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
 
-/** A node's port that says what it is told to, on any number of connections. */
+/** A fake raft port that sends the replies that a test supplies, on any number of connections. */
 public final class FakeNode implements Closeable {
     private final ServerSocket port;
     private final AtomicInteger changes = new AtomicInteger();
@@ -30,7 +30,7 @@ public final class FakeNode implements Closeable {
         return new HostPort("127.0.0.1", port.getLocalPort());
     }
 
-    /** From now on this is its account of itself, and its reply to each change that it is asked for. */
+    /** Starts answering status requests with {@code info}, and change requests with {@code toChanges}. */
     public void answer(NodeInfo info, RaftClientReplyProto toChanges) {
         Thread.startVirtualThread(() -> accept(request -> {
             if (request.hasGroupInfoRequest()) {
@@ -65,7 +65,7 @@ public final class FakeNode implements Closeable {
                 Envelopes.write(replies.apply(request), socket.getOutputStream());
             }
         } catch (IOException ended) {
-            // Who asked has had enough.
+            // The client has closed the connection.
         }
     }
 

@@ -9,7 +9,7 @@ import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 
-/** What nodes say to each other as it stands on a socket, for the tests of other packages. */
+/** Gives tests in other packages access to the encoding of messages between nodes. */
 public final class NodeFrames {
     private NodeFrames() {}
 
@@ -23,7 +23,7 @@ public final class NodeFrames {
         return out.toByteArray();
     }
 
-    /** The bytes of the next message on a connection. */
+    /** Reads the bytes of the next message. */
     public static byte[] next(InputStream in) throws IOException {
         return Envelopes.read(in);
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Connections that never come to a request, so that nothing is asked of the log. */
+/** Tests connections that never send a request, so that no log is needed. */
 class PeerListenerTest {
 
     private final List<IOException> refusals = new CopyOnWriteArrayList<>();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A peer that does as it is told, one connection after the other. */
+/** Tests the client against a scripted peer that handles one connection at a time. */
 class PeerTest {
     private static final int LONG_MILLIS = 20_000;
     private static final RaftNettyServerRequestProto REQUEST = RaftNettyServerRequestProto.getDefaultInstance();
@@ -47,7 +47,7 @@ class PeerTest {
         port.close();
     }
 
-    /** Takes the next connection and answers so many requests on it; then ends it. */
+    /** Accepts the next connection, answers this many requests on it, and closes it. */
     private CompletableFuture<Void> answering(int requests, RaftNettyServerReplyProto reply) {
         return CompletableFuture.runAsync(
                 () -> {
@@ -73,7 +73,7 @@ class PeerTest {
                             heard.incrementAndGet();
                         }
                     } catch (IOException ended) {
-                        // The one who asked has had enough.
+                        // The client has closed the connection.
                     }
                 },
                 Thread::startVirtualThread);
@@ -140,7 +140,10 @@ class PeerTest {
         }
     }
 
-    /** Ratis' appenders are platform threads; a virtual thread can be interrupted on any socket. */
+    /**
+     * Sends from a platform thread, as Ratis' appenders do. A virtual thread could be interrupted on any kind of
+     * socket.
+     */
     private Thread askOnAPlatformThread(RaftNettyServerRequestProto request, CompletableFuture<IOException> failure) {
         return Thread.ofPlatform().start(() -> {
             try {

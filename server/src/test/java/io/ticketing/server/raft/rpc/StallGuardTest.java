@@ -11,7 +11,7 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 import org.junit.jupiter.api.Test;
 
-/** The time is virtual: it passes while a write is under way, or when a test says so. */
+/** Tests the guard in virtual time, which advances during a write or when the test advances it. */
 class StallGuardTest {
     private static final int LIMIT_MILLIS = 3_000;
 
