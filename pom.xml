@@ -8,7 +8,7 @@
   <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>Ticketing</name>
-  <description>A lock server, its client, its command line and a desktop console to see inside.</description>
+  <description>A lock server with a client library, a command line and a desktop console.</description>
 
   <modules>
     <module>resources</module>
@@ -45,13 +45,21 @@
     <errorprone.version>2.51.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir.version>2.75.0</palantir.version>
-    <!-- One wrapper gives the tests a screen where the machine has none. -->
-    <test.jvm>${maven.multiModuleProjectDirectory}/.mvn/bin/isolated-java</test.jvm>
-    <!-- The tags of docs/testing.md. -->
+    <errorprone.flags>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.*</errorprone.flags>
+
+    <!-- The program's jars go here, with their libraries in lib. The path is relative to app/cli. -->
+    <program.directory>../target</program.directory>
+
+    <!-- Tests with these tags run only on request. See docs/testing.md. -->
     <test.left.out>pictures,clusters,clients,slow,fuzz,failures</test.left.out>
-    <!-- Tests and the nodes that they start are short-lived: the quick compiler alone halves their processor time,
-         and with two at once on two cores a collector's threads only take turns. -->
-    <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:auto</test.jvm.flags>
+    <!-- Tests are short-lived, so using only the quick JIT compiler halves their processor time. The serial collector is faster
+         when two test JVMs share two cores. VirtualScreen needs java.util opened in order to set DISPLAY. -->
+    <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+EnableDynamicAgentLoading -Xshare:auto --add-opens=java.base/java.util=ALL-UNNAMED</test.jvm.flags>
+    <!-- Set this to false, with forkCount=1, to watch the window tests on the real display. -->
+    <ticketing.virtual.screen>true</ticketing.virtual.screen>
+    <!-- Each test JVM of each build gets a new home directory, so that tests never touch the user's settings or state. -->
+    <maven.build.timestamp.format>yyyyMMdd-HHmmss</maven.build.timestamp.format>
+    <test.home>${maven.multiModuleProjectDirectory}/target/test-home/${maven.build.timestamp}/${project.artifactId}-${surefire.forkNumber}</test.home>
   </properties>
 
   <dependencyManagement>
@@ -268,7 +276,7 @@
       <resource>
         <directory>src/main/resources</directory>
       </resource>
-      <!-- Strings and styles stand beside the code that uses them. -->
+      <!-- Strings and style sheets are in the same directory as the code that uses them. -->
       <resource>
         <directory>src/main/java</directory>
         <includes>
@@ -294,7 +302,7 @@
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.4.2</version>
           <configuration>
-            <!-- Without tests a jar of test classes is empty, but the modules that name it still ask for it. -->
+            <!-- Build the test jars even when tests are skipped. They are empty then, but Maven still resolves them. -->
             <skip>false</skip>
             <archive>
               <manifest>
@@ -325,6 +333,26 @@
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <version>3.12.0</version>
+          <configuration>
+            <!-- Document only the packages for users. The API check in the profile "library-checks" lists them. -->
+            <excludePackageNames>io.ticketing.file,io.ticketing.net,io.ticketing.observer.proto,io.ticketing.recording,io.ticketing.secret,io.ticketing.wire,io.ticketing.wire.*</excludePackageNames>
+            <doclint>all,-missing</doclint>
+            <quiet>true</quiet>
+            <legacyMode>true</legacyMode>
+            <!-- The pages link to no other site, so they can be built and read without a network. -->
+            <detectJavaApiLink>false</detectJavaApiLink>
+            <detectOfflineLinks>false</detectOfflineLinks>
+            <additionalOptions>--no-platform-links</additionalOptions>
+            <additionalJOptions>-J-XX:TieredStopAtLevel=1</additionalJOptions>
+            <nohelp>true</nohelp>
+            <notimestamp>true</notimestamp>
+            <bottom>Licensed under the Apache License, Version 2.0.</bottom>
+          </configuration>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.15.0</version>
           <configuration>
@@ -336,15 +364,23 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.6</version>
           <configuration>
-            <jvm>${test.jvm}</jvm>
-            <!-- Tests read what the console says in English, whatever the system speaks. -->
-            <argLine>${test.jvm.flags} -Duser.language=en -Duser.country=US</argLine>
+            <!-- Tests compare the console's texts with English ones, whatever the language of the system is. -->
+            <argLine>${test.jvm.flags} -Duser.language=en -Duser.country=US -Dticketing.virtual.screen=${ticketing.virtual.screen}</argLine>
+            <environmentVariables>
+              <XDG_CONFIG_HOME>${test.home}/config</XDG_CONFIG_HOME>
+              <XDG_STATE_HOME>${test.home}/state</XDG_STATE_HOME>
+              <APPDATA>${test.home}/config</APPDATA>
+              <LOCALAPPDATA>${test.home}/state</LOCALAPPDATA>
+            </environmentVariables>
+            <excludedEnvironmentVariables>WAYLAND_DISPLAY</excludedEnvironmentVariables>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${test.left.out}</excludedGroups>
             <systemPropertyVariables>
               <logback.configurationFile>${maven.multiModuleProjectDirectory}/.mvn/logback-test.xml</logback.configurationFile>
-              <!-- The first window of a test run builds all views, which a busy machine may not do in TestFX's 30 s. -->
+              <!-- On macOS, the settings are below this directory, and no environment variable moves them. -->
+              <user.home>${test.home}</user.home>
+              <!-- The first window of a test run builds all views. On a busy machine that takes longer than TestFX's default of 30 s. -->
               <testfx.setup.timeout>180000</testfx.setup.timeout>
             </systemPropertyVariables>
             <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/>
@@ -392,7 +428,7 @@
               <version>1.2.3</version>
             </dependency>
           </dependencies>
-          <!-- ./test names one package at a time, which its own quick tests must cover. -->
+          <!-- ./test sets "mutated" to one package at a time. The quick tests of that package must detect the mutations. -->
           <configuration>
             <targetClasses>io.ticketing.${mutated}.*</targetClasses>
             <targetTests>io.ticketing.${mutated}.*Test</targetTests>
@@ -412,7 +448,184 @@
   </build>
 
   <profiles>
-    <!-- The scripts run Maven on the JDK 25, which then compiles in Maven's own process. -->
+    <!-- Runs the formatter and Error Prone on all code, and NullAway on the main code. -Dunchecked turns the checks off.
+         Error Prone needs the flags in .mvn/jvm.config. -->
+    <profile>
+      <id>checks</id>
+      <activation>
+        <property>
+          <name>!unchecked</name>
+        </property>
+      </activation>
+      <properties>
+        <!-- Leave app/target alone, because a program that ./ticketing started may be running from those jars. -->
+        <program.directory>${project.build.directory}</program.directory>
+      </properties>
+      <build>
+        <!-- The directory is separate so that Maven never skips a check because it finds classes from an unchecked build. -->
+        <directory>target/checked</directory>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <version>3.7.0</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireJavaVersion>
+                      <version>[25,26)</version>
+                      <message>The checks need Maven to run on JDK 25, but it runs on Java ${java.version}. Set JAVA_HOME to a JDK 25, or run ./test, which finds one. To build without the checks, add -Dunchecked.</message>
+                    </requireJavaVersion>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs>
+                <arg>-Xlint:all,-processing,-serial,-classfile,-options</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>${errorprone.flags} -Xep:NullAway:OFF</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs>
+                    <arg>-Xlint:all,-processing,-serial,-classfile,-options</arg>
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                    <arg>${errorprone.flags} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+                <phase>validate</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- For each module that other programs use: builds the Javadoc jar, and fails if the API no longer fits programs that were
+         written for the last release. CONTRIBUTING.md explains how to renew the baseline. -->
+    <profile>
+      <id>library-checks</id>
+      <activation>
+        <property>
+          <name>!unchecked</name>
+        </property>
+        <file>
+          <exists>${basedir}/src/api/baseline.jar</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.github.siom79.japicmp</groupId>
+            <artifactId>japicmp-maven-plugin</artifactId>
+            <version>0.27.0</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>cmp</goal>
+                </goals>
+                <phase>verify</phase>
+              </execution>
+            </executions>
+            <configuration>
+              <oldVersion>
+                <file>
+                  <path>${project.basedir}/src/api/baseline.jar</path>
+                </file>
+              </oldVersion>
+              <newVersion>
+                <file>
+                  <path>${project.build.directory}/${project.build.finalName}.jar</path>
+                </file>
+              </newVersion>
+              <parameter>
+                <!-- These are the packages for users. All other packages are internal. -->
+                <includes>
+                  <include>io.ticketing.client</include>
+                  <include>io.ticketing.history</include>
+                  <include>io.ticketing.lock</include>
+                  <include>io.ticketing.observer</include>
+                  <include>io.ticketing.problem</include>
+                  <include>io.ticketing.protocol</include>
+                  <include>io.ticketing.tls</include>
+                  <include>io.ticketing.shedlock</include>
+                  <include>io.ticketing.spring</include>
+                </includes>
+                <!-- protoc generates these classes from observer.proto. -->
+                <excludes>
+                  <exclude>io.ticketing.observer.proto</exclude>
+                </excludes>
+                <onlyModified>true</onlyModified>
+                <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
+                <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+              </parameter>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Runs two test JVMs at once if each can have its own screen. See VirtualScreen in the tests of protocol-client. -->
+    <profile>
+      <id>two-test-jvms</id>
+      <activation>
+        <file>
+          <exists>/usr/bin/Xvfb</exists>
+        </file>
+      </activation>
+      <properties>
+        <forkCount>2</forkCount>
+      </properties>
+    </profile>
+    <!-- If Maven runs on an older JDK, this profile finds an installed JDK 25 to compile and test with. The scripts run Maven on JDK 25. -->
     <profile>
       <id>maven-on-an-older-java</id>
       <activation>
@@ -432,53 +645,6 @@
                 <configuration>
                   <version>[25,26)</version>
                 </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <!-- ./test: the formatter, Error Prone and NullAway. They need Maven itself on the JDK 25, and .mvn/jvm.config. -->
-    <profile>
-      <id>checks</id>
-      <build>
-        <!-- Apart, so that what was compiled without the checks never counts as checked. -->
-        <directory>target/checked</directory>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <compilerArgs>
-                <arg>-Xlint:all,-processing,-serial,-classfile,-options</arg>
-                <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:CustomInitializerAnnotations=org.testfx.framework.junit5.Start</arg>
-              </compilerArgs>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${errorprone.version}</version>
-                </path>
-                <path>
-                  <groupId>com.uber.nullaway</groupId>
-                  <artifactId>nullaway</artifactId>
-                  <version>${nullaway.version}</version>
-                </path>
-              </annotationProcessorPaths>
-            </configuration>
-          </plugin>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <goals>
-                  <goal>check</goal>
-                </goals>
-                <phase>validate</phase>
               </execution>
             </executions>
           </plugin>

@@ -11,7 +11,7 @@
 
   <artifactId>ticketing-installer</artifactId>
   <name>Ticketing: installer</name>
-  <description>What makes packages: the classes here write what a package has beside the program. No part of the product.</description>
+  <description>Builds the packages, and generates the files that they contain besides the program. This module is not part of the product.</description>
 
   <properties>
     <package.version>${project.version}</package.version>
@@ -37,7 +37,7 @@
   </dependencies>
 
   <profiles>
-    <!-- For every kind of ./package: target/jars has the program, target/share what stands beside it. -->
+    <!-- ./package uses this profile for every kind of package. It puts the program into target/jars and all other files into target/share. -->
     <profile>
       <id>contents</id>
       <build>
@@ -57,7 +57,7 @@
                   <outputDirectory>${project.build.directory}/jars</outputDirectory>
                 </configuration>
               </execution>
-              <!-- In no phase: zip/build asks for it, with the classifier of the archive's platform. -->
+              <!-- This execution has no phase. zip/build runs it with the classifier of the archive's platform. -->
               <execution>
                 <id>javafx</id>
                 <configuration>
@@ -170,7 +170,7 @@
       </build>
     </profile>
 
-    <!-- With "contents": target/dist has the program folder for this system, with its own runtime. -->
+    <!-- Together with "contents", this profile builds the program folder for this system in target/dist, with its own Java runtime. -->
     <profile>
       <id>image</id>
       <build>
@@ -198,7 +198,7 @@
                   <mainJar>ticketing-cli-${project.version}.jar</mainJar>
                   <mainClass>io.ticketing.app.boot.Main</mainClass>
                   <icon>${package.icon}</icon>
-                  <!-- What jdeps finds in the jars, and what is found at run time only: see docs/adr/0011-packages.md. -->
+                  <!-- These are the modules that jdeps finds in the jars, and those that are loaded only at run time. See docs/adr/0011-packages.md. -->
                   <addModules>
                     <addModule>java.se</addModule>
                     <addModule>jdk.localedata</addModule>
@@ -244,7 +244,7 @@
                   </arguments>
                 </configuration>
               </execution>
-              <!-- In a phase behind that of jpackage. -->
+              <!-- This must run in a later phase than jpackage. -->
               <execution>
                 <id>quick-start</id>
                 <phase>verify</phase>
@@ -268,7 +268,7 @@
       </build>
     </profile>
 
-    <!-- What differs in the program folder of other systems. -->
+    <!-- The next two profiles adapt the program folder to macOS and Windows. -->
     <profile>
       <id>macos</id>
       <activation>
@@ -277,7 +277,7 @@
         </os>
       </activation>
       <properties>
-        <!-- macOS takes no version 0. -->
+        <!-- On macOS, jpackage rejects a version that starts with 0. -->
         <package.version>1.0.0</package.version>
         <package.icon>${project.build.directory}/icons/ticketing.icns</package.icon>
       </properties>
@@ -288,7 +288,7 @@
               <groupId>org.panteleyev</groupId>
               <artifactId>jpackage-maven-plugin</artifactId>
               <configuration>
-                <!-- Opened from the Finder it is the console. -->
+                <!-- Opening the app from the Finder starts the console. -->
                 <arguments>
                   <argument>console</argument>
                 </arguments>

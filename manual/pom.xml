@@ -11,7 +11,7 @@
 
   <artifactId>ticketing-manual</artifactId>
   <name>Ticketing: manual</name>
-  <description>The pages of docs as a site that needs no server. No part of the product.</description>
+  <description>Builds a static site from the pages in docs. This module is not part of the product.</description>
 
   <dependencies>
     <dependency>

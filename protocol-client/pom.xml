@@ -13,18 +13,18 @@
   <name>Ticketing: protocol and client</name>
 
   <properties>
-    <!-- Other people's programs use this module. -->
+    <!-- Other programs use this library, so it is compiled for Java 17. -->
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
   </properties>
 
   <dependencies>
-    <!-- The library also runs on Netty 4.1, so it may name only artifacts that 4.1 has. integrations/netty41 tests that. -->
+    <!-- The library also runs on Netty 4.1, so it may depend only on artifacts that exist in 4.1. integrations/netty41 tests this. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-handler</artifactId>
     </dependency>
-    <!-- In 4.1 it has the protobuf codecs, and in 4.2 it brings the artifact that has them. -->
+    <!-- In Netty 4.1, netty-codec contains the protobuf codecs. In 4.2, it depends on the artifact that contains them. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-codec</artifactId>
@@ -111,6 +111,17 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
+          <!-- There is no module-info.java, because Netty 4.1 and 4.2 have the protobuf codecs in modules with different names. -->
+          <execution>
+            <id>default-jar</id>
+            <configuration>
+              <archive>
+                <manifestEntries>
+                  <Automatic-Module-Name>io.ticketing.client</Automatic-Module-Name>
+                </manifestEntries>
+              </archive>
+            </configuration>
+          </execution>
           <execution>
             <goals>
               <goal>test-jar</goal>

@@ -90,7 +90,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <outputDirectory>../target</outputDirectory>
+          <outputDirectory>${program.directory}</outputDirectory>
           <archive>
             <manifest>
               <mainClass>io.ticketing.app.boot.Main</mainClass>
@@ -110,7 +110,7 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <outputDirectory>../target/lib</outputDirectory>
+              <outputDirectory>${program.directory}/lib</outputDirectory>
             </configuration>
           </execution>
         </executions>

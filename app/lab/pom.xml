@@ -67,7 +67,7 @@
 
   <build>
     <plugins>
-      <!-- The tests of the modules above use its fakes. -->
+      <!-- Other modules use the fakes in the tests of this module. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -1,4 +1,4 @@
-# Packs the tree that installer/linux/stage laid out; installer/rpm/build says where it is.
+# Packages the files that installer/linux/stage prepared. installer/rpm/build passes in their directory.
 Name: ticketing
 Version: %{package_version}
 Release: 1
@@ -6,10 +6,10 @@ Summary: Named locks with fencing tokens, and a console to see inside
 License: Apache-2.0
 AutoReqProv: no
 Requires: glibc, zlib, ca-certificates
-# For the console alone.
+# Only the console needs these.
 Recommends: gtk3, libglvnd-glx, libXtst, libXxf86vm, libXrender, libXi, freetype
 
-# What is packed stays as it is: the cache for a quick start fits only these jars.
+# Do not post-process the files, because the AOT cache works only with exactly these jars.
 %global __os_install_post %{nil}
 %global debug_package %{nil}
 %global _build_id_links none
@@ -27,7 +27,7 @@ mv %{buildroot}/usr/share/zsh/vendor-completions %{buildroot}/usr/share/zsh/site
 %post
 if [ -d /run/systemd/system ]; then systemctl --system daemon-reload || :; fi
 
-# 0: removed, not upgraded. A server that is upgraded runs on: what clients hold would be gone with it.
+# The argument is 0 for a removal. An upgrade does not stop the server, because clients could lose their locks.
 %preun
 if [ "$1" = 0 ] && [ -d /run/systemd/system ]; then systemctl --quiet disable --now ticketing.service || :; fi
 

@@ -1,5 +1,5 @@
 @echo off
-rem Sets _java to the home of a Java 25, or says how to get one. The argument is what it is for: commands or window.
+rem Sets _java to the home of a Java 25, or explains how to install one. The argument is "window" if JavaFX is needed, or else "commands".
 set "_java="
 set "_for=%~1"
 call :try "%~dp0..\runtime"
@@ -12,9 +12,9 @@ call :each "%ProgramFiles%" vendor
 call :each "%LOCALAPPDATA%\Programs" vendor
 call :vendor "%USERPROFILE%\.jdks"
 if defined _java exit /b 0
-echo ticketing: no fitting Java 25 was found in JAVA_HOME, on the PATH or in Program Files. Get one:>&2
+echo ticketing: no suitable Java 25 was found in JAVA_HOME, on the PATH or in Program Files. Install one:>&2
 echo   winget install EclipseAdoptium.Temurin.25.JRE --architecture x64 >&2
-echo or from https://adoptium.net, then start Ticketing again. On ARM, too, the console needs the one for x64.>&2
+echo Or download it from https://adoptium.net. Then start Ticketing again. The console needs the x64 build even on ARM.>&2
 exit /b 2
 
 :vendor
@@ -35,14 +35,14 @@ exit /b 0
 if defined _java exit /b 0
 if not exist "%~f1\bin\java.exe" exit /b 0
 if not exist "%~f1\release" exit /b 0
-rem The values stand in quotes.
+rem The values in the release file are in quotes.
 set _version="none"
 set _processor="none"
 for /f "usebackq tokens=1,2 delims==" %%a in ("%~f1\release") do (
   if "%%a"=="JAVA_VERSION" set _version=%%b
   if "%%a"=="OS_ARCH" set _processor=%%b
 )
-rem No JavaFX is published for Windows on ARM: only a Java that brings its own can open a window.
+rem JavaFX is not published for Windows on ARM, so a Java for ARM can open a window only if it includes JavaFX.
 if "%_for%"=="window" if %_processor%=="aarch64" if not exist "%~f1\lib\javafx.properties" exit /b 0
 if "%_version:~1,2%"=="25" set "_java=%~f1"
 exit /b 0

@@ -14,7 +14,7 @@
   <name>Ticketing: the library on Netty 4.1</name>
 
   <properties>
-    <!-- The version that Spring Boot 3.5.0 pins. Try another with -Dnetty41.version=… -->
+    <!-- This is the version that Spring Boot 3.5.0 uses. Test another one with -Dnetty41.version=… -->
     <netty41.version>4.1.121.Final</netty41.version>
     <netty41.folder>${project.build.directory}/netty-${netty41.version}</netty41.folder>
   </properties>
@@ -61,7 +61,7 @@
             <phase>generate-test-resources</phase>
             <configuration>
               <outputDirectory>${netty41.folder}</outputDirectory>
-              <!-- netty-handler and all that it needs. -->
+              <!-- These are netty-handler and its dependencies. -->
               <artifactItems>
                 <artifactItem>
                   <groupId>io.netty</groupId>

@@ -13,7 +13,7 @@
   <artifactId>ticketing-library-tests</artifactId>
   <name>Ticketing: the libraries against a server</name>
 
-  <!-- A module apart, so that the libraries build without the server and its Java 25. -->
+  <!-- These tests are a separate module so that the libraries can be built without the server, which needs Java 25. -->
   <dependencies>
     <dependency>
       <groupId>io.ticketing</groupId>

@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs a copy of {@code ./test} with a fake Maven wrapper, and with only those tools on the path that a test puts there. */
 class TestScriptTest {
@@ -15,21 +17,49 @@ class TestScriptTest {
         shell = new Shell(directory);
         shell.run("mkdir .mvn; cp '%1$s/test' .; cp -R '%1$s/.mvn/bin' .mvn"
                 .formatted(Path.of("../..").toAbsolutePath()));
-        shell.program("mvnw", "echo mvnw ran");
+        shell.program("mvnw", "echo mvnw $*");
         shell.run("for tool in dirname readlink uname grep; do ln -s $(command -v $tool) .; done");
     }
 
-    private String test() throws Exception {
-        return shell.run("PATH=$PWD DISPLAY= JAVA_HOME='" + System.getProperty("java.home") + "' ./test; echo $?");
+    private String test(String arguments) throws Exception {
+        return shell.run("PATH=$PWD DISPLAY= JAVA_HOME='" + System.getProperty("java.home") + "' ./test " + arguments
+                + "; echo $?");
+    }
+
+    private void installDisplayTools() throws Exception {
+        for (String tool : List.of("xvfb-run", "Xvfb", "xauth")) {
+            shell.program(tool, "");
+        }
     }
 
     @Test
-    void itRunsWithoutSbinOnThePath() throws Exception {
-        for (String tool : List.of("xvfb-run", "Xvfb", "xauth")) {
-            shell.program(tool, "echo " + tool + " ran");
-        }
+    void itRunsMavensVerifyEvenWithoutSbinOnThePath() throws Exception {
+        installDisplayTools();
 
-        assertThat(test()).isEqualTo("mvnw ran\n0\n");
+        assertThat(test("")).isEqualTo("mvnw -B -ntp verify\n0\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--chaos, -Dtest=ChaosTest -Dticketing.chaos.minutes=30 -Dticketing.chaos.seed=1",
+        "--chaos 5 -7, -Dtest=ChaosTest -Dticketing.chaos.minutes=5 -Dticketing.chaos.seed=-7",
+        "--chaos-single 5 -Da=b, -Dtest=SingleServerChaosTest -Dticketing.chaos.minutes=5 -Dticketing.chaos.seed=1 -Da=b",
+        "--failures -Da=b, -Da=b"
+    })
+    void theFailureOptionsSelectTheirTests(String arguments, String lastMavenArguments) throws Exception {
+        installDisplayTools();
+
+        assertThat(test(arguments)).contains("-Dgroups=failures").endsWith(" " + lastMavenArguments + "\n0\n");
+    }
+
+    @Test
+    void minutesThatAreNotANumberAreRefused() throws Exception {
+        installDisplayTools();
+
+        assertThat(test("--chaos 5min"))
+                .contains("whole numbers")
+                .doesNotContain("mvnw")
+                .endsWith("\n2\n");
     }
 
     @Test
@@ -37,7 +67,7 @@ class TestScriptTest {
         shell.program("xvfb-run", "");
         shell.program("ldconfig", "echo libc.so.6");
 
-        assertThat(test())
+        assertThat(test(""))
                 .contains(": Xvfb, xauth, libgtk-3.so.0.", "apt install xvfb xauth libgtk-3-0")
                 .endsWith("\n2\n");
     }
