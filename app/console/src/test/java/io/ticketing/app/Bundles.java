@@ -11,7 +11,7 @@ import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What the bundles say in one language and not in the other. */
+/** Holds the resource strings of one language, so that tests can tell which language a displayed text is in. */
 public final class Bundles {
     private static final Pattern PLACE = Pattern.compile("\\{\\d+(\\|[^}]*)?}");
     private static final Pattern WORDS = Pattern.compile("\\p{L}{3,}");
@@ -23,7 +23,7 @@ public final class Bundles {
         files("problems" + suffix).forEach(this::read);
     }
 
-    /** The files whose names end so, in the main sources of every module. */
+    /** Returns the files in the main sources of all modules whose names end with the given suffix. */
     static List<Path> files(String name) {
         List<Path> found = new ArrayList<>();
         for (String module :
@@ -55,7 +55,7 @@ public final class Bundles {
         strings.values().forEach(text -> add((String) text));
     }
 
-    /** One that has no word of its own says nothing about its language. */
+    /** Adds a string, unless it has no word outside its placeholders and so would match texts in any language. */
     private void add(String text) {
         if (WORDS.matcher(PLACE.matcher(text).replaceAll("")).find()) {
             ofLanguage.add(expression(text));
@@ -74,7 +74,7 @@ public final class Bundles {
                 expression.append(Pattern.quote(text.substring(at))).toString(), Pattern.DOTALL);
     }
 
-    /** Whether this language may say it. */
+    /** Returns whether the displayed text matches a string of this language. */
     public boolean say(String shown) {
         return ofLanguage.stream().anyMatch(text -> text.matcher(shown).matches());
     }

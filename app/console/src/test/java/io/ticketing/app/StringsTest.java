@@ -22,8 +22,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every string that a feature asks for is in its bundle, and every string of the bundle is asked for; German has the same
- * strings with the same places for values; no sentence is put together from pieces. Bundles are UTF-8, or reading them fails.
+ * Checks that every string that the code asks for is in its bundle, and that every string in a bundle is used. German
+ * must have the same strings with the same placeholders, and no sentence may be concatenated from pieces. Reading a
+ * bundle fails if it is not UTF-8.
  */
 class StringsTest {
 
@@ -172,9 +173,13 @@ class StringsTest {
         return bundle.resolveSibling(bundle.getFileName().toString().replace(".", "_de."));
     }
 
-    /** By its whole name, or by a literal that a value is added to, as in "kind." + kind. */
+    /**
+     * Returns whether the code uses a string, either by its full name or by a literal that a value is appended to, as
+     * in "kind." + kind.
+     */
     private static boolean isUsed(String name, String code) {
-        // The title of a column is asked for by its id, the two strings of an empty view by their stem.
+        // A column's title is looked up by the column's id, and the two strings of an empty view by their common
+        // prefix.
         if (code.contains("\"" + name + "\"")
                 || code.contains("\"" + name.replaceFirst("^column\\.|\\.(title|text)$", "") + "\"")) {
             return true;

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A cluster that is saved with TLS, a wire, observer ports of its own, tokens and marks, and the ways to it. */
+/** Tests the ways to open a cluster that is saved with TLS, a wire version, custom observer ports, tokens and marks. */
 class FirstServerTest {
     private static final Tokens KEPT = Tokens.of("client-secret", "observer-secret");
     private static final Tokens OF_ENVIRONMENT = Tokens.of("", "from-environment");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Text and signs can be read in both themes: WCAG 2.1 AA, 4.5 to 1 for text and 3 to 1 for what carries a meaning without. */
+/** Checks that both themes meet the contrast of WCAG 2.1 AA: 4.5:1 for text and 3:1 for meaningful graphics. */
 class ContrastTest {
     private static final double TEXT = 4.5;
     private static final double SIGN = 3;
@@ -55,7 +55,7 @@ class ContrastTest {
         assertThat(contrast(Color.WHITE, Color.web(ground.group(1)))).isGreaterThanOrEqualTo(TEXT);
     }
 
-    /** With a silent link it may be all there is; paler text would fall below what can be read. */
+    /** While the link is silent, stale data may be all there is. Paler text would fall below the required contrast. */
     @Test
     void whatIsOldIsNotMadePale() throws IOException {
         assertThat(read("theme/console.css", ContrastTest::ofResources)
@@ -64,7 +64,7 @@ class ContrastTest {
                 .isEmpty();
     }
 
-    /** The base theme's, and ours over them. */
+    /** Returns the color tokens of the base theme, overridden by ours. */
     private static Map<String, String> tokens(String theme) throws IOException {
         String base = theme.equals("light")
                 ? new PrimerLight().getUserAgentStylesheet()

@@ -9,7 +9,7 @@ import io.ticketing.app.insight.series.TimeWindow;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Says what a test lets it say. */
+/** Returns the snapshot that a test has set. */
 public final class FakeInsights implements Insights {
     private InsightSnapshot newest = InsightSnapshot.NONE;
     private InsightQuery query = InsightQuery.FIRST;
@@ -32,7 +32,7 @@ public final class FakeInsights implements Insights {
         newest = snapshot;
     }
 
-    /** A snapshot with these figures and nothing else. */
+    /** Returns a snapshot that contains only the given statistics. */
     public static InsightSnapshot figures(long now, Grouping grouping, TimeWindow window, Figures... figures) {
         InsightSnapshot none = InsightSnapshot.NONE;
         return new InsightSnapshot(

@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** In little what {@code ./bench soak} does for half an hour. */
+/** A short version of the memory leak check that {@code ./bench soak} runs for half an hour. */
 class PassingKeysTest {
     private static final Target SERVER = Target.at(new HostPort("10.0.3.1", 5_225));
     private static final int AT_A_TIME = 100;
@@ -97,7 +97,10 @@ class PassingKeysTest {
         steps.reduce(new Action.Observed(SERVER, signal));
     }
 
-    /** The serial collector leaves garbage in place, up to 5 % of the heap, in all but every fourth full collection. */
+    /**
+     * Returns the lowest heap use of four collections. The serial collector leaves garbage of up to 5% of the heap in
+     * place, except in every fourth full collection.
+     */
     private static long heapBytes() {
         var memory = ManagementFactory.getMemoryMXBean();
         long least = Long.MAX_VALUE;

@@ -10,7 +10,7 @@ import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Optional;
 
-/** Says what a test lets it say, and keeps what it is to watch. */
+/** Returns the alarms that a test has set, and records the thresholds that it is asked to watch. */
 public final class FakeAlarms implements Alarms {
     AlarmsSnapshot newest = AlarmsSnapshot.NONE;
     List<Threshold> watched = List.of();
@@ -33,7 +33,7 @@ public final class FakeAlarms implements Alarms {
         newest = new AlarmsSnapshot(current, List.of(ended), 0, 0);
     }
 
-    /** Of so many waiters for a key, since this instant. */
+    /** Returns an active alarm for too many waiters on a key, which started at the given time. */
     public static Alarm of(long number, String key, long nanos) {
         return new Alarm(
                 number,

@@ -138,7 +138,7 @@ class ThresholdsFormTest {
         assertThat(settings.now().alarms().everywhere()).startsWith("disk>80%");
     }
 
-    /** Each window has a form of its own: that of the present, and that of a recording. */
+    /** The live window and the window of a recording each have their own form. */
     @Test
     void whatAnotherWindowAddedStaysWhenThisOneAddsMore() {
         ThresholdsForm other = new ThresholdsForm(new FakeAlarms(), settings);

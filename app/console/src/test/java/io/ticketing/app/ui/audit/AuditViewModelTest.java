@@ -37,7 +37,7 @@ class AuditViewModelTest {
         assertThat(model.noteProperty().get()).isEqualTo(new AuditViewModel.Note.Longer());
     }
 
-    /** The view may never have been open, or not since. */
+    /** The view may never have been opened, or not since the file last changed. */
     @Test
     void whatIsExportedIsWhatStandsInTheFileByThen() {
         AuditFile file = new AuditFile(folder.resolve("audit.jsonl"));

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** Loopback under its name stands in for the classroom's network. */
+/** The host name localhost takes the place of the classroom's network address. */
 @ExtendWith(UiRobot.class)
 class ClassViewTest {
     private final List<String> hosts = new CopyOnWriteArrayList<>(List.of("localhost"));
@@ -48,7 +48,7 @@ class ClassViewTest {
         robot.clickOn("#class-open");
         awaitWarning(robot, "without a password or encryption");
         robot.type(KeyCode.ESCAPE).clickOn("#class-open");
-        // The second dialog comes from the same worker, so after any start that the first one caused.
+        // The same worker opens the second dialog, so it appears only after any start that the first dialog caused.
         awaitWarning(robot, "Anybody who can reach");
         assertThat(text("#class-line")).isEmpty();
 

@@ -55,7 +55,7 @@ class ConnectViewModelTest {
         settings.close();
     }
 
-    /** Another session with the same settings. */
+    /** Creates a model as a new session would, with the same settings. */
     private ConnectViewModel model(Tokens environment) {
         return new ConnectViewModel(
                 settings,
@@ -75,7 +75,7 @@ class ConnectViewModelTest {
         return Profile.of(target("prod", 1), "", ProfileMarks.NONE, place);
     }
 
-    /** Whoever was waited for has answered. */
+    /** Runs the pending slow tasks, as if the keyring or the user had answered. */
     private void answer() {
         while (!waiting.isEmpty()) {
             waiting.remove().run();

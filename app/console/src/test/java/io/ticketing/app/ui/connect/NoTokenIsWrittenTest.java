@@ -54,7 +54,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** Two tokens go all the ways that tokens go, and then everything that was written is searched for them. */
+/** Sends two tokens along every path that tokens take, and then searches everything that was written for them. */
 class NoTokenIsWrittenTest {
     private static final List<String> PLANTED = List.of("planted-Client?Token~1", "planted-Observer?Token~2");
     private static final Tokens RIGHT = Tokens.of(PLANTED.getFirst(), PLANTED.getLast());
@@ -64,7 +64,7 @@ class NoTokenIsWrittenTest {
     private Path folder;
 
     private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
-    /** Ours, and Netty's, which sees the bytes. */
+    /** This logger covers our code and Netty, which sees the raw bytes. */
     private final Logger logger = (Logger) LoggerFactory.getLogger("io");
 
     private final Store store = new Store(System::nanoTime);
@@ -76,7 +76,7 @@ class NoTokenIsWrittenTest {
 
     @BeforeEach
     void start() {
-        // The server's threads go on logging while the test reads.
+        // The server's threads keep logging while the test reads the list.
         logged.list = new CopyOnWriteArrayList<>();
         logged.start();
         logger.addAppender(logged);
@@ -154,7 +154,10 @@ class NoTokenIsWrittenTest {
         assertThat(folder.resolve("tokens.sealed")).exists();
     }
 
-    /** An export, the log at its most talkative, a crash that names everything there is, and a support bundle of them. */
+    /**
+     * Writes everything else that users share: an export, the log at its most verbose level, a crash report that prints
+     * all state, and a support bundle of these.
+     */
     private void writeWhatElseIsHandedOn() throws IOException {
         Files.write(
                 folder.resolve("export.json"),
@@ -191,7 +194,7 @@ class NoTokenIsWrittenTest {
         }
     }
 
-    /** As it is, in the encodings that Java has in memory and on disk, and as such things are often wrapped. */
+    /** Returns the forms in which a secret could appear: plain, in UTF-16 and in Base64. */
     private static Stream<String> disguises(String secret) {
         byte[] utf8 = secret.getBytes(StandardCharsets.UTF_8);
         return Stream.of(

@@ -19,7 +19,7 @@ class ServerListItemTest {
         return Profile.of(target, folder, ProfileMarks.NONE, TokenPlace.NONE).usedAt(Instant.ofEpochSecond(used));
     }
 
-    /** As one would read it aloud. */
+    /** Formats the tree as one line, with the content of each group in parentheses. */
     private static String shown(List<ServerListItem> listed) {
         return listed.stream()
                 .map(one -> switch (one) {

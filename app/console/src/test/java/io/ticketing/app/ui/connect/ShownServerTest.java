@@ -11,7 +11,7 @@ import io.ticketing.app.state.Tokens;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Whoever types the address of a saved server. */
+/** Tests what the form shows when the user types the address of a saved server. */
 class ShownServerTest {
     private static final ProfileMarks PRODUCTION = new ProfileMarks(ProfileMarks.Colour.RED, true, false);
     private static final Profile CLUSTER = new Profile(

@@ -78,7 +78,7 @@ class ContentionViewModelTest {
                 .hasSize(2);
     }
 
-    /** No event has a number for all of them, but the time line and the filter of events take this name. */
+    /** A client's owners have no single number, but the timeline and the event filter accept this name. */
     @Test
     void theOwnersOfAClientAreExportedByTheNameThatIsShown() {
         Figures client = figures(new Subject.OfOwner(0xC3C2_5506_0000_0007L), 1, 0);

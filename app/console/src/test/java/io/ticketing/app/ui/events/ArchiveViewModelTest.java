@@ -23,7 +23,7 @@ class ArchiveViewModelTest {
     private final EventFilterForm form = new EventFilterForm(InstantSource.system(), ZoneOffset.UTC, NameTable.EMPTY);
     private final ArchiveViewModel model = new ArchiveViewModel(form, new Memory(), Runnable::run);
 
-    /** Answers at once, from a list. */
+    /** An archive that answers synchronously from a list. */
     private static final class Memory implements Archive {
         private final List<EventLine> all = LongStream.rangeClosed(1, EVENTS)
                 .<EventLine>mapToObj(i -> new EventLine.Happened(Observed.granted(i, "k" + i % 2, i), "n0"))

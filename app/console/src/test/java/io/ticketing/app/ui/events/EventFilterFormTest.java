@@ -20,9 +20,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class EventFilterFormTest {
     private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
-    /** 12:30 in Berlin. */
+    /** This is 12:30 in Berlin. */
     private static final Instant NOW = Instant.parse("2026-03-02T11:30:00Z");
-    /** Of token 5 and owner 5000, told by n2. */
+    /** An event with token 5 and owner 5000. The tests attribute it to node n2. */
     private static final ObservedEvent EVENT = Observed.granted(1, "order:5", 5);
 
     private final EventFilterForm form = new EventFilterForm(() -> NOW, BERLIN, NameTable.EMPTY);

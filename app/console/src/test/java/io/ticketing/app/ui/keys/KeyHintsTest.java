@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.testfx.framework.junit5.Start;
 
-/** A cell outlives what it shows: its hint must not. */
+/** Checks that a reused cell does not keep the tooltip of its previous content. */
 @ExtendWith(UiRobot.class)
 class KeyHintsTest {
     private static final ObservedKey HELD = held("a", 12, 30 * SECOND);
@@ -55,7 +55,7 @@ class KeyHintsTest {
         stage.show();
     }
 
-    /** What the cell of this column says to whoever points at it, of the only key there is. */
+    /** Shows the given key as the only row, and returns the tooltip of its cell in the given column. */
     private Optional<String> hint(ObservedKey only, String column) throws Exception {
         Map<Key, Optional<ObservedKey>> keys = Map.of(only.key(), Optional.of(only));
         onFx(() -> {

@@ -15,7 +15,7 @@ class LanguagesTest {
 
     private final Locale before = Locale.getDefault();
 
-    /** The system's locale is what it is when the class is first asked. */
+    /** Initializes {@link Languages}, which captures the system locale, before any test changes the default locale. */
     @BeforeAll
     static void lookAtTheSystem() {
         assertThat(Languages.spoken().getValue().getLanguage())

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Makes events of every kind, and the frames that bring them. */
+/** Creates events of any kind, and the frames that carry them. */
 final class Happened {
     static final long OWNER = 0x0102030405060708L;
 

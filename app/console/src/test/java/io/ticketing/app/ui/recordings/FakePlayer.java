@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Is where a test puts it, and keeps what it was asked for. */
+/** A player that reports the status that a test has set, and records the calls that it receives. */
 final class FakePlayer implements Player {
     final List<String> asked = new ArrayList<>();
     ReplayStatus status = new ReplayStatus(0, false, false, OptionalLong.empty(), Optional.empty());

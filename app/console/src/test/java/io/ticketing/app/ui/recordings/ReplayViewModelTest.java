@@ -54,7 +54,7 @@ class ReplayViewModelTest {
         assertThat(model.secondsProperty().get()).isEqualTo(80);
     }
 
-    /** Otherwise it would jump back to where it came from until the new moment is there. */
+    /** Otherwise the slider would jump back to its old position until the new moment has been read. */
     @Test
     void theSliderStaysWhereItWasPutWhileThatIsBeingRead() {
         model.secondsProperty().set(80);

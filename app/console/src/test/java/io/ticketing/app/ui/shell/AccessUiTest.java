@@ -41,7 +41,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** The console without eyes and without a mouse: every control has a name and a role, and the Tab key comes to each. */
+/**
+ * Tests the console with a screen reader and without a mouse: every control must have a name and a role, and must be
+ * reachable with Tab.
+ */
 @ExtendWith(UiRobot.class)
 class AccessUiTest {
     private static final int MORE_THAN_ANY_VIEW_HAS = 200;
@@ -206,7 +209,10 @@ class AccessUiTest {
         return found;
     }
 
-    /** Of toggles of which one is down, Tab comes to that one, and the arrows lead on. */
+    /**
+     * Returns whether the node is in a toggle group whose selected button was reached. Tab goes only to that button,
+     * and the arrow keys reach the others.
+     */
     private static boolean isBesideReached(Node node, Set<Node> reached) {
         return node instanceof ToggleButton toggle
                 && toggle.getToggleGroup() != null

@@ -25,7 +25,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** From a threshold that is typed to the key that passed it, by badge, notice, mouse and keyboard. */
+/**
+ * Follows an alarm from typing its threshold to opening the key that exceeded it, using the badge, the mouse and the
+ * keyboard.
+ */
 @ExtendWith(UiRobot.class)
 class AlarmsUiTest {
     private final UiRobot robot = new UiRobot();

@@ -14,7 +14,10 @@ import java.util.List;
 import javafx.scene.Node;
 import javafx.scene.control.TableCell;
 
-/** Four minutes of a server: a holder that hangs before 200 requests, after one that was forced; a dead holder; a cycle; many orders. */
+/**
+ * Scripts four minutes of a server: a hanging holder that blocks 200 requests, after a previous holder was
+ * force-released; a dead holder; a wait cycle; and many short-lived order keys.
+ */
 final class BlockedServer {
     static final String HOT = "payment:settle";
 
@@ -59,12 +62,15 @@ final class BlockedServer {
                         .build(),
                 System.nanoTime()));
         console.network.say(new ObserverSignal.Events(locks.script.take(), 0));
-        // An event of now, since cycles are not looked for while events are late.
+        // Send a current event, because cycles are not searched for while events are lagging.
         console.network.say(new ObserverSignal.Events(
                 new EventScript(System.nanoTime()).busy(6, "user:1").take(), 0));
     }
 
-    /** Only events tell of the five behind the worst holder; the same five wait for another directly. */
+    /**
+     * Waits until the Blocking view has processed the events. The number 5 then appears twice: for the indirect victims
+     * of the worst holder, which only events reveal, and for the same five as direct victims of another holder.
+     */
     static void awaitInBlocking(UiRobot robot) {
         await().until(() ->
                 robot.lookup((Node node) -> node instanceof TableCell<?, ?> cell && "5".equals(cell.getText()))

@@ -12,7 +12,10 @@ import io.ticketing.protocol.WireVersion;
 import java.util.List;
 import java.util.Random;
 
-/** A server with a past: keys that are handed on for four minutes, a gap, an overtaking, and two that wait for each other. */
+/**
+ * Scripts a server's history: keys that are handed over for four minutes, a gap in the events, an overtaken waiter, and
+ * two clients that wait for each other.
+ */
 final class BusyServer {
     private static final long MILLI = 1_000_000L;
     private static final long PAST_SECONDS = 240;
@@ -49,7 +52,7 @@ final class BusyServer {
         network.say(new ObserverSignal.Events(script.take(), missed));
     }
 
-    /** Handed on from one to the next for the whole time, with this many in the queue. */
+    /** Hands a key from holder to holder until the last minute, with the given number of waiters in its queue. */
     private void queueOn(String key, int meanHoldMillis, int depth) {
         script.now = endNanos - PAST_SECONDS * SECOND;
         long holder = next();
@@ -87,7 +90,7 @@ final class BusyServer {
         script.busy(46, "job:nightly").after(10 * SECOND).expired(45, token, 19_000, "job:nightly");
     }
 
-    /** What stands now: a queue, one that was overtaken, and two that wait for each other. */
+    /** Scripts the current state: a queue, an overtaken waiter, and two clients that wait for each other. */
     private void lastMinute() {
         script.now = endNanos - 20 * SECOND;
         script.granted(41, 8_001, "stock:A").after(300 * MILLI).granted(51, 8_002, "order:2026-1042");

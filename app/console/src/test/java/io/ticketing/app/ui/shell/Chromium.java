@@ -8,14 +8,14 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.condition.OS;
 
-/** Debian's browser, without a window and without a network. */
+/** Runs Debian's Chromium headless and without network access. */
 final class Chromium {
     private static final String INSTALL =
             "command -v chromium || { apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends chromium; }";
 
     private final Path scratch;
 
-    /** Installs it where it is missing and that is allowed; otherwise the test is skipped. */
+    /** Installs Chromium if it is missing, and skips the test if that is not possible. */
     Chromium(Path scratch) throws Exception {
         this.scratch = scratch;
         boolean isThere = OS.LINUX.isCurrentOs() && run("sh", "-c", INSTALL) == 0;
@@ -26,12 +26,15 @@ final class Chromium {
         assumeTrue(isThere, reason);
     }
 
-    /** The document as the browser has built it; leaves a picture of it, so many pixels high, in target/screenshots. */
+    /**
+     * Returns the DOM that the browser built from the page, and saves a screenshot of the given height in
+     * target/screenshots.
+     */
     String open(Path page, String pictureName, int height) throws Exception {
         Path picture = Files.createDirectories(Path.of("target", "screenshots"))
                 .resolve(pictureName + ".png")
                 .toAbsolutePath();
-        // Its sandbox does not start for root, whom containers run tests as.
+        // Chromium's sandbox does not start as root, and containers run the tests as root.
         int exit = run(
                 "chromium",
                 "--headless",

@@ -41,7 +41,7 @@ class ClosedRecordingUiTest {
         console.close();
     }
 
-    /** With it all that the recording held: whoever looks through many would run out of memory. */
+    /** A leaked window would keep the whole recording alive, so a user who opens many would run out of memory. */
     @Test
     void nothingOfTheConsoleHoldsItsWindowAnyMore() throws Exception {
         WeakReference<Parent> content = openAndClose(recorded());

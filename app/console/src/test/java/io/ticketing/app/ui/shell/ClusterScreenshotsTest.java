@@ -33,7 +33,7 @@ import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 import org.testfx.util.WaitForAsyncUtils;
 
-/** Pictures of a cluster: calm, with a replica that differs, without a leader, and with states that differ. */
+/** Takes screenshots of a cluster that is healthy, has a differing replica, has no leader, or has diverged. */
 @ExtendWith(UiRobot.class)
 @Tag("pictures")
 class ClusterScreenshotsTest {
@@ -107,7 +107,8 @@ class ClusterScreenshotsTest {
             console.network.say(observer(slot), new ObserverSignal.RoundTrip(420_000 + slot * 90_000, 12 - slot));
         }
         await().until(() -> console.network.asked(observer(0)).keys());
-        // A node answers each subscription; which of them is the last is for the console to know.
+        // Repeat the snapshot, because a node answers each subscription and only the console knows which one is the
+        // last.
         await().until(() -> {
             console.network.say(observer(0), keys(5_012, 5_013, 5_010, 4_711));
             return onFx(() -> console.window.keys().shown().size()) == 4;

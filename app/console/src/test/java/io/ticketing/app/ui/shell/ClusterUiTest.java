@@ -35,7 +35,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.framework.junit5.Start;
 
-/** Three nodes, of which the leader dies, the others disagree, or one differs. */
+/** Tests a cluster of three nodes in which the leader dies, the nodes disagree, or one node's state differs. */
 @ExtendWith(UiRobot.class)
 class ClusterUiTest {
     private final UiRobot robot = new UiRobot();

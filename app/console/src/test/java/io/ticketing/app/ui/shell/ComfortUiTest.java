@@ -35,7 +35,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** Sizes from 100 to 200 percent, in German since its words are longer, with pictures in target/screenshots. */
+/**
+ * Tests sizes from 100 to 200 percent, in German because its words are longer. Screenshots go to target/screenshots.
+ */
 @ExtendWith(UiRobot.class)
 class ComfortUiTest {
     @TempDir
@@ -53,7 +55,7 @@ class ComfortUiTest {
     @AfterEach
     void stop() throws Exception {
         speak(Language.SYSTEM);
-        // The stage is also that of the tests to come.
+        // Reset the stage, because later tests reuse it.
         onFx(() -> {
             stage.sizeToScene();
             stage.setX(0);

@@ -52,7 +52,7 @@ import javafx.stage.Window;
 import org.testfx.framework.junit5.Start;
 import org.testfx.util.WaitForAsyncUtils;
 
-/** The whole console on a stage, with a fake network behind it. */
+/** The whole console on a stage, backed by a fake network. */
 final class ConsoleFixture {
     static final Target TARGET = new Target("prod-eu", new HostPort("10.0.3.1", 5225), new HostPort("10.0.3.1", 5325));
 
@@ -77,7 +77,7 @@ final class ConsoleFixture {
     private final FxBridge bridge;
     private final Ticker ticker = new Ticker(System::nanoTime);
 
-    /** On the JavaFX thread. */
+    /** Creates and shows the console. Call it on the JavaFX thread. */
     ConsoleFixture(Stage stage, Path settings, Settings.Theme theme, double width, double height) {
         AuditFile audit = new AuditFile(settings.resolveSibling("audit.jsonl"));
         AuditTrail trail = new AuditTrail(audit, InstantSource.system(), "operator", "run", _ -> {});
@@ -132,7 +132,10 @@ final class ConsoleFixture {
         window.shownIn(stage);
     }
 
-    /** The ids of all views, on the rail and behind the server's name. Not on the JavaFX thread. */
+    /**
+     * Returns the ids of all views, both in the navigation bar and in the server menu. Do not call it on the JavaFX
+     * thread.
+     */
     List<String> viewIds() {
         Stream<String> onRail = UiRobot.onFx(() -> window.lookupAll(".rail .toggle-button")).stream()
                 .map(button -> button.getId().substring("rail-".length()));
@@ -140,7 +143,7 @@ final class ConsoleFixture {
                 .toList();
     }
 
-    /** Returns when the view is laid out. Not on the JavaFX thread. */
+    /** Opens a view and waits until it is laid out. Do not call it on the JavaFX thread. */
     void open(String viewId) {
         UiRobot.onFx(() -> {
             window.open(viewId);
@@ -153,7 +156,7 @@ final class ConsoleFixture {
         connectAtKeys(TARGET);
     }
 
-    /** Until the window has turned to the keys, which it does whatever was opened meanwhile. Not on the JavaFX thread. */
+    /** Connects, and waits until the window shows the Keys view. Do not call it on the JavaFX thread. */
     void connectAndAwaitKeys() {
         connect();
         await().until(() ->
@@ -164,7 +167,7 @@ final class ConsoleFixture {
         connectAtKeys(TARGET.with(safeguards));
     }
 
-    /** To a server that runs. */
+    /** Connects to a real, running server. */
     void connect(Target real) {
         network.real = new TcpNetwork(Optional.empty());
         runner.run(new Intent.Connect(real));
@@ -175,11 +178,11 @@ final class ConsoleFixture {
         connectAtKeys(ClusterObservations.cluster());
     }
 
-    /** Most tests begin at the keys. */
+    /** Opens the Keys view, where most tests start, and connects. */
     private void connectAtKeys(Target target) {
         FxBridge.later(() -> {
             window.open("keys");
-            // Or the table would join the scene only with the next pulse, after a test has looked for it.
+            // Otherwise the table would join the scene only in the next pulse, after a test has looked for it.
             window.applyCss();
             window.layout();
         });
@@ -187,7 +190,7 @@ final class ConsoleFixture {
         runner.run(new Intent.Connect(target));
     }
 
-    /** Closes whatever stands open, then ends. Not on the JavaFX thread. */
+    /** Closes all windows and dialogs, and stops the services. Do not call it on the JavaFX thread. */
     void close() throws Exception {
         WaitForAsyncUtils.asyncFx(() -> {
                     ticker.stop();
@@ -205,12 +208,12 @@ final class ConsoleFixture {
         alarms.close();
         store.close();
         worker.shutdownNow();
-        // What it was writing must be there or not before the test's folder goes.
+        // The worker must have finished writing before the test's directory is deleted.
         assertThat(worker.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
         keeper.close();
     }
 
-    /** No test here starts a server: the sandbox is at once where the fake network answers. */
+    /** A sandbox that starts no server, and at once returns the address that the fake network serves. */
     static final class PretendedSandbox implements Sandbox {
         @Override
         public Start start(boolean withLoad) {

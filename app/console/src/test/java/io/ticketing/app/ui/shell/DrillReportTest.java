@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A drill's report in a browser, and its picture for the manual. */
+/** Opens a drill's report in a browser, and takes its screenshot for the manual. */
 class DrillReportTest {
     @Test
     @Tag("clients")
@@ -24,7 +24,7 @@ class DrillReportTest {
         String document =
                 new Chromium(folder).open(Files.writeString(folder.resolve("drill.html"), page), "drill-report", 920);
 
-        // The chart shows 15 s in 900 pixels, and the outage lasts 1.012 s from 2.992 s on.
+        // The chart shows 15 s in 900 pixels, and the outage starts at 2.992 s and lasts 1.012 s.
         assertThat(document)
                 .contains(
                         "<rect x=\"179.52\" y=\"20\" width=\"60.72\"",

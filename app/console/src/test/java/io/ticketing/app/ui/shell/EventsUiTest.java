@@ -24,7 +24,7 @@ import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 import org.testfx.util.WaitForAsyncUtils;
 
-/** One way through the events, in memory and on disk, and from there into a file. */
+/** Tests searching events in memory and on disk, and exporting them to a file. */
 @ExtendWith(UiRobot.class)
 class EventsUiTest {
     @TempDir

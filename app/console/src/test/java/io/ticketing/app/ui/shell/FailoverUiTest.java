@@ -46,7 +46,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.testfx.framework.junit5.Start;
 
-/** The Cluster room before a fake cluster, in virtual time. */
+/** Tests the Cluster view against a fake cluster, in virtual time. */
 @ExtendWith(UiRobot.class)
 class FailoverUiTest {
     private static final long TENTH = 100_000_000L;
@@ -215,7 +215,10 @@ class FailoverUiTest {
         robot.interact(() -> other.getSelectionModel().select(1));
     }
 
-    /** So many tenths of a second, in each of which these nodes speak and so many keys are granted. */
+    /**
+     * Advances the time by the given tenths of a second. In each tenth, the given nodes report and the given number of
+     * keys is granted.
+     */
     private void pass(int tenths, int leader, int grants, int... speaking) {
         onFx(() -> {
             for (int tenth = 0; tenth < tenths; tenth++) {

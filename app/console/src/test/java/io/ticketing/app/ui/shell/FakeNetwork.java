@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A server, or the nodes of a cluster, that say what a test lets them say, and keep what they were asked. */
+/** A fake server or cluster that sends the signals that a test scripts, and records the requests that it receives. */
 final class FakeNetwork implements Network {
     final List<Target> targets = new CopyOnWriteArrayList<>();
     final List<AcquireRequest> acquires = new CopyOnWriteArrayList<>();
@@ -43,7 +43,7 @@ final class FakeNetwork implements Network {
     volatile Function<HostPort, Welcome> welcomes = _ ->
             Welcome.newBuilder().setServerId("fake").setServerVersion("0.1.0").build();
 
-    /** Is used in place of the fake, once set. */
+    /** If this is set, all calls are delegated to it. */
     volatile @Nullable Network real;
 
     private final Map<HostPort, Consumer<ObserverSignal>> sessions = new ConcurrentHashMap<>();
@@ -63,7 +63,7 @@ final class FakeNetwork implements Network {
     public ObserverSession observe(
             Target target, HostPort node, ObserverSubscription subscription, Consumer<ObserverSignal> listener) {
         if (real != null) {
-            // A busy machine is no silent server.
+            // Drop these signals, so that a busy test machine does not look like a silent server.
             return real.observe(target, node, subscription, signal -> {
                 if (!(signal instanceof ObserverSignal.Silent || signal instanceof ObserverSignal.Heard)) {
                     listener.accept(signal);
@@ -72,7 +72,7 @@ final class FakeNetwork implements Network {
         }
         sessions.put(node, listener);
         listener.accept(new ObserverSignal.Connected(node, welcomes.apply(node)));
-        // Last, since tests wait for these and then speak at once.
+        // Do this last, because tests wait for the subscription and then send signals at once.
         subscriptions.add(subscription);
         asked.put(node, subscription);
         return new ObserverSession() {
@@ -89,17 +89,20 @@ final class FakeNetwork implements Network {
         };
     }
 
-    /** What the node at this observer address was last asked for; nothing, before it was asked. */
+    /**
+     * Returns the latest subscription at the given observer address, or one without keys and events if there has been
+     * none.
+     */
     ObserverSubscription asked(HostPort node) {
         return asked.getOrDefault(node, ObserverSubscription.figuresOnly(0));
     }
 
-    /** The only server says this. */
+    /** Sends a signal from the only server. */
     void say(ObserverSignal signal) {
         sessions.values().forEach(session -> session.accept(signal));
     }
 
-    /** The node at this observer address says this; nobody listens to one that was not asked. */
+    /** Sends a signal from the node at the given observer address. The signal is dropped if the node has no session. */
     void say(HostPort node, ObserverSignal signal) {
         sessions.getOrDefault(node, _ -> {}).accept(signal);
     }
@@ -132,8 +135,8 @@ final class FakeNetwork implements Network {
         say(new ObserverSignal.RoundTrip(420_000, 12));
     }
 
-    /** Answers at once with the outcome that was set. */
-    @SuppressWarnings("AnnotateFormatMethod") // The last value is not for the pattern.
+    /** Answers at once with the outcome that the test has set. */
+    @SuppressWarnings("AnnotateFormatMethod") // The last value is not a format argument.
     private final class FakeClient implements TicketingClient {
         private final Target target;
 
@@ -160,7 +163,10 @@ final class FakeNetwork implements Network {
             return CompletableFuture.completedFuture(releaseOutcome);
         }
 
-        /** The fixed part by this pattern of hex, and the text behind it. */
+        /**
+         * Returns a frame that consists of the values formatted with the hex pattern, followed by the last value as
+         * text.
+         */
         private static byte[] bytes(String hexPattern, Object... values) {
             String text = (String) values[values.length - 1];
             String hex = String.format(hexPattern, values);

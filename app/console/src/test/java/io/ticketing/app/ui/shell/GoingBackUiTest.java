@@ -37,7 +37,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** Against a real server that was restarted, so that all of its first life can only come from its history. */
+/**
+ * Tests against a real server that was restarted, so that everything from its first run can only come from its history.
+ */
 @ExtendWith(UiRobot.class)
 class GoingBackUiTest {
     private static final Key KEY = Key.of("payment:settle");
@@ -53,12 +55,15 @@ class GoingBackUiTest {
 
     @Start
     void start(Stage unused) {
-        // Of its own: a size that was set stays with a stage.
+        // Use a new stage, because a stage keeps a size that was once set on it.
         stage = new Stage();
         console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_024, 700);
     }
 
-    /** The first life begins 100 s ago, and its clock jumps where it would have to be waited for. */
+    /**
+     * Runs the server and restarts it. The first run starts 100 s ago, and its clock jumps forward so that the test
+     * need not wait.
+     */
     @BeforeEach
     void liveAndRestart() {
         PastFolder history = new PastFolder(folder.resolve("history"));
@@ -131,7 +136,7 @@ class GoingBackUiTest {
     @Test
     void aMinuteAgoIsTwoClicksAwayAndSaysThatTheServerDidNotRun(FxRobot robot) {
         console.connect(target);
-        // The menu offers only what a live node can give, and the figures arrive before the node counts as live.
+        // The menu offers only what a live node can provide, and the statistics arrive before the node counts as live.
         awaitKey(Key.of("today"));
         await().until(() -> console.past.live().facts().figures().getHistoryMillis() > 60_000);
 

@@ -18,10 +18,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.testfx.framework.junit5.Start;
 
-/** Pictures of the views that say why: Blocking with its parts, the details of a key, and time lines. */
+/** Takes screenshots of the diagnostic views: Blocking with its parts, the details of a key, and timelines. */
 @ExtendWith(UiRobot.class)
 @Tag("pictures")
-@SuppressWarnings("NullAway.Init") // Each test makes the console, in its own size.
+@SuppressWarnings("NullAway.Init") // Each test creates the console in its own size.
 class InsightScreenshotsTest {
     private final UiRobot robot = new UiRobot();
 

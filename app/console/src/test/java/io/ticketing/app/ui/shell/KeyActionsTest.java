@@ -62,7 +62,7 @@ class KeyActionsTest {
         assertThat(intents).singleElement().isInstanceOf(Intent.Release.class);
     }
 
-    /** What is shown may be over; to acquire goes by nothing that is shown. */
+    /** The displayed state may be out of date, but acquiring does not depend on it. */
     @Test
     void onASilentLinkOnlyAcquiringIsPossible() {
         observe(new ObserverSignal.Silent(SECOND));

@@ -43,7 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.testfx.framework.junit5.Start;
 
-/** The keys by keyboard, with names, and in little room. */
+/** Tests the Keys view with the keyboard, with service names, and in a small window. */
 @ExtendWith(UiRobot.class)
 class KeysUiTest {
     private static final Key SETTLE = Key.of("payment:settle");
@@ -55,7 +55,7 @@ class KeysUiTest {
 
     private Stage stage;
 
-    @SuppressWarnings("NullAway.Init") // Each test opens its own.
+    @SuppressWarnings("NullAway.Init") // Each test opens its own console.
     private ConsoleFixture console;
 
     @Start

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** Another language without a restart, and nothing else changes. */
+/** Tests that the language can be switched without a restart, and that nothing else changes. */
 @ExtendWith(UiRobot.class)
 class LanguageUiTest {
     @TempDir
@@ -105,7 +105,7 @@ class LanguageUiTest {
                 assertThat(onFx(() -> ShownTexts.of(console.window))).contains("1234567", "1 von 2"));
     }
 
-    /** Opened in English first, so that each view has drawn what it then has to say in other words. */
+    /** Each view is opened in English first, so that it has displayed the texts that it must then translate. */
     @Test
     void noViewKeepsAWordOfTheOtherLanguage(FxRobot robot) throws Exception {
         Bundles english = Bundles.english();

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** The ways through the Learn room, and its pictures for the manual. */
+/** Tests the Learn view, and takes its screenshots for the manual. */
 @ExtendWith(UiRobot.class)
 class LearnUiTest {
     @TempDir
@@ -77,7 +77,7 @@ class LearnUiTest {
         console.connectAndAwaitKeys();
         robot.interact(() -> console.window.open("rows"));
         UiRobot.settle();
-        // The light goes out by itself, on a busy machine between two looks.
+        // Record the changes, because on a busy machine the highlight may come and go between two polls.
         Set<String> states = ConcurrentHashMap.newKeySet();
         robot.interact(
                 () -> robot.lookup("#row-A1").query().getPseudoClassStates().addListener((SetChangeListener<
@@ -186,7 +186,7 @@ class LearnUiTest {
         for (Scenario lesson : ScenarioFiles.lessons()) {
             robot.interact(() -> {
                 robot.lookup("#scenario-choice").<ComboBox<Scenario>>query().setValue(lesson);
-                // Fast, so that the lease has run down within one tick.
+                // Use the highest speed, so that the lease runs down within one tick.
                 robot.lookup("#story-speed").queryAs(Slider.class).setValue(3);
                 lesson.steps()
                         .forEach(_ -> robot.lookup("#story-step").queryButton().fire());

@@ -7,7 +7,10 @@ import io.ticketing.app.Observed;
 import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.MatrixRow;
 
-/** Four minutes of a server with leases of 30 s: too short for a job, tight for an import, right for carts. Orders are never released. */
+/**
+ * Scripts four minutes of a server with leases of 30 s, which are too short for a job, tight for an import and right
+ * for carts. Orders are never released.
+ */
 final class LeasedServer {
     private LeasedServer() {}
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** What is long is read whole in a small window. */
+/** Tests that long numbers and notices are fully visible in a small window. */
 @ExtendWith(UiRobot.class)
 class LongNumbersUiTest {
     private static final long NUMBER = 1_030_931_200_005_012L;
@@ -103,7 +103,7 @@ class LongNumbersUiTest {
                 .anyMatch(LongNumbersUiTest::showsNumber)));
     }
 
-    /** By what is drawn, which has an ellipsis where a label is cut. */
+    /** Checks the rendered text, which contains an ellipsis where a label is truncated. */
     private static boolean showsNumber(Node part) {
         return ShownTexts.nodes(part)
                 .anyMatch(node -> node instanceof Text text

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** What an operator does by hand, and what a reflex must not do. */
+/** Tests the operator's manual actions, and that an accidental key press releases nothing. */
 @ExtendWith(UiRobot.class)
 class OperatorActionsTest {
     private final UiRobot robot = new UiRobot();

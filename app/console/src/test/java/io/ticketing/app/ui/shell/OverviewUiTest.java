@@ -41,7 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.testfx.framework.junit5.Start;
 
-/** A console that is opened 100 seconds into the payments story. */
+/** Tests a console that is opened 100 seconds into the payments story. */
 @ExtendWith(UiRobot.class)
 class OverviewUiTest {
     private final UiRobot robot = new UiRobot();
@@ -52,7 +52,7 @@ class OverviewUiTest {
 
     private Stage stage;
 
-    @SuppressWarnings("NullAway.Init") // Each test opens it, in a size of its own.
+    @SuppressWarnings("NullAway.Init") // Each test opens the console in its own size.
     private ConsoleFixture console;
 
     OverviewUiTest(@TempDir Path history) {
@@ -134,7 +134,7 @@ class OverviewUiTest {
         Node map = robot.lookup("#heat-canvas").query();
         Labeled words = robot.lookup("#heat-reading").queryLabeled();
         await().until(() -> onFx(words::getText).startsWith("Click a cell"));
-        // The fourth row, about 45 seconds ago.
+        // This cell is in the fourth row, about 45 seconds ago.
         Point2D cell = onFx(() -> map.localToScreen(0.88 * map.getLayoutBounds().getWidth(), 113));
         AtomicReference<String> reading = new AtomicReference<>("");
         robot.interact(() -> {
@@ -216,7 +216,7 @@ class OverviewUiTest {
                         console.window.lookup(".overview-content"),
                         console.window.lookup(".console-status"))
                 .flatMap(ShownTexts::nodes)
-                // The line of clients may be as long as their names, and has a tooltip where it is cut.
+                // The line of clients may be truncated, because names can be long. It then has a tooltip.
                 .filter(node -> !node.getParent().getStyleClass().contains("finding-clients"))
                 .filter(node -> node instanceof Text text
                         && (text.getText().endsWith("...")

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** Everything by typing. */
+/** Tests the command palette. */
 @ExtendWith(UiRobot.class)
 class PaletteUiTest {
     @TempDir

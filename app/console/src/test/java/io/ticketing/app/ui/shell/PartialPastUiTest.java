@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** Against a real server with more keys than its history keeps. */
+/** Tests against a real server that has more keys than its history can keep. */
 @ExtendWith(UiRobot.class)
 class PartialPastUiTest {
     private static final int KEYS = 2_000;
@@ -44,7 +44,7 @@ class PartialPastUiTest {
 
     @Start
     void start(Stage unused) {
-        // Of its own: a size that was set stays with a stage.
+        // Use a new stage, because a stage keeps a size that was once set on it.
         stage = new Stage();
         console = new ConsoleFixture(stage, folder.resolve("s.json"), Settings.Theme.LIGHT, 1_024, 700);
     }
@@ -70,7 +70,7 @@ class PartialPastUiTest {
                     server.observerAddress().orElseThrow()));
             await().until(() -> console.past.live().link().isLive()
                     && console.past.live().facts().figures().getHistoryMillis() > 0);
-            // The keys are sampled at the server's own pace.
+            // The server samples the keys on its own schedule.
             await().until(() -> totalsInHistory().contains(KEYS));
 
             robot.interact(() -> console.past.goTo(Instant.now().plusSeconds(1), Optional.empty()));

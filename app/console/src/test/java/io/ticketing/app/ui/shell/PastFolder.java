@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Where a server of a test keeps its history, which so can be waited for. */
+/** The history directory of a test's server. It lets the test wait until history has been written. */
 record PastFolder(Path path) {
     TicketingServer serve(Clocks clocks) {
         return serve(clocks, ServerFlags.NONE);
@@ -31,7 +31,7 @@ record PastFolder(Path path) {
         return Servers.start(config, clocks);
     }
 
-    /** Returns when the server has written more than before this step of its clock. */
+    /** Runs a step that advances the server's clock, and waits until the history has grown. */
     void awaitWrittenAfter(Runnable step) {
         long before = bytes();
         step.run();

@@ -24,7 +24,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 
-/** A real server on which the payments story has run for 100 seconds. Its clocks skip that time, and go with the machine's afterwards. */
+/**
+ * A real server on which the payments story has run for 100 seconds. Its clocks skip that time, and afterwards run with
+ * the machine's clocks.
+ */
 final class PaymentsServer implements AutoCloseable {
     private static final int SECONDS = 100;
 
@@ -44,8 +47,8 @@ final class PaymentsServer implements AutoCloseable {
             story.playSecond();
             int blocked = Math.clamp(second / 2 - 4, 0, 40);
             awaitWaiters(blocked + (second >= 20 ? 3 : 0) + (second >= 30 ? 2 : 0));
-            // The history takes its samples in real time. It is to have one with the whole incident, however fast this
-            // runs.
+            // The history is sampled in real time. Wait here so that a sample contains the whole incident, however fast
+            // this loop runs.
             if (second > 32 && second < 36) {
                 history.awaitWrittenAfter(skipped::incrementAndGet);
             } else {
@@ -62,7 +65,10 @@ final class PaymentsServer implements AutoCloseable {
                 server.observerAddress().orElseThrow());
     }
 
-    /** The clock times that this second of the story may be shown as: it took real time too, and clocks are compared over a network. */
+    /**
+     * Returns the clock times at which the given second of the story may be displayed. There are several, because the
+     * second also took real time and the clocks are compared over a network.
+     */
     List<String> clockTimesOf(int second) {
         return LongStream.rangeClosed(
                         beginnings.get(second).getEpochSecond() - 1,
@@ -71,7 +77,7 @@ final class PaymentsServer implements AutoCloseable {
                 .toList();
     }
 
-    /** The address of a key's holder, as the server has it. */
+    /** Returns the address of a key's holder, as the server reports it. */
     String holderOf(String key) {
         CompletableFuture<List<ObservedKey>> keys = new CompletableFuture<>();
         try (ObserverClient _ = ObserverClient.open(

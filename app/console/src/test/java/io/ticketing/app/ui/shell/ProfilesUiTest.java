@@ -60,7 +60,7 @@ class ProfilesUiTest {
 
     private void connectedTo(int count) {
         await().until(() -> console.network.targets.size() >= count);
-        // The window turns to the overview a moment later, whatever was clicked meanwhile.
+        // The window switches to the overview a moment later, whatever was clicked in the meantime.
         await().until(() -> UiRobot.onFx(() -> console.window.lookup("#overview-sentence") != null));
     }
 

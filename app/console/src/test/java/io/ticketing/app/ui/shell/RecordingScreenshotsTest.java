@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** From a server to a recording of it, and through its time; with a picture of each step in target/screenshots. */
+/** Records a server and navigates through the recording. A screenshot of each step goes to target/screenshots. */
 @ExtendWith(UiRobot.class)
 class RecordingScreenshotsTest {
     private final UiRobot robot = new UiRobot();
@@ -60,7 +60,7 @@ class RecordingScreenshotsTest {
             await().until(() -> isThere(past, "before"));
             assertThat(text(robot, "#replay-banner")).startsWith("Recording of 10.0.3.1:5325 (monday.rec), as of ");
 
-            // The server told of three batches of events; the keys came before the last.
+            // The server sent three batches of events, and the keys arrived before the last one.
             robot.clickOn("#replay-next").clickOn("#replay-next").clickOn("#replay-next");
             await().until(() -> isThere(past, "stock:A") && !isThere(past, "before"));
             onFx(() -> {
@@ -101,7 +101,7 @@ class RecordingScreenshotsTest {
         await().until(() -> text(robot, "#recordings-status").contains(" is complete: "));
     }
 
-    /** With itself: nothing differs, and the figures are the same on both sides. */
+    /** Compares the recording with itself, so nothing differs and both sides have the same statistics. */
     private void compare(ConsoleWindow past, FxRobot robot, String suffix) throws Exception {
         onFx(() -> {
             past.open("compare");

@@ -27,7 +27,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What must not be sent is not sent, whoever asks for it. */
+/** Tests that forbidden requests are never sent, whichever part of the console asks for them. */
 class RefusedIntentsTest {
     private static final Key KEY = Key.of("order:1");
 
@@ -50,7 +50,7 @@ class RefusedIntentsTest {
                 new Permission(readOnly, this::marksOf));
     }
 
-    /** The last node of the cluster is saved as read-only. */
+    /** Marks the last node of the cluster as read-only, as a saved profile would. */
     private Safeguards marksOf(List<HostPort> nodes) {
         return new Safeguards(false, nodes.contains(ClusterObservations.client(2)));
     }

@@ -28,7 +28,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.framework.junit5.Start;
 
-/** Releasing many locks with one question, and no lock of somebody else without one. */
+/**
+ * Tests that many locks can be released with one confirmation, and that no other client's lock is released without one.
+ */
 @ExtendWith(UiRobot.class)
 class ReleaseManyUiTest {
     private final UiRobot robot = new UiRobot();
@@ -48,7 +50,10 @@ class ReleaseManyUiTest {
         console.close();
     }
 
-    /** A client that is gone holds so many shards, and one that is connected holds the key "alive". */
+    /**
+     * Connects to a server where a disconnected client holds the given number of shard keys, and a connected client
+     * holds the key "alive".
+     */
     private void connect(Safeguards marks, int shards) {
         console.connect(marks);
         await().until(() -> !console.network.subscriptions.isEmpty());

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** What people saved and learned with release 0.1 goes on working. */
+/** Tests that the settings, links and shortcuts of release 0.1 keep working. */
 @ExtendWith(UiRobot.class)
 class ReleasedConsoleUiTest {
     private static final String SETTINGS =

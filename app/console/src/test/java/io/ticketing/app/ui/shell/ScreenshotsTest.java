@@ -28,8 +28,8 @@ import org.testfx.framework.junit5.Start;
 import org.testfx.util.WaitForAsyncUtils;
 
 /**
- * Takes a picture of every view, light and dark, small and large, into target/screenshots; those of the manual are copied
- * from there with {@code docs/update-images}. A picture that is one colour only is a view that did not draw.
+ * Takes a screenshot of every view, light and dark, small and large, and saves it in target/screenshots.
+ * {@code docs/update-images} copies the manual's pictures from there.
  */
 @ExtendWith(UiRobot.class)
 @Tag("pictures")
@@ -106,7 +106,8 @@ class ScreenshotsTest {
         await().until(() -> robot.lookup("#safeguards-production").query().isVisible());
         console.network.snapshot(held("order:2026-1042", 5_012, System.nanoTime() + 17 * SECOND));
         await().until(() -> !robot.lookup("#action-force").queryButton().isDisabled());
-        // The key is selected already; a click on its row could hit one that a new order has just taken away.
+        // Only focus the table, because the key is already selected and a click could hit a row that sorting has just
+        // moved.
         onFx(() -> {
             robot.lookup(".keys-table").query().requestFocus();
             return null;
@@ -152,7 +153,7 @@ class ScreenshotsTest {
             console.window.keys().selectedKeyProperty().set(Key.of("order:2026-1042"));
             return null;
         });
-        // Two ticks, so that everything that moves has been drawn once.
+        // Wait for two ticks, so that everything that moves has been drawn once.
         WaitForAsyncUtils.waitForFxEvents(20);
     }
 

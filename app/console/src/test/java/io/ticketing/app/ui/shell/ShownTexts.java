@@ -15,7 +15,10 @@ import javafx.scene.control.TableView;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.control.Tooltip;
 
-/** All that a part of the scene tells people, by sight, by hint or by voice. On the JavaFX thread. */
+/**
+ * Collects all texts that a part of the scene presents: visible texts, tooltips and texts for screen readers. Use it
+ * only on the JavaFX thread.
+ */
 final class ShownTexts {
     private final List<String> texts = new ArrayList<>();
 
@@ -31,7 +34,7 @@ final class ShownTexts {
                 .toList();
     }
 
-    /** This node and all below it. */
+    /** Returns the node and all its descendants. */
     static Stream<Node> nodes(Node root) {
         Stream<Node> below = root instanceof Parent parent
                 ? parent.getChildrenUnmodifiable().stream().flatMap(ShownTexts::nodes)
@@ -40,7 +43,7 @@ final class ShownTexts {
     }
 
     private void take(Node root) {
-        // The toolkit names a close button for every tab, also where none is ever shown.
+        // JavaFX gives every tab a close button with an accessible text, even if the button is never shown.
         nodes(root)
                 .filter(node -> node.isVisible() || !node.getStyleClass().contains("tab-close-button"))
                 .forEach(this::takeOne);

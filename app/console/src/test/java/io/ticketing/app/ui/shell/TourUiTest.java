@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** The first minutes: what an empty console offers, and the guided tour by keyboard. */
+/** Tests a new user's first minutes: what an empty console offers, and the guided tour by keyboard. */
 @ExtendWith(UiRobot.class)
 class TourUiTest {
     private static final int STEPS = 12;

@@ -37,20 +37,20 @@ import org.testfx.util.NodeQueryUtils;
 import org.testfx.util.WaitForAsyncUtils;
 
 /**
- * TestFX's extension and robot, which here waits for the window instead of for fixed times: it clicks what is there and stands
- * still, types once a window has the focus, and returns when the result is laid out. It searches on the JavaFX thread, since
- * the scene changes under any other.
+ * A TestFX extension and robot that waits for the window instead of for fixed times. It clicks a node once that is
+ * visible and has stopped moving, types once a window has the focus, and returns when the result is laid out. Lookups
+ * run on the JavaFX thread, because the scene could change under any other thread.
  */
 public final class UiRobot extends ApplicationExtension {
     private static final long PATIENCE_MILLIS = 60_000;
     private static final int BEYOND_DOUBLE_CLICK_PIXELS = 20;
 
-    /** Runs the task on the JavaFX thread, from any thread, and returns its result. */
+    /** Runs the task on the JavaFX thread and returns its result. Any thread may call it. */
     public static <T> T onFx(Callable<T> task) {
         return WaitForAsyncUtils.waitForAsyncFx(PATIENCE_MILLIS, task);
     }
 
-    /** Returns when the input so far is handled, and a pulse has laid out what came of it. */
+    /** Waits until all input so far has been handled and a pulse has laid out the result. */
     public static void settle() {
         CompletableFuture<Boolean> pulsed = new CompletableFuture<>();
         Platform.runLater(() -> new AnimationTimer() {
@@ -58,14 +58,14 @@ public final class UiRobot extends ApplicationExtension {
             public void handle(long pulseNanos) {
                 stop();
                 tick();
-                // Timers run before the layout of their pulse.
+                // Complete later, because timers run before the layout pass of their pulse.
                 Platform.runLater(() -> pulsed.complete(true));
             }
         }.start());
         pulsed.orTimeout(PATIENCE_MILLIS, TimeUnit.MILLISECONDS).join();
     }
 
-    /** What the console shows only at its next tick is shown now, and not by chance. */
+    /** Ticks the console, so that tests do not depend on when its next regular tick happens. */
     private static void tick() {
         Window.getWindows().stream().limit(1).forEach(window -> {
             if (window.getScene().getRoot() instanceof ConsoleWindow console) {
@@ -82,9 +82,10 @@ public final class UiRobot extends ApplicationExtension {
 
     @Override
     public void beforeEach(ExtensionContext context) throws Exception {
-        // A node that a test waits for need not be there yet.
+        // A node that a test waits for may not exist yet.
         Awaitility.ignoreExceptionByDefault(EmptyNodeQueryException.class);
-        // Not as TestFX does it: JavaFX keeps each Application for good, and with it the test and its whole console.
+        // Unlike TestFX, launch no Application. JavaFX keeps each one forever, and with it the test and its whole
+        // console.
         FxToolkit.registerPrimaryStage();
         Object test = context.getRequiredTestInstance();
         for (Method start :
@@ -111,7 +112,8 @@ public final class UiRobot extends ApplicationExtension {
 
     @Override
     public FxRobot clickOn(String query, Motion motion, MouseButton... buttons) {
-        // Away first, or two clicks on one place would be a double click on a fast machine only.
+        // Move the pointer away first. Otherwise two clicks on one spot would be a double click, but only on a fast
+        // machine.
         if (onFx(() -> pointAt(query))) {
             input(robot -> robot.mouseMove(robot.getMousePosition().add(BEYOND_DOUBLE_CLICK_PIXELS, 0)));
         }
@@ -129,7 +131,7 @@ public final class UiRobot extends ApplicationExtension {
         return this;
     }
 
-    /** Moves the pointer to the node, if there is one; says whether it was there already. */
+    /** Moves the pointer to the node, if it exists. Returns whether the pointer was already there. */
     private boolean pointAt(String query) {
         Robot robot = new Robot();
         Point2D before = robot.getMousePosition();
@@ -141,7 +143,7 @@ public final class UiRobot extends ApplicationExtension {
         return middle.filter(place -> place.distance(before) < 2).isPresent();
     }
 
-    /** Down and up in one go: a key that stays down on a busy machine would repeat. */
+    /** Presses and releases the keys in one step, because a key that stays down on a busy machine would repeat. */
     @Override
     public FxRobot push(KeyCode... combination) {
         focusedScene();
@@ -168,7 +170,7 @@ public final class UiRobot extends ApplicationExtension {
         return this;
     }
 
-    /** Gives the newest window the focus, as the window manager would that a virtual screen lacks. */
+    /** Focuses the newest window and returns its scene. A virtual screen has no window manager that would do this. */
     private static Scene focusedScene() {
         Window newest = onFx(() -> Window.getWindows().stream()
                 .filter(Stage.class::isInstance)

@@ -18,7 +18,7 @@ class ViewsTest {
     private final Views views = new Views();
     private long now = 1;
 
-    /** A view that shows each instant it was told. */
+    /** Returns a view that exports the time of each tick that it has received. */
     private static Feature clock(String id) {
         List<Long> seen = new ArrayList<>();
         return new Feature(

@@ -32,7 +32,7 @@ class WindowPlacementTest {
                 .isEqualTo(new Window(3_200, 300, 800, 600, false));
     }
 
-    /** Over the top edge nobody can take hold of a window any more; at the sides a part is enough. */
+    /** A window above the top edge cannot be dragged any more. At the sides, a part of the title bar is enough. */
     @ParameterizedTest
     @CsvSource({
         "100, -200, false",

@@ -67,7 +67,7 @@ class TimeLineViewModelTest {
 
         artist.draw(sketch);
 
-        // The last minute is shown, so the expired bar itself is out of sight.
+        // Only the last minute is shown, so the expired hold's own bar is out of view.
         Mark.Box strip = sketch.done().marks().stream()
                 .filter(Mark.Box.class::isInstance)
                 .map(Mark.Box.class::cast)
