@@ -42,7 +42,9 @@ final class ConnectionJournal implements Store.Listener {
             known.clear();
             written.clear();
             outages = OutageLog.NONE;
-            LOG.info("Looking at {}.", target.map(ConnectionJournal::wordsOf).orElse("nothing"));
+            LOG.info(
+                    "Selected server: {}.",
+                    target.map(ConnectionJournal::wordsOf).orElse("none"));
         }
         state.outages().since(outages).stream()
                 .filter(outage -> NOT_IN_LINKS.contains(outage.kind()))

@@ -111,7 +111,7 @@ public final class ConsoleApp extends Application {
 
     @Override
     public void init() {
-        LOG.info("The console begins, on Java {}, {}.", Runtime.version(), System.getProperty("os.name"));
+        LOG.info("Starting the console on Java {}, {}.", Runtime.version(), System.getProperty("os.name"));
         store.listen(new ConnectionJournal());
         store.listen(new PortGuard(
                 store,

@@ -73,10 +73,11 @@ public final class ConsoleLauncher {
             Path home = Files.createTempDirectory("ticketing-home").toAbsolutePath();
             System.setProperty("user.home", home.toString());
             LoggerFactory.getLogger(ConsoleLauncher.class)
-                    .warn("This user has no home folder; {} is used for this run. Set HOME to keep settings.", home);
+                    .warn("This user has no home directory, so this run uses {}. Set HOME to keep settings.", home);
             return home;
         } catch (IOException failed) {
-            throw new UncheckedIOException("There is neither a home folder nor a temporary one. Set HOME.", failed);
+            throw new UncheckedIOException(
+                    "This user has no home directory, and a temporary one could not be created. Set HOME.", failed);
         }
     }
 

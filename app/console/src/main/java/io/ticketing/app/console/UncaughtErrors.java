@@ -36,7 +36,7 @@ final class UncaughtErrors implements Thread.UncaughtExceptionHandler {
     public void uncaughtException(Thread thread, Throwable error) {
         String stack = stackOf(error);
         if (isNews(stack)) {
-            LOG.error("An error that nobody expected on thread {}", thread.getName(), error);
+            LOG.error("Uncaught exception on thread {}", thread.getName(), error);
             tell.accept(lineOf(error), "thread " + thread.getName() + "\n" + stack);
         }
     }

@@ -46,11 +46,11 @@ class ConnectionJournalTest {
         assertThat(folder.resolve(LogFile.NAME)).content().satisfies(text -> assertThat(
                         text.lines().map(line -> line.substring(line.indexOf("] ") + 2)))
                 .containsExactly(
-                        "Looking at 10.0.3.1:5225.",
+                        "Selected server: 10.0.3.1:5225.",
                         "10.0.3.1:5325: live",
                         "10.0.3.1:5325: lost. Nothing listens.",
                         "10.0.3.1:5325: live",
-                        "Looking at nothing."));
+                        "Selected server: none."));
     }
 
     private void see(ObserverSignal signal) {

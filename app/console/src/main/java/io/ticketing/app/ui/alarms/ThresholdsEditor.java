@@ -47,7 +47,7 @@ final class ThresholdsEditor extends VBox {
         scope.set(form.scopeProperty().get());
         scope.addListener((_, _, next) -> form.scopeProperty().set(next));
         Choice<ThresholdsForm.Scope> scopes = new Choice<>("alarms", this::nameOf, scope);
-        // Only a server that is shown can have thresholds of its own.
+        // Server-specific thresholds can only be edited while a server is shown.
         scopes.setDisable(form.target().isEmpty());
         getStyleClass().add("thresholds");
         line.setAlignment(Pos.CENTER_LEFT);

@@ -35,7 +35,7 @@ public final class HelpDialog {
             case "recordings" -> "recording observer";
             case "compare" -> "recording grant refusal";
             case "names" -> "prefix range runbook reverse";
-            default -> throw new IllegalArgumentException("No words are listed for the view " + viewId);
+            default -> throw new IllegalArgumentException("No help terms are defined for the view " + viewId);
         };
     }
 

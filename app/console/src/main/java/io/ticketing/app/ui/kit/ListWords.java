@@ -28,6 +28,6 @@ public final class ListWords<E extends @Nullable Object> extends StringConverter
 
     @Override
     public E fromString(String never) {
-        throw new UnsupportedOperationException("Values are chosen, not typed.");
+        throw new UnsupportedOperationException("This converter is for non-editable lists and cannot parse text.");
     }
 }

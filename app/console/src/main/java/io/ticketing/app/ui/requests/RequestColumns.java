@@ -39,7 +39,8 @@ final class RequestColumns extends Columns<RequestEntry> {
             case RequestStatus.Refused _ -> "REFUSED";
             case RequestStatus.Unknown _ -> "UNKNOWN";
             case RequestStatus.Left _ -> "LEFT_BEFORE_THE_REPLY";
-            case RequestStatus.Batch _ -> throw new IllegalArgumentException("A batch is exported as its releases.");
+            case RequestStatus.Batch _ ->
+                throw new IllegalArgumentException("A batch must be split into its releases for export.");
         };
     }
 }
