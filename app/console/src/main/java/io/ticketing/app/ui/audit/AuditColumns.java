@@ -10,10 +10,10 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.function.Function;
 
-/** The columns of the table of what operators did. */
+/** The columns of the audit table. */
 public final class AuditColumns extends Columns<AuditRow> {
 
-    /** In the language of the moment. */
+    /** Creates the columns, with titles in the current language. */
     public AuditColumns() {
         field("time", row -> time(row.asked().time()))
                 .shown("time", 200, (row, _) -> localTime(row.asked().time()));
@@ -59,7 +59,7 @@ public final class AuditColumns extends Columns<AuditRow> {
         return row -> Cell.text(value.apply(row.asked()));
     }
 
-    /** The file may have been edited by hand. */
+    /** Parses a time, or keeps the text if it is invalid, because the file may have been edited by hand. */
     private static Cell time(String text) {
         try {
             return new Cell.Time(Instant.parse(text).toEpochMilli());

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One request of an operator with the newest of what is known of it.
+ * One operator request in the audit file, with its latest known state.
  *
- * @param asked when it was about to be sent
- * @param last its newest line
+ * @param asked the line that was written just before the request was sent
+ * @param last the request's newest line
  */
 public record AuditRow(AuditLine asked, AuditLine last) {
-    /** Of the lines of a file, newest request first. */
+    /** Groups the lines of an audit file by request, newest request first. */
     public static List<AuditRow> of(List<AuditLine> lines) {
         Map<String, AuditRow> rows = new LinkedHashMap<>();
         lines.forEach(
@@ -24,7 +24,7 @@ public record AuditRow(AuditLine asked, AuditLine last) {
         return newestFirst;
     }
 
-    /** Whether nothing was written down of what became of it. */
+    /** Returns whether no outcome was recorded for the request. */
     boolean isOpen() {
         return last.stage() == AuditLine.Stage.INTENT;
     }

@@ -22,7 +22,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignE;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
 
-/** Who did what, when, and what came of it; to be exported. */
+/** Shows the audit file: who did what, when, and with which outcome. */
 public final class AuditView extends BorderPane implements View {
     private final Texts texts = Texts.beside(AuditView.class);
     private final AuditViewModel model;
@@ -30,9 +30,9 @@ public final class AuditView extends BorderPane implements View {
     private final Label note = Labels.note("audit-note");
 
     /**
-     * A view of this; it is read when the view comes up.
+     * Creates the view, which reads the file whenever it becomes visible.
      *
-     * @param export what the button for that does
+     * @param export the action of the export button
      */
     public AuditView(AuditViewModel model, Runnable export) {
         this.model = model;

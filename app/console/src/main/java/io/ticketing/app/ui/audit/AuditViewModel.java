@@ -15,7 +15,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 
-/** What the audit file says, read on a worker whenever it is asked for. On the JavaFX thread. */
+/** Holds the content of the audit file, which a worker reads on request. Use this class only on the JavaFX thread. */
 public final class AuditViewModel {
     private final AuditFile file;
     private final Executor worker;
@@ -23,15 +23,15 @@ public final class AuditViewModel {
     private final ObservableList<AuditRow> rows = FXCollections.observableArrayList();
     private final ReadOnlyObjectWrapper<Note> note = new ReadOnlyObjectWrapper<>(new Note.Nothing());
 
-    /** What there is to say beside the rows. */
+    /** A message to show next to the rows. */
     sealed interface Note {
-        /** Nothing. */
+        /** There is no message. */
         record Nothing() implements Note {}
 
         /** Some lines could not be read. */
         record Unreadable(int lines) implements Note {}
 
-        /** The file is longer than what is shown; older requests stand in it alone. */
+        /** The file is longer than the part that is shown, so older requests are only in the file. */
         record Longer() implements Note {}
 
         /** The file could not be read. */
@@ -39,10 +39,10 @@ public final class AuditViewModel {
     }
 
     /**
-     * A model that has read nothing yet.
+     * Creates the model without reading the file.
      *
      * @param worker reads the file
-     * @param fx brings the result back to the JavaFX thread
+     * @param fx runs tasks on the JavaFX thread
      */
     public AuditViewModel(AuditFile file, Executor worker, Executor fx) {
         this.file = file;
@@ -50,12 +50,11 @@ public final class AuditViewModel {
         this.fx = fx;
     }
 
-    /** Where the file is. */
     Path path() {
         return file.path();
     }
 
-    /** The requests, newest first. */
+    /** Returns the requests, newest first. */
     ObservableList<AuditRow> rows() {
         return rows;
     }
@@ -77,7 +76,7 @@ public final class AuditViewModel {
         });
     }
 
-    /** All that the file says by the time that this is written, to be exported. */
+    /** Returns the table for export. The file is read when the export is written. */
     TableSnapshot captured() {
         return new AuditColumns()
                 .sheet(taker -> Rows.of(rowsOr(taker::leaveOut)).forEach(taker));

@@ -1,4 +1,4 @@
-/** What operators did at this machine, and what came of it. */
+/** The view of the audit file, which lists what operators did on this machine and with which outcome. */
 @NullMarked
 package io.ticketing.app.ui.audit;
 

@@ -21,7 +21,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
 
-/** What is on disk of the events that are looked for. */
+/** Shows the events on disk that match the filter. */
 final class ArchivePane extends BorderPane {
     private static final double BYTES_PER_MEBIBYTE = 1024.0 * 1024;
 

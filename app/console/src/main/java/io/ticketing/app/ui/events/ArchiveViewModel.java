@@ -17,9 +17,12 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 
-/** The newest events on disk that pass the filter, as they were when they were looked for. On the JavaFX thread. */
+/**
+ * Holds the newest events on disk that passed the filter at the time of the search. Use this class only on the JavaFX
+ * thread.
+ */
 final class ArchiveViewModel {
-    /** Of a list that somebody scrolls through. */
+    /** The maximum number of lines that the list grows to as the user loads older events. */
     static final int MOST_SHOWN = 64 * EventsViewModel.SHOWN;
 
     private final EventFilterForm form;
@@ -32,9 +35,9 @@ final class ArchiveViewModel {
     private int most = EventsViewModel.SHOWN;
 
     /**
-     * Nothing is looked for before it is {@link #open}.
+     * Creates the model, which does not search until {@link #open} is called.
      *
-     * @param fx brings what was found back to the JavaFX thread
+     * @param fx runs tasks on the JavaFX thread
      */
     ArchiveViewModel(EventFilterForm form, Archive archive, Executor fx) {
         this.form = form;
@@ -51,22 +54,22 @@ final class ArchiveViewModel {
         return shown;
     }
 
-    /** What the newest search came to; empty while it goes on. */
+    /** Returns the result of the newest search, which is empty while the search is running. */
     ReadOnlyObjectProperty<Optional<Archive.Found>> foundProperty() {
         return found.getReadOnlyProperty();
     }
 
-    /** Where the files are. */
+    /** Returns the directory of the archive's files. */
     Path folder() {
         return archive.folder();
     }
 
-    /** Takes the names of the nodes. */
+    /** Takes the frame's state, which supplies the names of the nodes. */
     void accept(Frame frame) {
         state = frame.state();
     }
 
-    /** Somebody looks, or no more. */
+    /** Sets whether the archive is shown. Showing it starts a search. */
     void open(boolean next) {
         isOpen = next;
         if (next) {
@@ -74,19 +77,19 @@ final class ArchiveViewModel {
         }
     }
 
-    /** Looks again, for the newest. */
+    /** Searches again for the newest events. */
     void search() {
         most = EventsViewModel.SHOWN;
         find();
     }
 
-    /** Looks for older ones too: for as many again as there are. */
+    /** Searches again with twice the limit, to include older events. */
     void searchOlder() {
         most = Math.min(2 * most, MOST_SHOWN);
         find();
     }
 
-    /** Whether there are older ones that can be shown. */
+    /** Returns whether there are older events that can be shown. */
     boolean hasOlder() {
         return most < MOST_SHOWN && found.get().filter(Archive.Found::isMore).isPresent();
     }
@@ -102,14 +105,17 @@ final class ArchiveViewModel {
                 names(), wanted, wanted.times().fromMillis(), wanted.times().untilMillis());
     }
 
-    /** All that is on disk of what is looked for now, to be exported. */
+    /** Returns all events on disk that pass the current filter, for export. */
     TableSnapshot captured() {
         Archive.Question question = question(form.filterProperty().get());
         return EventColumns.LIVE.sheet(
                 taker -> archive.read(question, taker::take, taker::goOn).forEach(taker::leaveOut));
     }
 
-    /** A node that is known now is called as in the rest of the console. */
+    /**
+     * Returns a function that names nodes. A node that is currently known has the same name as in the rest of the
+     * console.
+     */
     private Function<HostPort, String> names() {
         ConsoleState now = state;
         return node -> now.nodes().node(node).map(NodeState::name).orElseGet(node::toString);

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Joins the lines of the servers' history to the lines that were seen live. The two overlap. */
+/** Merges the event lines from the servers' history with the lines that were observed live. The two overlap. */
 final class EarlierLines {
     private final List<EventLine> lines = new ArrayList<>();
     private EventLine.@Nullable Happened previous;
 
     private EarlierLines() {}
 
-    /** The history's lines, followed by those live lines that the history lacks; oldest first. */
+    /** Returns the history's lines, followed by the live lines that the history lacks, oldest first. */
     static List<EventLine> joined(ConsoleState state, List<EventLine> live) {
         List<EventLine> later = withoutEarlier(state, live);
         long liveOutagesFromMillis = later.stream()
@@ -32,7 +32,7 @@ final class EarlierLines {
                     .forEach(outage -> joined.add(new EventLine.OfOutage(outage)));
             batch.events().forEach(event -> joined.add(new EventLine.Happened(event, batch.node())));
         }
-        // What was said before the first live event about missing events is worked out anew.
+        // Drop the lines about missing events that precede the first live event, because add() computes them again.
         later.stream()
                 .takeWhile(line -> !(line instanceof EventLine.Happened))
                 .filter(EventLine.OfOutage.class::isInstance)
@@ -47,7 +47,10 @@ final class EarlierLines {
         return joined.lines;
     }
 
-    /** The numbers of events count only within one start of a server, so before a restart their times decide. */
+    /**
+     * Returns the live lines that the history does not contain. Sequence numbers are valid only within one run of a
+     * server, so events from before a restart are compared by time.
+     */
     private static List<EventLine> withoutEarlier(ConsoleState state, List<EventLine> live) {
         Map<String, Long> lastSequences = new HashMap<>();
         state.nodes()
@@ -73,7 +76,10 @@ final class EarlierLines {
         return newestFirst.reversed();
     }
 
-    /** Adds a line, and says so where an event does not follow the one before. */
+    /**
+     * Adds a line. If an event does not directly follow the previous one, a line for the gap or the new source is
+     * inserted before it.
+     */
     private void add(EventLine line) {
         if (line.isRestart()) {
             previous = null;

@@ -17,14 +17,15 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
- * Which events are wanted: those that pass every part. Gaps and outages pass wherever their time does, so that nothing looks complete that
- * is not. Immutable but for the names; any thread.
+ * A filter that passes the events that match all of its criteria. Gaps and outages pass whenever their time does, so
+ * that an incomplete list never looks complete. The filter is immutable, except for the names, and any thread may use
+ * it.
  *
- * @param words each somewhere in the event, in lower case
- * @param key in the name of one of its keys, in lower case; empty for any
- * @param token granted, released or current, or the one before it; unsigned
- * @param node in the name of who told it, in lower case; empty for any
- * @param names words are looked for in the services and teams of keys and clients too
+ * @param words lower-case words that must each occur somewhere in the event
+ * @param key lower-case text that must occur in one of the event's keys; empty matches all
+ * @param token an unsigned token that must be the event's own, previous or current token
+ * @param node lower-case text that must occur in the name of the reporting node; empty matches all
+ * @param names lets the words also match the services and teams of keys and clients
  */
 record EventFilter(
         List<String> words,
@@ -39,19 +40,19 @@ record EventFilter(
         implements Predicate<EventLine> {
     private static final EventWords WORDS = new EventWords();
 
-    /** From one instant until another, both within, by the server's wall clock in milliseconds since 1970. */
+    /** An inclusive time range on the server's wall clock, in milliseconds since 1970. */
     record Times(long fromMillis, long untilMillis) {
         boolean contain(long wallMillis) {
             return wallMillis >= fromMillis && wallMillis <= untilMillis;
         }
     }
 
-    /** The whole of a text, as it is looked for. */
+    /** Normalizes a search text as a whole. */
     static String whole(String text) {
         return text.strip().toLowerCase(Locale.ROOT);
     }
 
-    /** The words of a text, as they are looked for. */
+    /** Splits a search text into normalized words. */
     static List<String> words(String text) {
         return Arrays.stream(whole(text).split("\\s+"))
                 .filter(word -> !word.isEmpty())
@@ -86,7 +87,10 @@ record EventFilter(
         return wanted.isEmpty() || event.keys().stream().anyMatch(key -> within(wanted, KeyText.escaped(key)));
     }
 
-    /** Not in host names: a search would tell the name server of every client that there ever was. */
+    /**
+     * Searches the names of services and teams. It skips host names, because that would cause a reverse DNS lookup for
+     * every client ever seen.
+     */
     private boolean hasService(ObservedEvent event, String word) {
         Predicate<Service> fits = service -> within(word, service.name()) || within(word, service.team());
         return names.ofAddress(event.address()).filter(fits).isPresent()

@@ -21,7 +21,10 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import org.jspecify.annotations.Nullable;
 
-/** What events are looked for by, as it is typed and chosen. What cannot be read hides nothing. On the JavaFX thread. */
+/**
+ * Holds the typed and chosen criteria of the event filter. A field that cannot be parsed is ignored. Use this class
+ * only on the JavaFX thread.
+ */
 final class EventFilterForm {
     private final InstantSource wall;
     private final ZoneId zone;
@@ -32,7 +35,7 @@ final class EventFilterForm {
     private final ReadOnlyObjectWrapper<EventFilter> filter = new ReadOnlyObjectWrapper<>();
     private boolean isClearing;
 
-    /** What is typed. */
+    /** The text fields of the form. */
     enum Field {
         TEXT,
         KEY,
@@ -43,17 +46,17 @@ final class EventFilterForm {
         UNTIL
     }
 
-    /** What is wrong with what was typed. */
+    /** The ways in which a typed value can be invalid. */
     enum Mistake {
         NO_NUMBER,
         NO_TIME
     }
 
     /**
-     * An empty form.
+     * Creates an empty form.
      *
-     * @param wall what times are counted back from
-     * @param zone of times that name none
+     * @param wall the clock that relative times count back from
+     * @param zone the time zone of typed times that specify none
      */
     EventFilterForm(InstantSource wall, ZoneId zone, Names names) {
         this.names = names;
@@ -73,29 +76,29 @@ final class EventFilterForm {
         return Objects.requireNonNull(fields.get(field));
     }
 
-    /** The row whose events alone are wanted; null for those of all rows. */
+    /** Returns the specification row to filter by; null means all rows. */
     ObjectProperty<@Nullable MatrixRow> rowProperty() {
         return row;
     }
 
-    /** The outcome that alone is wanted; null for all. */
+    /** Returns the outcome to filter by; null means all outcomes. */
     ObjectProperty<ObservedEvent.@Nullable Kind> outcomeProperty() {
         return outcome;
     }
 
-    /** What it all comes to. */
+    /** Returns the filter that results from all fields. */
     ReadOnlyObjectProperty<EventFilter> filterProperty() {
         return filter.getReadOnlyProperty();
     }
 
-    /** Whether anything is wanted but everything. */
+    /** Returns whether no criterion is set. */
     boolean isEmpty() {
         return row.get() == null
                 && outcome.get() == null
                 && fields.values().stream().allMatch(typed -> typed.get().isBlank());
     }
 
-    /** Everything is wanted again. */
+    /** Clears all criteria. */
     void clear() {
         isClearing = true;
         fields.values().forEach(typed -> typed.set(""));
@@ -105,7 +108,7 @@ final class EventFilterForm {
         read();
     }
 
-    /** What is wrong with a field, if anything is. */
+    /** Returns the error in a field, if it has one. */
     Optional<Mistake> problemOf(Field field) {
         if (text(field).isEmpty()) {
             return Optional.empty();
@@ -143,7 +146,10 @@ final class EventFilterForm {
         return UnsignedText.read(text(field));
     }
 
-    /** A time in the hour that repeats in autumn has two readings. The filter takes the one that hides less. */
+    /**
+     * Parses a time. A time in the hour that repeats when daylight saving time ends has two readings, and the filter
+     * takes the one that hides less.
+     */
     private LongStream times(Field field) {
         return new TimeText(zone, wall.millis()).readings(text(field));
     }

@@ -14,13 +14,17 @@ import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
 
-/** How many events are kept, in memory and on disk, and in which zone their times are. */
+/** Lets the user choose how many events are kept in memory and on disk, and shows the time zone of their times. */
 final class EventLimitsBar extends FlowPane {
     private final Texts texts;
     private final Label now = Labels.of("", "hint");
     private EventLimits chosen;
 
-    /** @param changes told each choice */
+    /**
+     * Creates the bar.
+     *
+     * @param changes receives the new limits after each change
+     */
     EventLimitsBar(Texts texts, EventLimits first, Consumer<EventLimits> changes) {
         super(8, 6);
         this.texts = texts;
@@ -53,7 +57,7 @@ final class EventLimitsBar extends FlowPane {
         return Labels.naming(texts.text("kept." + name), box);
     }
 
-    /** Says how many there are. */
+    /** Shows how many events are in memory and how many were dropped. */
     void show(RecentEvents recent) {
         String there = Formats.count(recent.size());
         String said = recent.dropped() == 0

@@ -19,7 +19,7 @@ import javafx.scene.Node;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.StackPane;
 
-/** What happened, and when? All events that are kept, in memory and on disk, looked for by whatever is known of them. */
+/** The Events view, which searches all events that are kept in memory and on disk by any of their fields. */
 public final class EventTabs extends BorderPane implements View {
     private final Texts texts = Texts.beside(EventTabs.class);
     private final EventsViewModel events;
@@ -28,19 +28,19 @@ public final class EventTabs extends BorderPane implements View {
     private final EventLimitsBar kept;
     private final ObjectProperty<Place> place = new SimpleObjectProperty<>(Place.MEMORY);
 
-    /** Where one looks. */
+    /** The stores that can be searched. */
     enum Place {
         MEMORY,
         DISK
     }
 
     /**
-     * The view.
+     * Creates the view.
      *
-     * @param events what is in memory
-     * @param first how much is kept
-     * @param changes told when that is chosen anew
-     * @param fx brings what was found on disk back to the JavaFX thread
+     * @param events the events in memory
+     * @param first the initial limits on how much is kept
+     * @param changes receives the new limits when the user changes them
+     * @param fx runs tasks on the JavaFX thread
      */
     public EventTabs(
             EventsViewModel events, Archive archive, EventLimits first, Consumer<EventLimits> changes, Executor fx) {
@@ -59,7 +59,7 @@ public final class EventTabs extends BorderPane implements View {
         places.setAlignment(Pos.CENTER_LEFT);
         search.getChildren().addFirst(places);
         setTop(search);
-        // Both stay in the scene, so that both speak the language that is chosen later.
+        // Both panes stay in the scene, so that both are translated when the language changes.
         setCenter(new StackPane(live, archived));
         live.visibleProperty().bind(place.isEqualTo(Place.MEMORY));
         archived.visibleProperty().bind(live.visibleProperty().not());
@@ -73,7 +73,7 @@ public final class EventTabs extends BorderPane implements View {
         archive.keep(next.diskBytes());
     }
 
-    /** What can be exported: all events that pass the filter, first those of the place where one looks. */
+    /** Returns the exports of all events that pass the filter, starting with the store that is shown. */
     @Override
     public List<Exportable> exports(Supplier<Instants> now) {
         Exportable inMemory = new Exportable.Table("events", () -> events.captured());
@@ -87,7 +87,7 @@ public final class EventTabs extends BorderPane implements View {
         disk.accept(frame);
     }
 
-    /** Counts what there is. */
+    /** Updates the count of events in memory. */
     @Override
     public void tick(long nowNanos) {
         kept.show(events.recent());

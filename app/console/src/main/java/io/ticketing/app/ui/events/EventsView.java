@@ -26,7 +26,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
-/** The live list of events: newest at the bottom, can be paused, filtered and copied. */
+/** The live list of events, with the newest at the bottom. It can be paused, filtered and copied. */
 public final class EventsView extends BorderPane {
     private final Texts texts = Texts.beside(EventsView.class);
     private final EventsViewModel model;
@@ -34,7 +34,6 @@ public final class EventsView extends BorderPane {
     private boolean followDue;
     private final ToggleButton pause = new ToggleButton(texts.text("pause"), Icons.of(MaterialDesignP.PAUSE));
 
-    /** The view of this model. */
     public EventsView(EventsViewModel model) {
         this.model = model;
         this.table = new EventTable(EventColumns.LIVE, model.shown());
@@ -54,7 +53,10 @@ public final class EventsView extends BorderPane {
         return Panes.bar(title, filter, rowButton(), heldBack(), pauseButton(), copyButton(), clearButton());
     }
 
-    /** Several lists show one filter; a one-way binding would leave all fields but the newest without effect. */
+    /**
+     * Creates a filter field. It is bound in both directions, because several lists share one filter and a one-way
+     * binding would make only the newest field work.
+     */
     static TextField textFilter(Texts texts, StringProperty text) {
         TextField filter = Inputs.filter("event-filter", texts.text("prompt"));
         filter.textProperty().bindBidirectional(text);
@@ -74,7 +76,7 @@ public final class EventsView extends BorderPane {
         return heldBack;
     }
 
-    /** Says which row alone is shown; a click shows all again. */
+    /** Creates the button that shows which specification row the list is filtered by. A click removes that filter. */
     private Button rowButton() {
         Button all = Buttons.of("event-row", "", MaterialDesignC.CLOSE, () -> model.rowProperty()
                 .set(null));
@@ -108,7 +110,7 @@ public final class EventsView extends BorderPane {
 
     private Region table() {
         table.setPlaceholder(new EmptyView(MaterialDesignT.TIMELINE_CLOCK_OUTLINE, texts, "empty"));
-        // Otherwise it wants the height of what it shows when empty, and takes it from the bar above.
+        // Otherwise the table demands the height of its placeholder, and takes that space from the bar above.
         table.setMinHeight(0);
         table.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
             if (event.getCode() == KeyCode.SPACE) {
@@ -119,7 +121,7 @@ public final class EventsView extends BorderPane {
         return table;
     }
 
-    /** The table must have seen the list's change before it can scroll to its end. */
+    /** Scrolls after the layout, because the table must have seen the list's change before it can scroll to the end. */
     @Override
     protected void layoutChildren() {
         super.layoutChildren();
@@ -129,7 +131,7 @@ public final class EventsView extends BorderPane {
         }
     }
 
-    /** Stays at the bottom when the list grew, unless somebody reads. */
+    /** Scrolls to the newest event, unless the list is paused or a row is selected. */
     private void followNewest() {
         if (!model.pausedProperty().get()
                 && table.getSelectionModel().isEmpty()

@@ -27,11 +27,12 @@ import javafx.collections.ObservableList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest events in memory that pass the filter, newest last. While paused, what is shown stands still and what comes is
- * counted. A worker looks through all that is in memory; what is new is looked at as it comes. On the JavaFX thread.
+ * Holds the newest events in memory that pass the filter, newest last. While it is paused, the list stays unchanged and
+ * new events are only counted. A worker searches all events in memory, and new events are filtered as they arrive. Use
+ * this class only on the JavaFX thread.
  */
 public final class EventsViewModel {
-    /** So many lines are shown. */
+    /** The number of lines that the list shows. */
     static final int SHOWN = 2_000;
 
     private final Executor worker;
@@ -47,11 +48,11 @@ public final class EventsViewModel {
     private EarlierEvents earlier = EarlierEvents.NONE;
 
     /**
-     * An empty list.
+     * Creates an empty list.
      *
-     * @param wall what times that are looked for are counted back from
-     * @param worker looks through what is in memory
-     * @param fx brings what was found back to the JavaFX thread
+     * @param wall the clock that relative times in the filter count back from
+     * @param worker searches the events in memory
+     * @param fx runs tasks on the JavaFX thread
      */
     public EventsViewModel(InstantSource wall, Names names, Executor worker, Executor fx) {
         this.form = new EventFilterForm(wall, ZoneId.systemDefault(), names);
@@ -65,59 +66,56 @@ public final class EventsViewModel {
         });
     }
 
-    /** Keeps at most so many lines from now on. */
+    /** Sets the maximum number of lines to keep in memory. */
     public void keep(int events) {
         recent.limit(events);
     }
 
-    /** The newest lines that pass the filter. */
+    /** Returns the newest lines that pass the filter. */
     public ObservableList<EventLine> shown() {
         return shown;
     }
 
-    /** Whether the list stands still. */
     public BooleanProperty pausedProperty() {
         return paused;
     }
 
-    /** Text that events must contain. */
+    /** Returns the text that events must contain. */
     public StringProperty filterProperty() {
         return form.typed(EventFilterForm.Field.TEXT);
     }
 
-    /** The row whose events alone are shown; null for those of all rows. */
+    /** Returns the specification row to filter by; null means all rows. */
     public ObjectProperty<@Nullable MatrixRow> rowProperty() {
         return form.rowProperty();
     }
 
-    /** How many lines that pass came since the pause began. */
+    /** Returns the number of matching lines that have arrived since the list was paused. */
     public ReadOnlyLongProperty heldBackProperty() {
         return heldBack.getReadOnlyProperty();
     }
 
-    /** What is looked for. */
     EventFilterForm form() {
         return form;
     }
 
-    /** A copy of all lines in memory, oldest first, whatever the filter. */
+    /** Returns a copy of all lines in memory, oldest first, regardless of the filter. */
     public List<EventLine> inMemory() {
         return recent.all();
     }
 
-    /** What is in memory. */
     RecentEvents recent() {
         return recent;
     }
 
-    /** All lines in memory that pass the filter, oldest first, to be exported. */
+    /** Returns all lines in memory that pass the filter, oldest first, for export. */
     TableSnapshot captured() {
         List<EventLine> lines = recent.all();
         EventFilter wanted = form.filterProperty().get();
         return () -> EventColumns.LIVE.sheet(Rows.of(RecentEvents.newest(lines, wanted, Long.MAX_VALUE)));
     }
 
-    /** Takes what happened since the last frame. */
+    /** Takes the changes since the last frame. */
     public void accept(Frame frame) {
         if (frame.newServer()) {
             clear();
@@ -153,7 +151,10 @@ public final class EventsViewModel {
         }
     }
 
-    /** Few removals of many lines cost less than many of few, and leave the selection where it is. */
+    /**
+     * Appends lines and trims the list in large batches, which is cheaper than many small removals and leaves the
+     * selection in place.
+     */
     private void append(List<EventLine> passing) {
         if (passing.size() >= SHOWN) {
             shown.setAll(passing);
@@ -188,14 +189,17 @@ public final class EventsViewModel {
         }
     }
 
-    /** Empties the list. */
+    /** Removes all events from memory. */
     public void clear() {
         recent.clear();
         last.clear();
         search();
     }
 
-    /** The newest events of a key, with the restarts and new leaders among them; newest first, and for one key at a time. */
+    /**
+     * Returns a key's newest events, with the restarts and leader changes between them, newest first. Only the last
+     * requested key is cached.
+     */
     public List<EventLine> lastOf(Key key) {
         return last.of(key, recent);
     }

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest events of the key that was asked for last, with the restarts and new leaders after the oldest of them. All lines are
- * looked through once, then only those that come.
+ * Caches the newest events of the last requested key, together with the restarts and leader changes since the oldest of
+ * them. It scans all lines once, and afterwards only new lines.
  */
 final class LastOfKey {
     private static final int SHOWN = 12;

@@ -12,7 +12,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The newest lines, as many as its limit allows. On one thread. */
+/** A bounded buffer of the newest event lines. It is not thread-safe. */
 final class RecentEvents {
     private final ArrayDeque<EventLine> lines = new ArrayDeque<>();
     private int limit;
@@ -29,12 +29,12 @@ final class RecentEvents {
         shed();
     }
 
-    /** How many lines were ever added. */
+    /** Returns the number of lines ever added. */
     long added() {
         return added;
     }
 
-    /** How many lines there was no more room for since it was last cleared. */
+    /** Returns the number of lines evicted since the buffer was last cleared. */
     long dropped() {
         return dropped;
     }
@@ -48,7 +48,7 @@ final class RecentEvents {
         dropped = 0;
     }
 
-    /** Takes what a frame tells, and returns it. */
+    /** Adds the frame's events, gaps and outages, and returns the new lines. */
     List<EventLine> add(Frame frame) {
         List<EventLine> fresh = linesOf(frame);
         lines.addAll(fresh);
@@ -57,7 +57,10 @@ final class RecentEvents {
         return fresh;
     }
 
-    /** Puts the events of the servers' past before those seen live, and in place of those that are among both. */
+    /**
+     * Inserts the events from the servers' history before the live ones. Where both contain an event, the history's
+     * copy is kept.
+     */
     void addEarlier(ConsoleState state) {
         List<EventLine> joined = EarlierLines.joined(state, all());
         clear();
@@ -99,7 +102,7 @@ final class RecentEvents {
         return fresh;
     }
 
-    /** Of the event at this place, or where none follows of the last one there was. */
+    /** Returns the time of the event at the given index or, if there is none, the time of the last event or line. */
     private long timeAt(List<ObservedEvent> events, int place) {
         if (place < events.size()) {
             return events.get(place).wallMillis();
@@ -110,17 +113,19 @@ final class RecentEvents {
         return lines.isEmpty() ? 0 : lines.getLast().wallMillis();
     }
 
-    /** All lines as they are now, oldest first. */
+    /** Returns a copy of all lines, oldest first. */
     List<EventLine> all() {
         return new ArrayList<>(lines);
     }
 
-    /** The newest of them, at most so many, oldest first. */
+    /** Returns at most the given number of the newest lines, oldest first. */
     List<EventLine> newest(long most) {
         return newest(lines.descendingIterator(), _ -> true, most);
     }
 
-    /** The newest of these lines that pass, at most so many; both oldest first. */
+    /**
+     * Returns at most the given number of the newest lines that pass. The input and the result are both oldest first.
+     */
     static List<EventLine> newest(List<EventLine> lines, Predicate<EventLine> passes, long most) {
         return newest(lines.reversed().iterator(), passes, most);
     }

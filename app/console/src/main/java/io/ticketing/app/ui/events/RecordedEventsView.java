@@ -9,11 +9,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import javafx.scene.layout.BorderPane;
 
-/** What had happened until a moment of a recording, looked for by whatever is known of it. */
+/** Searches the events of a recording up to the displayed time by any of their fields. */
 public final class RecordedEventsView extends BorderPane implements View {
     private final EventsViewModel events;
 
-    /** The view. */
     public RecordedEventsView(EventsViewModel events) {
         this.events = events;
         getStyleClass().add("event-search");
@@ -21,7 +20,7 @@ public final class RecordedEventsView extends BorderPane implements View {
         setCenter(new EventsView(events));
     }
 
-    /** What can be exported: all events that pass the filter. */
+    /** Returns the export of all events that pass the filter. */
     @Override
     public List<Exportable> exports(Supplier<Instants> now) {
         return List.of(new Exportable.Table("events", events::captured));

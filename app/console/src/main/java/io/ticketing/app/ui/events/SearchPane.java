@@ -28,7 +28,7 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
-/** The fields by which events are looked for, in lines below each other where one has no room for all. */
+/** The search fields of the event filter. They wrap onto more lines if they do not fit on one. */
 final class SearchPane extends FlowPane {
     private final Texts texts;
     private final EventFilterForm form;

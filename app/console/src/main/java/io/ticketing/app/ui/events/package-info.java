@@ -1,4 +1,4 @@
-/** The live list of requests and outcomes. */
+/** The list of requests and outcomes, live and from the archive on disk. */
 @NullMarked
 package io.ticketing.app.ui.events;
 

@@ -21,7 +21,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/** What was different another time? */
+/** Compares the displayed recording with another recording. */
 public final class ComparisonView extends BorderPane implements View {
     private final Texts texts = Texts.beside(ComparisonView.class);
     private final RecordingWords words = new RecordingWords(texts);
@@ -32,7 +32,6 @@ public final class ComparisonView extends BorderPane implements View {
     private final Label flaws = Labels.note("comparison-flaws", "problem");
     private final SplitPane tables;
 
-    /** Compares the recording that is replayed. */
     public ComparisonView(ReplayViewModel replay) {
         this.replay = replay;
         this.model = replay.comparison();
@@ -62,7 +61,7 @@ public final class ComparisonView extends BorderPane implements View {
         return Panes.column("comparison-part", 4, Labels.title(texts.text(title)), table);
     }
 
-    /** Follows the moment that is shown. */
+    /** Updates the comparison for the displayed time. */
     @Override
     public void tick(long nowNanos) {
         model.tick(replay.offsetNanos());

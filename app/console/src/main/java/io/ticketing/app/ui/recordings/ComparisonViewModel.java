@@ -19,8 +19,8 @@ import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 
 /**
- * The recording that is shown beside another one: their figures over the whole, and their keys as long after their beginnings as
- * the moment that is shown. On the JavaFX thread.
+ * Compares the displayed recording with another one. It holds the statistics over the full length of both, and the keys
+ * of both at the same offset from their starts as the displayed time. Use this class only on the JavaFX thread.
  */
 public final class ComparisonViewModel implements AutoCloseable {
     private static final long NOTHING_SHOWN = -1;
@@ -38,11 +38,11 @@ public final class ComparisonViewModel implements AutoCloseable {
     private boolean isClosed;
 
     /**
-     * Nothing is compared yet.
+     * Creates the model without a second recording.
      *
-     * @param first the recording that is shown
-     * @param worker reads files, one task after the other
-     * @param fx brings the result back to the JavaFX thread
+     * @param first the displayed recording
+     * @param worker reads files, one task at a time
+     * @param fx runs tasks on the JavaFX thread
      */
     public ComparisonViewModel(Path first, Executor worker, Executor fx) {
         this.first = first;
@@ -50,32 +50,35 @@ public final class ComparisonViewModel implements AutoCloseable {
         this.fx = fx;
     }
 
-    /** How the other file stands. */
+    /** Returns the status of opening the second file. */
     ReadOnlyObjectProperty<OpeningStatus> openingProperty() {
         return opening.getReadOnlyProperty();
     }
 
-    /** Both over the whole, once they were read: the one that is shown, and the other. */
+    /** Returns the totals of the displayed recording and of the second one, once both have been read. */
     Optional<List<RecordingTotals>> totals() {
         return comparison.map(both -> List.of(both.first(), both.second()));
     }
 
-    /** What is wrong with the file of the other one. */
+    /** Returns the flaws found in the second file. */
     List<Flaw> flawsOfOther() {
         return comparison.map(Comparison::flawsOfSecond).orElse(List.of());
     }
 
-    /** The figures over the whole: of all, then of each key, those that differ most first. */
+    /** Returns the statistics over the full length: first the total, then each key, ordered by how much it differs. */
     ObservableList<FiguresRow> figures() {
         return figures;
     }
 
-    /** The keys at the moment that is shown, by name. */
+    /** Returns the keys at the displayed time, sorted by name. */
     ObservableList<KeyPair> keys() {
         return keys;
     }
 
-    /** Compares with this file; where it cannot be read, what is shown stays and {@link #openingProperty} says why. */
+    /**
+     * Compares with the given file. If it cannot be read, the current comparison stays and {@link #openingProperty}
+     * gives the reason.
+     */
     void compareWith(Path second) {
         opening.set(new OpeningStatus.Reading(second));
         worker.execute(() -> {
@@ -100,7 +103,7 @@ public final class ComparisonViewModel implements AutoCloseable {
         opening.set(new OpeningStatus.Shown(second));
     }
 
-    /** Looks at the keys so long after the beginnings, if they are not shown yet. */
+    /** Loads the keys at the given offset from the start of each recording, unless they are already shown. */
     void tick(long offsetNanos) {
         if (!isLooking && offsetNanos != shownOffsetNanos) {
             comparison.ifPresent(both -> look(both, offsetNanos));
@@ -135,7 +138,7 @@ public final class ComparisonViewModel implements AutoCloseable {
         try {
             worker.execute(() -> close(done));
         } catch (RejectedExecutionException ending) {
-            // The files are closed with the program.
+            // The program is exiting, which closes the files.
         }
     }
 
@@ -143,11 +146,10 @@ public final class ComparisonViewModel implements AutoCloseable {
         try {
             done.close();
         } catch (IOException readOnly) {
-            // It was only read: nothing is lost with it.
+            // The files were only read, so no data is lost.
         }
     }
 
-    /** Closes the files. */
     @Override
     public void close() {
         isClosed = true;

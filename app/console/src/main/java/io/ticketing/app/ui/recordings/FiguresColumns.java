@@ -11,7 +11,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 
-/** Two recordings over their whole length, key by key: each figure of the one that is shown beside that of the other. */
+/**
+ * The columns that compare two recordings key by key over their full length. Each statistic of the displayed recording
+ * is next to that of the other one.
+ */
 final class FiguresColumns extends Columns<FiguresRow> {
 
     FiguresColumns() {

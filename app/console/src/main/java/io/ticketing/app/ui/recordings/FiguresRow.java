@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The figures of a key, or of all where there is none, in the recording that is shown and in the other one. */
+/**
+ * The statistics of one key, or of all keys if {@code key} is empty, in the displayed recording and in the other one.
+ */
 record FiguresRow(Optional<Key> key, Totals shown, Totals other) {
-    /** All first, then the keys that differ most. */
+    /** Returns the row for all keys, followed by the keys that differ most. */
     static List<FiguresRow> of(Comparison comparison) {
         FiguresRow all = new FiguresRow(
                 Optional.empty(), comparison.first().all(), comparison.second().all());

@@ -16,17 +16,17 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.stage.FileChooser;
 
-/** The name of a recording, typed or chosen; what is done with it comes behind. */
+/** A row in which the user types or chooses a recording file. Callers append their action buttons to it. */
 final class FileRow extends HBox {
     private final Texts texts;
     private final TextField field = new TextField();
     private final boolean isNew;
 
     /**
-     * An empty one.
+     * Creates an empty row.
      *
-     * @param id of the field; its button is called {@code id-choose}
-     * @param isNew whether the file is to be made
+     * @param id the id of the field; the button's id is {@code id-choose}
+     * @param isNew whether the file is to be created rather than opened
      */
     FileRow(Texts texts, String id, boolean isNew) {
         super(8);
@@ -63,7 +63,7 @@ final class FileRow extends HBox {
         return PathText.readPasted(field.getText());
     }
 
-    /** Whether what is typed is no name that a file can have here. */
+    /** Returns whether the typed text is empty or is not a valid path on this system. */
     BooleanBinding isUnusable() {
         return Bindings.createBooleanBinding(() -> !isName(field.getText()), field.textProperty());
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The keys of two recordings side by side, at one distance from their beginnings. */
+/** The columns that compare the keys of two recordings at the same offset from their starts. */
 final class KeyPairColumns extends Columns<KeyPair> {
 
     KeyPairColumns() {

@@ -7,21 +7,21 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** How a file stands that is to be opened. */
+/** The status of opening a recording file. */
 public sealed interface OpeningStatus {
-    /** Nothing was asked for. */
+    /** No file has been requested. */
     record Nothing() implements OpeningStatus {}
 
-    /** All of it is being checked. */
+    /** The whole file is being checked. */
     record Reading(Path file) implements OpeningStatus {}
 
-    /** It is shown. */
+    /** The recording is shown. */
     record Shown(Path file) implements OpeningStatus {}
 
-    /** It is missing, no recording, or cannot be read. */
+    /** The file is missing, is not a recording or cannot be read. */
     record Failed(Problem problem) implements OpeningStatus {}
 
-    /** Why this file cannot be read. */
+    /** Returns the failed status for a file that could not be read. */
     static OpeningStatus failed(Path file, IOException cause) {
         return new Failed(
                 switch (cause) {
@@ -31,7 +31,7 @@ public sealed interface OpeningStatus {
                 });
     }
 
-    /** Whether it cannot be shown. */
+    /** Returns whether opening failed. */
     default boolean isProblem() {
         return this instanceof Failed;
     }

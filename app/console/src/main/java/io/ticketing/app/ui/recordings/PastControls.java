@@ -27,7 +27,9 @@ import javafx.scene.layout.Region;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
-/** In the top bar: the menu that goes back in time, and the link to what is shown. */
+/**
+ * The history controls in the top bar: a menu that goes back in time, and a button that copies a link to what is shown.
+ */
 public final class PastControls extends HBox {
     private static final List<Integer> MINUTES = List.of(1, 5, 15, 60);
 
@@ -36,10 +38,10 @@ public final class PastControls extends HBox {
     private final MenuButton menu = new MenuButton("", Icons.of(MaterialDesignH.HISTORY));
 
     /**
-     * Out of the way while no server is chosen.
+     * Creates the controls, which are hidden while no server is selected.
      *
-     * @param shown the moment that the window shows
-     * @param selected the key that is selected in it
+     * @param shown the time that the window shows
+     * @param selected supplies the key that is selected in the window
      */
     public PastControls(PastViewModel model, InstantSource shown, Supplier<Optional<Key>> selected) {
         super(6);
@@ -60,7 +62,7 @@ public final class PastControls extends HBox {
         tick();
     }
 
-    /** Shows whether a moment is being read. */
+    /** Updates the controls, which show whether history is being loaded. */
     public void tick() {
         setVisible(model.live().target().isPresent());
         menu.setText(texts.text(model.isLoading() ? "past.loading" : "past.back"));

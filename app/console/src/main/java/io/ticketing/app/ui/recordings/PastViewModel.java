@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** Takes a window back to a moment of its server's past, and to now again. On the JavaFX thread. */
+/**
+ * Takes a window back to a moment in its server's history, and returns it to live data. Use this class only on the
+ * JavaFX thread.
+ */
 public final class PastViewModel {
     private final Texts texts = Texts.beside(PastViewModel.class);
     private final Display display;
@@ -27,27 +30,29 @@ public final class PastViewModel {
     private boolean isLoading;
     private @Nullable Linked linked;
 
-    /** The window that goes back. */
+    /** The window that shows either history or live data. */
     public interface Display {
-        /** Shows this past of the target in place of whatever it shows, and closes it in the end. */
+        /**
+         * Shows the target's history instead of the current content. The display must close the replay when it is done
+         * with it.
+         */
         void showPast(PastReplay past, Target target, Optional<Key> key);
 
-        /** Shows the present, with this key if there is one. */
+        /** Shows live data, and selects the key if there is one. */
         void showPresent(Optional<Key> key);
 
-        /** Says a sentence once. */
+        /** Shows a notice. */
         void say(String notice);
     }
 
     private record Linked(Target target, ProfileLink link) {}
 
-    /** Knows of no server yet. */
     public PastViewModel(Display display, Executor fx) {
         this.display = display;
         this.fx = fx;
     }
 
-    /** Takes the state of the present. */
+    /** Takes the live state. */
     public void accept(ConsoleState state) {
         if (!state.target().equals(live.target())) {
             returnToNow();
@@ -65,17 +70,17 @@ public final class PastViewModel {
         }
     }
 
-    /** Goes to the key and moment of a link once its server is connected. */
+    /** Goes to the link's key and time as soon as its server is connected. */
     public void follow(Target target, ProfileLink link) {
         linked = new Linked(target, link);
     }
 
-    /** The state of the present; from any thread. */
+    /** Returns the live state. Any thread may call it. */
     public ConsoleState live() {
         return live;
     }
 
-    /** How far the past goes back; empty where none can be read now. */
+    /** Returns how far back the history reaches, or empty if no history can be read now. */
     Optional<Duration> reach() {
         return live.nodes().all().stream()
                 .filter(NodeState::offersPast)
@@ -87,7 +92,10 @@ public final class PastViewModel {
         return isLoading;
     }
 
-    /** Does nothing while another moment is read. Where it fails, the key is shown as it is now, and a notice says why. */
+    /**
+     * Loads and shows the given moment, unless another one is being loaded. If that fails, the key is shown live and a
+     * notice gives the reason.
+     */
     public void goTo(Instant moment, Optional<Key> key) {
         if (isLoading) {
             return;
@@ -121,7 +129,7 @@ public final class PastViewModel {
         }
     }
 
-    /** Also gives up a moment that is being read. */
+    /** Returns to live data, and abandons any moment that is being loaded. */
     public void returnToNow() {
         newestRequest++;
         isLoading = false;

@@ -8,11 +8,11 @@ import io.ticketing.app.words.Texts;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** How recording and opening stand, in words. */
+/** Formats the status of making and opening recordings. */
 record RecordingWords(Texts texts) {
     private static final double BYTES_PER_MEBIBYTE = 1024.0 * 1024;
 
-    /** How the recording stands at an instant. */
+    /** Formats the recording's status at the given time. */
     String status(RecordingStatus status, long nowNanos) {
         return switch (status) {
             case RecordingStatus.Off _ -> "";
@@ -41,7 +41,7 @@ record RecordingWords(Texts texts) {
         };
     }
 
-    /** What the disk does not take, or nothing. */
+    /** Describes a write error or missed events, or returns an empty string if there are none. */
     String problem(RecordingStatus status) {
         return switch (status) {
             case RecordingStatus.Running running
@@ -66,7 +66,7 @@ record RecordingWords(Texts texts) {
         return mebibytes < 100 ? Formats.decimal(mebibytes) : Formats.count(Math.round(mebibytes));
     }
 
-    /** How the file stands that is to be opened. */
+    /** Formats the status of opening a file. */
     String opening(OpeningStatus opening) {
         return switch (opening) {
             case OpeningStatus.Nothing _ -> "";
@@ -76,7 +76,7 @@ record RecordingWords(Texts texts) {
         };
     }
 
-    /** What is wrong with a recording that is shown all the same; empty if nothing is. */
+    /** Describes the flaws of a recording that can still be shown, or returns an empty string if it has none. */
     String flaws(List<Flaw> flaws) {
         return flaws.stream().map(Flaw::problem).map(Texts::said).collect(Collectors.joining(" "));
     }

@@ -26,7 +26,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
-/** How was it then? Records what this console sees, and opens what was recorded. */
+/** Records what this console observes, and opens recordings. */
 public final class RecordingsView extends VBox implements View {
     private static final List<Integer> LIMITS = List.of(10, 100, 500, 1_000, 5_000, 20_000, 100_000);
     private static final int USUAL_LIMIT = 1_000;
@@ -45,7 +45,6 @@ public final class RecordingsView extends VBox implements View {
     private final FileRow oldFile = new FileRow(texts, "recordings-old", false);
     private final Label opening = Labels.note("recordings-opening", "plain");
 
-    /** A view of this. */
     public RecordingsView(RecordingsViewModel model) {
         this.model = model;
         getStyleClass().add("form-pane");
@@ -105,7 +104,10 @@ public final class RecordingsView extends VBox implements View {
         model.open(oldFile.path());
     }
 
-    /** What was recorded just now is what is opened most likely. */
+    /**
+     * When a recording ends, puts its file into the field for opening, because the user most likely wants to open it
+     * next.
+     */
     private void changed(RecordingStatus before, RecordingStatus now) {
         if (now instanceof RecordingStatus.Ended ended && before instanceof RecordingStatus.Running) {
             oldFile.set(ended.file());
@@ -118,7 +120,7 @@ public final class RecordingsView extends VBox implements View {
         model.accept(frame);
     }
 
-    /** Lets the time and the size of the recording grow. */
+    /** Updates the controls, including the duration and the size of the running recording. */
     @Override
     public void tick(long nowNanos) {
         model.tick();

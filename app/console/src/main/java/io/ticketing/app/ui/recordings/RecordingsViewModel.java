@@ -14,7 +14,10 @@ import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/** The recording that runs, and the one that is to be opened. On the JavaFX thread. */
+/**
+ * Holds the status of the running recording and of the recording that is being opened. Use this class only on the
+ * JavaFX thread.
+ */
 public final class RecordingsViewModel {
     private static final long BYTES_PER_MEBIBYTE = 1024L * 1024;
 
@@ -29,12 +32,12 @@ public final class RecordingsViewModel {
     private final ReadOnlyBooleanWrapper connected = new ReadOnlyBooleanWrapper();
 
     /**
-     * Nothing is recorded or open yet.
+     * Creates the model.
      *
-     * @param nanoTime the clock by which recordings are played
-     * @param show takes a recording that was opened, and closes it in the end; on the JavaFX thread
+     * @param nanoTime the clock for playing recordings
+     * @param show is called on the JavaFX thread with each opened recording, and must close it when it is done
      * @param worker reads files
-     * @param fx brings the result back to the JavaFX thread
+     * @param fx runs tasks on the JavaFX thread
      */
     public RecordingsViewModel(
             Recorders recorders, LongSupplier nanoTime, Consumer<Replay> show, Executor worker, Executor fx) {
@@ -50,22 +53,22 @@ public final class RecordingsViewModel {
         return status.getReadOnlyProperty();
     }
 
-    /** How the file stands that is to be opened. */
+    /** Returns the status of opening a file. */
     public ReadOnlyObjectProperty<OpeningStatus> openingProperty() {
         return opening.getReadOnlyProperty();
     }
 
-    /** Whether there is anything to record. */
+    /** Returns whether a server is selected, so that there is something to record. */
     ReadOnlyBooleanProperty connectedProperty() {
         return connected.getReadOnlyProperty();
     }
 
-    /** Takes what happened since the last frame. */
+    /** Takes the changes since the last frame. */
     public void accept(Frame frame) {
         connected.set(frame.state().target().isPresent());
     }
 
-    /** Looks how the recording stands. */
+    /** Polls the status of the recording. */
     public void tick() {
         status.set(recorders.status());
     }
@@ -82,7 +85,7 @@ public final class RecordingsViewModel {
         recorders.stop();
     }
 
-    /** Shows this recording; where it cannot be read, what is shown stays and {@link #openingProperty} says why. */
+    /** Opens and shows a recording. If it cannot be read, {@link #openingProperty} gives the reason. */
     public void open(Path file) {
         opening.set(new OpeningStatus.Reading(file));
         worker.execute(() -> {

@@ -29,9 +29,12 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
-/** Says on top of every view that it shows a recording, and which moment of it; and moves to others. */
+/**
+ * The bar above every view of a replay. It shows which recording and which time are displayed, and has the playback
+ * controls.
+ */
 public final class ReplayBar extends VBox {
-    /** A quarter of a second. */
+    /** The banner mentions loading only after this many ticks, which is a quarter of a second. */
     private static final int SHORT_TICKS = 5;
 
     private final Texts texts = Texts.beside(ReplayBar.class);
@@ -42,7 +45,7 @@ public final class ReplayBar extends VBox {
     private final Label partial = Labels.note("replay-partial", "replay-problem");
     private final Insights insights;
     private final Label place = new Label();
-    /** Not seen: it keeps the room that the place needs in the end. */
+    /** An invisible label that reserves the width of the longest position text. */
     private final Label longest = new Label();
 
     private final Button play = button("play", MaterialDesignP.PLAY, this::playOrPause);
@@ -51,7 +54,7 @@ public final class ReplayBar extends VBox {
     private int ticksReading;
     private int ticksPartly;
 
-    /** A bar that moves this; with a way back to now where the window went back from there. */
+    /** Creates the bar. If {@code past} is present, the bar has a button that returns to live data. */
     public ReplayBar(ReplayViewModel model, Optional<PastViewModel> past, Insights insights) {
         this.insights = insights;
         this.isHistory = past.isPresent();
@@ -70,7 +73,6 @@ public final class ReplayBar extends VBox {
         tick();
     }
 
-    /** What the button does. */
     public void playOrPause() {
         model.playOrPause();
     }
@@ -82,7 +84,7 @@ public final class ReplayBar extends VBox {
         return Panes.row(6, previous, play, next, slider, placeWithRoom(), speeds());
     }
 
-    /** For the longest text that it will have: the slider must not move under the mouse. */
+    /** Reserves space for the longest position text, so that the slider does not move under the mouse. */
     private StackPane placeWithRoom() {
         longest.setVisible(false);
         StackPane room = new StackPane(longest, place);
@@ -128,7 +130,7 @@ public final class ReplayBar extends VBox {
         return speeds;
     }
 
-    /** Shows where the player is. */
+    /** Shows the player's current position. */
     public void tick() {
         model.tick();
         ReplayStatus now = model.statusProperty().get();
@@ -154,7 +156,7 @@ public final class ReplayBar extends VBox {
         showPlaying(now.isPlaying());
     }
 
-    /** What is there at once needs no words. */
+    /** Returns the resource key of the banner. Loading that finishes quickly is not mentioned. */
     private String whatIsThere(ReplayStatus now) {
         ticksReading = now.isReading() ? ticksReading + 1 : 0;
         ticksPartly = now.partlySinceNanos().isPresent() ? ticksPartly + 1 : 0;
@@ -172,7 +174,7 @@ public final class ReplayBar extends VBox {
         }
     }
 
-    /** Such as "× 0.5". */
+    /** Formats a speed, such as "× 0.5". */
     private static String speedText(double speed) {
         return "× " + (speed < 1 ? Formats.decimal(speed) : Formats.count(Math.round(speed)));
     }

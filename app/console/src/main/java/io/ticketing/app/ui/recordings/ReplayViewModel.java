@@ -12,9 +12,12 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleDoubleProperty;
 import javafx.beans.property.SimpleObjectProperty;
 
-/** Where a replay is, and where somebody wants it to be. On the JavaFX thread. */
+/**
+ * Holds the position of a replay, and passes the user's playback commands to the player. Use this class only on the
+ * JavaFX thread.
+ */
 public final class ReplayViewModel {
-    /** Times as fast as it was. */
+    /** The playback speeds, as multiples of real time. */
     static final List<Double> SPEEDS = List.of(0.1, 0.2, 0.5, 1.0, 2.0, 5.0, 10.0, 20.0, 50.0, 100.0);
 
     private static final double NANOS_PER_SECOND = 1e9;
@@ -29,9 +32,9 @@ public final class ReplayViewModel {
     private boolean isHeld;
 
     /**
-     * Of what this player plays.
+     * Creates the model for a player.
      *
-     * @param comparison of the same recording with another one
+     * @param comparison the comparison of the same recording with another one
      */
     public ReplayViewModel(Player player, RecordingFacts recorded, ComparisonViewModel comparison) {
         this.comparison = comparison;
@@ -46,22 +49,22 @@ public final class ReplayViewModel {
         speed.addListener((_, _, wanted) -> player.setSpeed(wanted));
     }
 
-    /** What is replayed. */
+    /** Returns the facts about the recording that is replayed. */
     public RecordingFacts recorded() {
         return recorded;
     }
 
-    /** The same recording beside another one. */
+    /** Returns the comparison of this recording with another one. */
     public ComparisonViewModel comparison() {
         return comparison;
     }
 
-    /** What the wall clock showed at the moment that is shown. */
+    /** Returns the wall-clock time of the displayed moment. */
     public Instant shownInstant() {
         return Instant.ofEpochMilli(recorded.wallMillis(status.get().shownNanos()));
     }
 
-    /** How long after the beginning the moment is that is shown. */
+    /** Returns the offset of the displayed moment from the start of the recording. */
     long offsetNanos() {
         return status.get().shownNanos() - recorded.startNanos();
     }
@@ -70,12 +73,14 @@ public final class ReplayViewModel {
         return status.getReadOnlyProperty();
     }
 
-    /** Seconds since the beginning; follows the player, and the player follows whoever else changes it. */
+    /**
+     * Returns the position in seconds from the start. The property follows the player, and setting it moves the player.
+     */
     DoubleProperty secondsProperty() {
         return seconds;
     }
 
-    /** One of {@link #SPEEDS}. */
+    /** Returns the playback speed, which is one of {@link #SPEEDS}. */
     ObjectProperty<Double> speedProperty() {
         return speed;
     }
@@ -84,12 +89,12 @@ public final class ReplayViewModel {
         return recorded.lengthNanos() / NANOS_PER_SECOND;
     }
 
-    /** Somebody has the slider in hand: until it is let go it does not move by itself. */
+    /** Sets whether the user is dragging the slider. The position does not follow the player during a drag. */
     void hold(boolean isInHand) {
         isHeld = isInHand;
     }
 
-    /** Stands at this instant of the recording's clock. */
+    /** Pauses at the given time of the recording's clock. */
     public void moveTo(long nanos) {
         player.pause();
         player.moveTo(nanos);
@@ -111,7 +116,7 @@ public final class ReplayViewModel {
         player.toPreviousEvent();
     }
 
-    /** Looks where the player is. */
+    /** Polls the player's status and position. */
     public void tick() {
         ReplayStatus now = player.status();
         status.set(now);

@@ -1,4 +1,4 @@
-/** Recording what the console sees, and moving through the time of what was recorded. */
+/** Makes, replays and compares recordings, and navigates the server's history. */
 @NullMarked
 package io.ticketing.app.ui.recordings;
 
