@@ -3,91 +3,91 @@
 # your own value; other values are the defaults. A relative path starts at this file's folder.
 # Try it with: ticketing serve --config FILE --check
 
-# A client port; may be repeated. A node of a cluster listens at its address among the peers.
+# Listen for clients of this wire at this address; may be repeated. By default, a cluster node listens at its own address in the list of peers.
 #listen: 0.3=127.0.0.1:5225
 
-# The observer port; unless named, the first client port + 100, on loopback.
+# The read-only port for consoles and other observers. The default is the first client port + 100, on loopback.
 #observer: HOST:PORT
 
-# Serve Prometheus metrics and health here, in plain HTTP; a port alone is on loopback.
+# Serve Prometheus metrics and health checks at this address, over plain HTTP. A port without a host listens on loopback.
 #metrics: off
 
-# Keep the locks in this directory, so that they outlast a restart.
+# Store the locks in this directory, so that they survive a restart.
 #data-dir: DIR
 
-# Give a single server a data directory in the user's state directory, unless one is named; a node always has one.
+# Store a single server's locks in the user's state directory if no data directory is set. A cluster node always stores its locks.
 # Under systemd the locks are then kept in /var/lib/ticketing/single.
 keep-locks: on
 
-# Count fencing tokens 1, 2, 3 instead of from the time of day; they repeat when the server forgets its locks.
+# Number fencing tokens 1, 2, 3 instead of starting from the current time. Tokens then repeat if the server loses its locks.
 #consecutive-tokens: off
 
-# A file that holds the client token, in place of TICKETING_CLIENT_TOKEN.
+# Read the client token from this file instead of from TICKETING_CLIENT_TOKEN.
 #client-token-file: FILE
 
-# A file that holds the observer token, in place of TICKETING_OBSERVER_TOKEN.
+# Read the observer token from this file instead of from TICKETING_OBSERVER_TOKEN.
 #observer-token-file: FILE
 
-# Log at the level debug, whatever level is named.
+# Log at debug level, regardless of the configured log level.
 #debug: off
 
 #limits:
-  # Places in one key's wait queue.
+  # The maximum number of waiters for one key.
   #waiters-per-key: 16384
 
-  # Places in all wait queues.
+  # The maximum number of waiters for all keys together.
   #waiters: 262144
 
-  # Registered keys.
+  # The maximum number of keys in the lock table.
   #keys: 1000000
 
-  # Client connections; one more is closed.
+  # The maximum number of client connections. Further connections are closed.
   #connections: 10000
 
-  # Requests of one connection that wait for their reply.
+  # The maximum number of unanswered requests on one connection.
   #pipelined-per-connection: 32768
 
 #history:
-  # Keep the history for consoles in this directory too, where it outlasts a restart; one for each node.
+  # Also write the history that consoles go back to into this directory, so that it survives a restart. Each node needs its own directory.
   #dir: DIR
 
-  # The most MiB of history in that directory.
+  # The maximum size of the history directory, in MiB.
   #size: 1024
 
-  # The most MiB of history in memory; 0 keeps no history.
+  # The maximum size of the history in memory, in MiB. 0 turns the history off.
   #memory: 64
 
-  # History older than this is deleted.
+  # Delete history that is older than this.
   #age: 24h
 
-  # The most events a second that go into the history; the others are counted as missed.
+  # The maximum number of events per second that the history stores. Further events are counted as missed.
   #rate: 12000
 
 #tls:
-  # A certificate chain in PEM form: a server then speaks TLS, and nodes show it to each other.
+  # A certificate chain in PEM format. It turns on TLS for the client and observer ports, and identifies the node if the raft port uses TLS.
   #certificate: FILE
 
-  # The certificate's private key in PEM form, unless it is in the certificate's file.
+  # The certificate's private key in PEM format. Not needed if the certificate file contains the key.
   #key: FILE
 
 #cluster:
-  # This node's client address, as it stands among the peers.
+  # This node's client address, exactly as it appears in the list of peers.
   #self: HOST:PORT
 
-  # The client addresses of all 3 or 5 nodes in slot order; again for each wire, which is 0.3 unless named.
+  # The client addresses of all 3 or 5 nodes, in the same order on every node; a node's index is its slot. Repeat it for each wire (default: 0.3).
   #peers: WIRE=HOST:PORT,...
 
-  # Where the nodes' logs listen, in slot order; unless named, at the first wire's client ports + 200.
+  # The raft addresses that the nodes use to reach each other, in the order of the peers. The default is the first wire's client ports + 200.
   #raft: HOST:PORT,...
 
-  # Where this node's raft port listens, if not at the address that the other nodes use, as behind NAT.
+  # The address that this node's raft port binds to, if it differs from the address that the other nodes use, for example behind NAT.
   #raft-listen: HOST:PORT
 
-  # Nodes' logs speak TLS, and trust certificates of the authorities in this PEM file alone.
+  # Use mutual TLS on the raft port, and trust only the certificate authorities in this PEM file.
   #raft-tls-ca: FILE
 
-  # Only bounds the election time-out, to at least twice this; heartbeats come at half of that time-out.
+  # Only sets a lower limit for the election timeout, of twice this value. Heartbeats are sent at half of the minimum election timeout.
   #heartbeat-ms: 100
 
-  # After how many ms without a leader a node stands for election; unless named, at least three heartbeats.
+  # How many milliseconds a follower waits without hearing from a leader before it starts an election. The default is at least three times the heartbeat setting.
   #election-timeout-ms: 300..600

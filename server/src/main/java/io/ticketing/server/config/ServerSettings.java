@@ -15,15 +15,18 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /**
- * The table of a server's settings: flag, variable, key in the file, type with its check, default, help. The options of {@code serve},
- * the names in the file, the reference in {@code docs/configuration.md} and the sample file follow from it. A new row is checked at
- * the start, and its value is {@code config.settings().get(ROW)}. Tokens themselves are no rows, so that nothing can print them.
+ * The table of server settings. Each row has a flag, an environment variable, a key in the configuration file, a type,
+ * a default and a help text. The options of {@code serve}, the file's keys, the reference in
+ * {@code docs/configuration.md} and the sample file are all derived from this table.
+ *
+ * <p>A new row is validated automatically at startup; read its value with {@code config.settings().get(ROW)}. The
+ * secret tokens are not rows, so that nothing can print them.
  */
 public final class ServerSettings {
-    /** The option that the limits share. */
+    /** The command-line option that all limits share, as in {@code --limit keys}. */
     public static final String LIMIT_OPTION = "--limit";
 
-    /** How people name another address for the raft port, for the end of a sentence. */
+    /** The end of an error message that tells the user how to choose another raft address. */
     public static final String RAFT_OPTIONS = "--raft, or with --raft-listen if the node is behind NAT";
 
     private static final List<Setting<?>> ROWS = new ArrayList<>();
@@ -34,16 +37,23 @@ public final class ServerSettings {
             "listen",
             SettingType.LISTENERS,
             "0.3=127.0.0.1:5225",
-            "A client port; may be repeated. A node of a cluster listens at its address among the peers");
+            "Listen for clients of this wire at this address; may be repeated. By default, a cluster node listens at"
+                    + " its own address in the list of peers");
     public static final Setting<String> BIND = row(
             "",
             "socket_bind",
             "",
             SettingType.text("HOST", host -> host),
             "",
-            "The host of one 0.3 listener, in place of the listeners of the file; the raft port listens there too");
-    public static final Setting<Integer> PORT =
-            row("", "server_port", "", SettingType.text("PORT", AddressText::port), "", "The port of that listener");
+            "The host of a single wire 0.3 listener that replaces the listeners in the configuration file. The raft"
+                    + " port usually listens on this host too");
+    public static final Setting<Integer> PORT = row(
+            "",
+            "server_port",
+            "",
+            SettingType.text("PORT", AddressText::port),
+            "",
+            "The port of a single wire 0.3 listener that replaces the listeners in the configuration file");
     public static final Setting<Optional<HostPort>> OBSERVER = row(
             "--observer",
             "",
@@ -51,35 +61,39 @@ public final class ServerSettings {
             SettingType.portOrOff(
                     OptionalInt.of(HostPort.DEFAULT.observerByConvention().port())),
             "",
-            "The observer port; unless named, the first client port + 100, on loopback");
+            "The read-only port for consoles and other observers. The default is the first client port + 100, on"
+                    + " loopback");
     public static final Setting<Optional<HostPort>> METRICS = row(
             "--metrics",
             "TICKETING_METRICS",
             "metrics",
             SettingType.portOrOff(OptionalInt.empty()),
             "off",
-            "Serve Prometheus metrics and health here, in plain HTTP; a port alone is on loopback");
+            "Serve Prometheus metrics and health checks at this address, over plain HTTP. A port without a host"
+                    + " listens on loopback");
     public static final Setting<Path> DATA_DIRECTORY = row(
             "--data-dir",
             "TICKETING_DATA_DIR",
             "data-dir",
             SettingType.DIRECTORY,
             "",
-            "Keep the locks in this directory, so that they outlast a restart");
+            "Store the locks in this directory, so that they survive a restart");
     public static final Setting<Boolean> KEEP_LOCKS = row(
             "--keep-locks",
             "TICKETING_KEEP_LOCKS",
             "keep-locks",
             SettingType.SWITCH,
             "off",
-            "Give a single server a data directory in the user's state directory, unless one is named; a node always has one");
+            "Store a single server's locks in the user's state directory if no data directory is set. A cluster node"
+                    + " always stores its locks");
     public static final Setting<Boolean> CONSECUTIVE_TOKENS = row(
             "--consecutive-tokens",
             "TICKETING_CONSECUTIVE_TOKENS",
             "consecutive-tokens",
             SettingType.SWITCH,
             "off",
-            "Count fencing tokens 1, 2, 3 instead of from the time of day; they repeat when the server forgets its locks");
+            "Number fencing tokens 1, 2, 3 instead of starting from the current time. Tokens then repeat if the"
+                    + " server loses its locks");
     public static final Setting<String> CLIENT_TOKEN_FILE = tokenFile(SecretName.CLIENT_TOKEN);
     public static final Setting<String> OBSERVER_TOKEN_FILE = tokenFile(SecretName.OBSERVER_TOKEN);
     public static final Setting<String> LOG_FORMAT = row(
@@ -88,28 +102,36 @@ public final class ServerSettings {
             "",
             SettingType.oneOf("A log format", List.of("text", "json")),
             "text",
-            "How lines of the log look, on standard error");
+            "The format of the log, which is written to standard error");
     public static final Setting<String> LOG_LEVEL = row(
             "--log-level",
             "TICKETING_LOG_LEVEL",
             "",
             SettingType.oneOf("A log level", List.of("error", "warn", "info", "debug")),
             "info",
-            "How much goes into the log");
+            "The lowest level of messages that are logged");
     public static final Setting<Boolean> DEBUG = row(
-            "", "debug_mode", "debug", SettingType.SWITCH, "off", "Log at the level debug, whatever level is named");
+            "",
+            "debug_mode",
+            "debug",
+            SettingType.SWITCH,
+            "off",
+            "Log at debug level, regardless of the configured log level");
 
     public static final Setting<Integer> WAITERS_PER_KEY =
-            limit("waiters-per-key", LockLimits.DEFAULT.waitersPerKey(), "Places in one key's wait queue");
+            limit("waiters-per-key", LockLimits.DEFAULT.waitersPerKey(), "The maximum number of waiters for one key");
     public static final Setting<Integer> WAITERS =
-            limit("waiters", LockLimits.DEFAULT.waiters(), "Places in all wait queues");
-    public static final Setting<Integer> KEYS = limit("keys", LockLimits.DEFAULT.keys(), "Registered keys");
-    public static final Setting<Integer> CONNECTIONS =
-            limit("connections", LockLimits.DEFAULT.connections(), "Client connections; one more is closed");
+            limit("waiters", LockLimits.DEFAULT.waiters(), "The maximum number of waiters for all keys together");
+    public static final Setting<Integer> KEYS =
+            limit("keys", LockLimits.DEFAULT.keys(), "The maximum number of keys in the lock table");
+    public static final Setting<Integer> CONNECTIONS = limit(
+            "connections",
+            LockLimits.DEFAULT.connections(),
+            "The maximum number of client connections. Further connections are closed");
     public static final Setting<Integer> PIPELINED_PER_CONNECTION = limit(
             "pipelined-per-connection",
             LockLimits.DEFAULT.pipelinedPerConnection(),
-            "Requests of one connection that wait for their reply");
+            "The maximum number of unanswered requests on one connection");
 
     public static final Setting<Path> HISTORY = row(
             "--history",
@@ -117,35 +139,36 @@ public final class ServerSettings {
             "history.dir",
             SettingType.DIRECTORY,
             "",
-            "Keep the history for consoles in this directory too, where it outlasts a restart; one for each node");
+            "Also write the history that consoles go back to into this directory, so that it survives a restart. Each"
+                    + " node needs its own directory");
     public static final Setting<Integer> HISTORY_SIZE = row(
             "--history-size",
             "",
             "history.size",
             SettingType.number("MIB", "The size of the history in MiB", 1, 1024),
             "1024",
-            "The most MiB of history in that directory");
+            "The maximum size of the history directory, in MiB");
     public static final Setting<Integer> HISTORY_MEMORY = row(
             "--history-memory",
             "",
             "history.memory",
             SettingType.number("MIB", "The memory of the history in MiB", 0, 64),
             "64",
-            "The most MiB of history in memory; 0 keeps no history");
+            "The maximum size of the history in memory, in MiB. 0 turns the history off");
     public static final Setting<Duration> HISTORY_AGE = row(
             "--history-age",
             "",
             "history.age",
             SettingType.age("The age of the history"),
             "24h",
-            "History older than this is deleted");
+            "Delete history that is older than this");
     public static final Setting<Integer> HISTORY_RATE = row(
             "--history-rate",
             "",
             "history.rate",
             SettingType.count("The rate of the history", 12000),
             "12000",
-            "The most events a second that go into the history; the others are counted as missed");
+            "The maximum number of events per second that the history stores. Further events are counted as missed");
 
     public static final Setting<Path> TLS_CERTIFICATE = row(
             "--tls-certificate",
@@ -153,14 +176,15 @@ public final class ServerSettings {
             "tls.certificate",
             SettingType.PEM_FILE,
             "",
-            "A certificate chain in PEM form: a server then speaks TLS, and nodes show it to each other");
+            "A certificate chain in PEM format. It turns on TLS for the client and observer ports, and identifies the"
+                    + " node if the raft port uses TLS");
     public static final Setting<Path> TLS_KEY = row(
             "--tls-key",
             "TICKETING_TLS_KEY",
             "tls.key",
             SettingType.PEM_FILE,
             "",
-            "The certificate's private key in PEM form, unless it is in the certificate's file");
+            "The certificate's private key in PEM format. Not needed if the certificate file contains the key");
 
     public static final Setting<HostPort> SELF = row(
             "--self",
@@ -168,83 +192,92 @@ public final class ServerSettings {
             "cluster.self",
             SettingType.text("HOST:PORT", text -> AddressText.read(text, HostPort.DEFAULT)),
             "",
-            "This node's client address, as it stands among the peers");
+            "This node's client address, exactly as it appears in the list of peers");
     public static final Setting<PeerList> PEERS = row(
             "--peers",
             "cluster_peers",
             "cluster.peers",
             SettingType.PEER_LISTS,
             "",
-            "The client addresses of all 3 or 5 nodes in slot order; again for each wire, which is 0.3 unless named");
+            "The client addresses of all 3 or 5 nodes, in the same order on every node; a node's index is its slot."
+                    + " Repeat it for each wire (default: 0.3)");
     public static final Setting<IdentityFingerprint> IDENTITY = row(
             "",
             IdentityFingerprint.VARIABLE,
             "",
             SettingType.text("HEX", text -> IdentityFingerprint.ofVariable(text).orElseThrow()),
             "",
-            "64 hex digits in lower case that tell the clients and nodes of a 0.4 cluster that they belong together");
+            "The cluster's identity fingerprint: 64 lowercase hex digits, the same for all nodes and clients."
+                    + " Required for wire 0.4");
     public static final Setting<String> RAFT = row(
             "--raft",
             "",
             "cluster.raft",
             SettingType.LOG_ADDRESSES,
             "",
-            "Where the nodes' logs listen, in slot order; unless named, at the first wire's client ports + 200");
+            "The raft addresses that the nodes use to reach each other, in the order of the peers. The default is the"
+                    + " first wire's client ports + 200");
     public static final Setting<String> RAFT_LISTEN = row(
             "--raft-listen",
             "TICKETING_RAFT_LISTEN",
             "cluster.raft-listen",
             SettingType.text("HOST[:PORT]", text -> text),
             "",
-            "Where this node's raft port listens, if not at the address that the other nodes use, as behind NAT");
+            "The address that this node's raft port binds to, if it differs from the address that the other nodes"
+                    + " use, for example behind NAT");
     public static final Setting<String> RAFT_VIA = row(
             "",
             "TICKETING_RAFT_VIA",
             "",
             SettingType.LOG_ADDRESSES,
             "",
-            "Where this node reaches the others' logs, in slot order, if not where they listen");
+            "The addresses that this node dials instead of the raft addresses, in the order of the peers, for example"
+                    + " to go through a proxy");
     public static final Setting<Path> RAFT_TLS_CA = row(
             "--raft-tls-ca",
             "TICKETING_RAFT_TLS_CA",
             "cluster.raft-tls-ca",
             SettingType.PEM_FILE,
             "",
-            "Nodes' logs speak TLS, and trust certificates of the authorities in this PEM file alone");
+            "Use mutual TLS on the raft port, and trust only the certificate authorities in this PEM file");
     public static final Setting<Integer> HEARTBEAT = row(
             "--heartbeat-ms",
             "cluster_heartbeat_ms",
             "cluster.heartbeat-ms",
             SettingType.text("MILLIS", TimingReader::heartbeat),
             "100",
-            "Only bounds the election time-out, to at least twice this; heartbeats come at half of that time-out");
+            "Only sets a lower limit for the election timeout, of twice this value. Heartbeats are sent at half of"
+                    + " the minimum election timeout");
     public static final Setting<TimingReader.Range> ELECTION_TIMEOUT = row(
             "--election-timeout-ms",
             "cluster_election_timeout_ms",
             "cluster.election-timeout-ms",
             SettingType.text("MIN[..MAX]", TimingReader::electionTimeout),
             "300..600",
-            "After how many ms without a leader a node stands for election; unless named, at least three heartbeats");
+            "How many milliseconds a follower waits without hearing from a leader before it starts an election. The"
+                    + " default is at least three times the heartbeat setting");
     public static final Setting<Boolean> JOIN = row(
             "--join",
             "",
             "",
             SettingType.SWITCH,
             "off",
-            "At its first start, wait to be taken in with \"members add\" by a cluster that runs without this node");
+            "On the first start, wait until \"members add\" adds this node to a running cluster");
 
-    /** The keys under which earlier releases read a setting from the file. They keep working. */
+    /** Keys that earlier releases used in the configuration file. They are still accepted. */
     private static final Map<String, Setting<?>> OLDER_KEYS =
             Map.of("cluster.data-dir", DATA_DIRECTORY, "cluster.consecutive-tokens", CONSECUTIVE_TOKENS);
 
     private ServerSettings() {}
 
-    /** In the order of the manual. */
+    /** Returns all settings in the order in which the manual lists them. */
     public static List<Setting<?>> all() {
         return List.copyOf(ROWS);
     }
 
-    /** The settings that the file may have, by every key that they are known under, in the order of the manual. */
+    /**
+     * Maps every key that the configuration file accepts, including older keys, to its setting, in the manual's order.
+     */
     static Map<String, Setting<?>> byKey() {
         Map<String, Setting<?>> byKey = new LinkedHashMap<>();
         ROWS.stream().filter(row -> !row.key().isEmpty()).forEach(row -> byKey.put(row.key(), row));
@@ -260,7 +293,7 @@ public final class ServerSettings {
     }
 
     private static Setting<String> tokenFile(SecretName name) {
-        String help = "A file that holds the " + name.title() + ", in place of " + name.variable();
+        String help = "Read the " + name.title() + " from this file instead of from " + name.variable();
         return row(name.fileOption(), name.fileVariable(), name.fileSetting(), SettingType.TOKEN_FILE, "", help);
     }
 
