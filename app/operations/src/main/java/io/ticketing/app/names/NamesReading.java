@@ -108,7 +108,11 @@ final class NamesReading {
         return new InvalidValue(AppProblem.of("names.line", line, problem));
     }
 
-    /** @throws InvalidValue if the file has entries and none of them could be read */
+    /**
+     * Returns the rows and warnings.
+     *
+     * @throws InvalidValue if the file has entries but none of them is valid
+     */
     NamesFile.Content content() {
         List<Problem> warnings = new ArrayList<>();
         firstWarnings.forEach(warning -> warnings.add(AppProblem.of("names.line", warning.line(), warning.problem())));

@@ -191,7 +191,7 @@ public final class SettingsFile {
                         () -> new Loaded.Unreadable(Settings.FIRST, AppProblem.of("settings.aside.new", why, aside)));
     }
 
-    /** Writes the file, whatever stands in it; empty, or why it was not written. The old one is still whole then. */
+    /** Overwrites the file with these settings. Returns the problem if that fails; the old file is then intact. */
     public Optional<Problem> save(Settings settings) {
         return write(() -> settings);
     }

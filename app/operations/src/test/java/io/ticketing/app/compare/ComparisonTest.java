@@ -27,7 +27,10 @@ class ComparisonTest {
     @TempDir
     private Path folder = Path.of("");
 
-    /** Recordings begin at any instant of their own clocks. */
+    /**
+     * Writes a recording whose clock starts at {@code start}. Real recordings begin at arbitrary readings of their
+     * clocks.
+     */
     private Path record(String name, long start, EventScript happened, ObservedKey... keysAfterASecond)
             throws IOException {
         Path file = folder.resolve(name);
@@ -75,7 +78,7 @@ class ComparisonTest {
         }
     }
 
-    /** A server tells whoever begins to look what it still knows of before. */
+    /** A server sends a new observer the earlier events that it still has. */
     @Test
     void whatHappenedOrWasMissedBeforeTheBeginningDoesNotCount() throws IOException {
         Path file = folder.resolve("late");

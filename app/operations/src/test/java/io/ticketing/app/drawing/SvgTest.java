@@ -28,7 +28,7 @@ class SvgTest {
         Locale.setDefault(USUAL);
     }
 
-    /** Read by the JDK's own parser, which takes nothing that is not well-formed. */
+    /** Parses the SVG with the JDK's XML parser, which rejects anything that is not well-formed. */
     private Element svg() throws Exception {
         Map<Ink, String> colours = new EnumMap<>(Ink.class);
         for (Ink ink : Ink.values()) {
@@ -42,7 +42,7 @@ class SvgTest {
         return document.getDocumentElement();
     }
 
-    /** Without the ground. */
+    /** Returns the SVG's elements without the background rectangle. */
     private List<Element> elements() throws Exception {
         NodeList nodes = svg().getElementsByTagName("*");
         List<Element> elements = new ArrayList<>();

@@ -18,7 +18,10 @@ import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Exports and commands have differed in these fields since the first release, and scripts read both. */
+/**
+ * Tests the fields that commands print but exports omit. The two have differed since the first release, and scripts
+ * rely on both.
+ */
 class BlankFieldsTest {
     private static final Instants NOW = new Instants(0, 0);
     private static final Key KEY = Key.of("a");

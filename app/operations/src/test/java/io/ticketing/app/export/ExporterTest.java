@@ -96,7 +96,7 @@ class ExporterTest {
         return new Sheet<String>(List.of(new Sheet.Field<>("key", Cell.Text::new)), rows);
     }
 
-    /** Has enough once so many rows are written. */
+    /** Cancels the export once a given number of rows has been written. */
     private static final class Reader implements Progress {
         private final List<Long> told = new ArrayList<>();
         private final long enough;

@@ -30,7 +30,7 @@ class SheetsTest {
         return text.toString();
     }
 
-    /** The first cell of the only row. */
+    /** Writes a table with one row as CSV, and returns the text of its first cell. */
     private static String field(Cell cell) throws IOException {
         String line = csv("UTC", cell).split("\r\n", -1)[1];
         return line.substring(0, line.length() - ",2".length());

@@ -6,11 +6,11 @@ import java.io.UncheckedIOException;
 import java.time.ZoneId;
 import java.util.List;
 
-/** Tables as they would stand in a file. */
+/** Formats tables as they would be written to a file. */
 public final class Written {
     private Written() {}
 
-    /** The lines of the CSV, with times as in Berlin. */
+    /** Returns the lines of the CSV, with times in the Berlin time zone. */
     public static List<String> csv(Sheet<?> sheet) {
         try {
             StringWriter text = new StringWriter();

@@ -2,7 +2,7 @@ package io.ticketing.app.insight;
 
 import io.ticketing.observer.ObservedEvent;
 
-/** What a server tells whose wall clock was set. */
+/** Produces the events of a server whose wall clock has jumped. */
 final class ClockJump {
     private static final long HOUR_MILLIS = 3_600_000;
 

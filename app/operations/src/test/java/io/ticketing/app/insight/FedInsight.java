@@ -13,7 +13,7 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.List;
 
-/** An insight whose keys and events a test gives directly, beside the state of a server that is live unless the test says otherwise. */
+/** An insight that a test feeds directly with keys and events. Its server is live unless the test changes that. */
 final class FedInsight {
     private static final Target SINGLE = Target.at(HostPort.DEFAULT);
 
@@ -47,7 +47,7 @@ final class FedInsight {
         accept(Changes.NONE, atNanos);
     }
 
-    /** The server is a cluster from now on, which this node has led since this instant. */
+    /** Switches to a cluster that this node has led since the given time. */
     void leads(int slot, long term, long atNanos) {
         Target cluster = ClusterObservations.cluster();
         nowNanos = atNanos;

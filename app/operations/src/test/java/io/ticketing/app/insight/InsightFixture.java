@@ -7,7 +7,7 @@ import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedKey;
 import java.util.List;
 
-/** What the whole core says of a few events and keys, for tests of the views. */
+/** Builds insight snapshots from a few events and keys, for tests of the views. */
 public final class InsightFixture {
     private final FedInsight insight;
 
@@ -19,30 +19,30 @@ public final class InsightFixture {
         insight = new FedInsight(limits);
     }
 
-    /** One that is soon full. */
+    /** Returns a fixture with small limits that a test can easily exceed. */
     public static InsightFixture ofLittleRoom() {
         return new InsightFixture(new Limits(100, 30, 2_000, 2_000, 2_000, 100));
     }
 
-    /** The keys as a snapshot of the server would show them. */
+    /** Applies these keys as a snapshot from the server. */
     public InsightFixture keys(long nowNanos, ObservedKey... keys) {
         insight.accept(TestChanges.snapshot(keys), nowNanos);
         return this;
     }
 
-    /** What happened since. */
+    /** Applies the script's new events. */
     public InsightFixture see(EventScript script) {
         insight.accept(TestChanges.events(script.take()), script.now);
         return this;
     }
 
-    /** What happened by this instant. */
+    /** Applies these events at the given time. */
     public InsightFixture see(List<ObservedEvent> happened, long nowNanos) {
         insight.accept(TestChanges.events(happened), nowNanos);
         return this;
     }
 
-    /** With so many events missed before. */
+    /** Applies the script's new events, preceded by this many missed events. */
     public InsightFixture see(long missed, EventScript script) {
         insight.accept(TestChanges.events(missed, script.take()), script.now);
         return this;
@@ -52,7 +52,7 @@ public final class InsightFixture {
         return insight.snapshot(query, nowNanos);
     }
 
-    /** After the state of these locks and their events, which arrive only now. */
+    /** Applies the state of these locks and then their events, and returns the snapshot. */
     public InsightSnapshot of(ScriptedLocks locks, InsightQuery query) {
         return keys(locks.script.now, locks.keys()).see(locks.script).at(query, locks.script.now);
     }

@@ -7,7 +7,7 @@ import io.ticketing.protocol.Key;
 import java.util.Arrays;
 import java.util.List;
 
-/** Changes as the store tells of them. */
+/** Creates {@link Changes} as the store reports them. */
 final class TestChanges {
     private TestChanges() {}
 

@@ -12,15 +12,15 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
-/** A key ring in memory, which can fail. */
+/** An in-memory keyring that can be made to fail. */
 public final class FakeKeyRing implements KeyRing {
-    /** What it has, by the title that people would see. */
+    /** The stored secrets, by the label that users would see. */
     public final Map<String, String> kept = new ConcurrentHashMap<>();
 
-    /** Why it does nothing; empty while all is well. */
+    /** The problem with which every call fails, or empty if calls succeed. */
     public volatile Optional<Problem> problem = Optional.empty();
 
-    /** A store of this key ring and a file there, which costs nothing to open. */
+    /** Returns a store with this keyring and a token file that uses cheap key derivation parameters. */
     public TokenStore tokenStore(Path file) {
         return new TokenStore(this, file(file));
     }
@@ -51,7 +51,7 @@ public final class FakeKeyRing implements KeyRing {
         return kept;
     }
 
-    /** The code of the problem that this call fails with. */
+    /** Returns the code of the problem that this call throws. */
     static String codeOf(ThrowingCallable call) {
         return Problem.from(catchThrowable(call)).code();
     }

@@ -148,7 +148,7 @@ class SealedFileTest {
         assertThat(passphrase).containsOnly('\0');
     }
 
-    /** Twice the same would give away that nothing changed, and with AES-GCM much more. */
+    /** Identical files would reveal that nothing changed, and a reused nonce would break AES-GCM. */
     @Test
     void noTwoFilesAreSealedAlike() throws IOException {
         SealedFile file = opened("right");
@@ -159,7 +159,7 @@ class SealedFileTest {
         assertThat(Files.readAllBytes(path)).isNotEqualTo(before);
     }
 
-    /** Source: what {@link Sealing} says of RFC 9106; the others here open at no cost. */
+    /** Uses the real RFC 9106 parameters of {@link Sealing}. The other tests use cheap ones. */
     @Test
     void aRealFileCostsWhoeverGuessesTimeAndMemory() throws IOException {
         path = folder.resolve("real.sealed");

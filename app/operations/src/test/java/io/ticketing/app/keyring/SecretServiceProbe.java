@@ -5,13 +5,13 @@ import io.ticketing.secret.SecretText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
-/** Does with the key ring of its bus what it is told, and prints a line for each step. */
+/** A test program that runs commands against the keyring on its D-Bus session, and prints one line for each. */
 final class SecretServiceProbe {
     private static final SecretId ENTRY = new SecretId(SecretName.CLIENT_TOKEN, "db7:5225");
 
     private SecretServiceProbe() {}
 
-    /** Does each step: read, forget, lock, or anything else, which is kept. */
+    /** Runs each argument as a command: read, forget or lock. Any other argument is stored as the secret. */
     public static void main(String[] steps) throws IOException, InterruptedException {
         KeyRing ring = new SecretService();
         for (String step : steps) {

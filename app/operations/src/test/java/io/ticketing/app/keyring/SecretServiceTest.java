@@ -16,7 +16,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A key ring of GNOME on a bus of its own, which knows nothing of the user who runs the tests. */
+/**
+ * Tests against a GNOME keyring on a private D-Bus session, isolated from the keyring of the user who runs the tests.
+ */
 class SecretServiceTest {
     private static final List<String> NEEDED = List.of("dbus-run-session", "gnome-keyring-daemon");
     private static final String LIBRARY = "libsecret-1.so.0";
@@ -43,7 +45,7 @@ class SecretServiceTest {
         }
     }
 
-    /** Has {@link SecretServiceProbe} do these steps with an open key ring. */
+    /** Runs {@link SecretServiceProbe} with these commands against an unlocked keyring. */
     private List<String> probe(String... steps) throws IOException, InterruptedException {
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         Path out = home.resolve("out");

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class TimeLimitedKeyRingTest {
     private static final SecretId ENTRY = new SecretId(SecretName.CLIENT_TOKEN, "db7:5225");
 
-    /** Answers when it is let go, like one that waits for a password. */
+    /** A keyring that blocks until the test releases it, like one that waits for a password. */
     private static final class Stuck implements KeyRing {
         private final CountDownLatch go = new CountDownLatch(1);
 

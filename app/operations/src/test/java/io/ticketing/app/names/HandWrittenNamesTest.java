@@ -18,7 +18,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tables as people write them are read, or get a warning that names the line. In the cases, ~ stands for a line break. */
+/**
+ * Tests that hand-written tables are either read or cause a warning with the line number. In the test cases, ~ is a
+ * line break.
+ */
 class HandWrittenNamesTest {
     @TempDir
     private Path folder;

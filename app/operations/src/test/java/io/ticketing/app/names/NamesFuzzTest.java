@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A table of names is refused with a problem, or has the same rows after saving. */
+/** Checks that any names file is either refused with a problem or has the same rows after being saved. */
 class NamesFuzzTest extends FuzzTarget {
     @Override
     protected List<byte[]> examples() {

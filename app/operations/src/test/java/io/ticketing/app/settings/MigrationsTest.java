@@ -17,7 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files as older versions really wrote them. */
+/** Tests the migrations with files that older versions actually wrote. */
 class MigrationsTest {
     private static final String VERSION_1 =
             """

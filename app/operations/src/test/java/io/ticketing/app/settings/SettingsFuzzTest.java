@@ -9,7 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Settings, shared profiles and links are refused with a problem, or can be used and are the same after saving. */
+/**
+ * Checks that any settings file, exported profile or link is either refused with a problem, or is usable and unchanged
+ * after being saved.
+ */
 class SettingsFuzzTest extends FuzzTarget {
     @Override
     protected List<byte[]> examples() {

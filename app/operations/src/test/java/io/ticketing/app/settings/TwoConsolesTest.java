@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Consoles of one user that were started with the same settings. */
+/** Tests two consoles of one user that were started with the same settings file. */
 class TwoConsolesTest {
     private static final ProfileMarks PRODUCTION = new ProfileMarks(ProfileMarks.Colour.NONE, true, true);
     private static final Profile OLD = server(1);

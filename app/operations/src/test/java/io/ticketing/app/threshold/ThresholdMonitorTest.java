@@ -240,7 +240,7 @@ class ThresholdMonitorTest {
                 .containsExactlyInAnyOrder("waiters>0", "wait>5s");
     }
 
-    // ---- while nothing is seen
+    // ---- while the server is not observed
 
     @Test
     void whileKeysDoNotComeNothingThatFollowsFromThemStartsOrEnds() {
@@ -329,7 +329,7 @@ class ThresholdMonitorTest {
         assertThat(server.looks(611)).extracting(Alarm::stands).containsExactly(false);
     }
 
-    // ---- what is watched
+    // ---- changing the server or the thresholds
 
     @Test
     void anotherServerBeginsWithoutAlarms() {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.fail;
 import java.util.Arrays;
 import java.util.List;
 
-/** Thresholds as people write them. */
+/** Parses thresholds from text, for tests. */
 public final class Thresholds {
     private Thresholds() {}
 

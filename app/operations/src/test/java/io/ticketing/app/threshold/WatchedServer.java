@@ -19,7 +19,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** A server or a cluster of three as a store sees it, on virtual time, with a monitor beside it. */
+/**
+ * Simulates a single server or a three-node cluster on virtual time, and feeds its store steps to a threshold monitor.
+ */
 public final class WatchedServer {
     public static final HostPort CLIENT = new HostPort("10.0.3.1", 5225);
     private static final Target SINGLE = Target.at(CLIENT);
@@ -47,25 +49,25 @@ public final class WatchedServer {
         monitor.accept(steps.state(), steps.changes(), now);
     }
 
-    /** A single server that shows these keys. */
+    /** Selects a single server that has these keys. */
     public WatchedServer single(ObservedKey... keys) {
         reduce(new Action.TargetChosen(SINGLE, false));
         return back(keys);
     }
 
-    /** Is chosen, and does not answer. */
+    /** Selects a server that does not respond. */
     public WatchedServer unreachable() {
         reduce(new Action.TargetChosen(SINGLE, false));
         return lose();
     }
 
-    /** Is chosen, and nothing has come of it yet. */
+    /** Selects a server without any result from connecting yet. */
     public WatchedServer chosen() {
         reduce(new Action.TargetChosen(SINGLE, false));
         return this;
     }
 
-    /** Answers an attempt, and has not told its keys yet. */
+    /** Lets the server accept a connection without sending its keys yet. */
     public WatchedServer welcomes() {
         say(new ObserverSignal.Connecting(SINGLE.observer(), 1));
         say(new ObserverSignal.Connected(
@@ -73,7 +75,7 @@ public final class WatchedServer {
         return this;
     }
 
-    /** Its connection is made again. */
+    /** Lets the server reconnect and send these keys. */
     public WatchedServer back(ObservedKey... keys) {
         say(new ObserverSignal.Connected(
                 SINGLE.observer(), Welcome.newBuilder().setServerId("s").build()));
@@ -103,13 +105,13 @@ public final class WatchedServer {
         say(new ObserverSignal.Delta(List.of(), List.of(Key.of(key)), 0, 1, now));
     }
 
-    /** What happens next, at the present instant. */
+    /** Returns the script for further events, set to the current time. */
     public EventScript script() {
         script.now = now;
         return script;
     }
 
-    /** Lets what happened be seen, after this many that were missed. */
+    /** Delivers the script's new events, preceded by this many missed events. */
     public void seen(long missed) {
         say(new ObserverSignal.Events(script.take(), missed));
     }
@@ -118,7 +120,7 @@ public final class WatchedServer {
         reduce(new Action.Observed(SINGLE, signal));
     }
 
-    /** A cluster whose first node leads. */
+    /** Selects a cluster whose first node is the leader. */
     public WatchedServer cluster() {
         reduce(new Action.TargetChosen(ClusterObservations.cluster(), false));
         for (int slot = 0; slot < 3; slot++) {
@@ -151,13 +153,13 @@ public final class WatchedServer {
         reduce(new Action.Observed(ClusterObservations.cluster(), ClusterObservations.observer(slot), signal));
     }
 
-    /** Time passes without an evaluation. */
+    /** Advances the time without evaluating the thresholds. */
     public WatchedServer pass(double seconds) {
         now += Math.round(seconds * SECOND);
         return this;
     }
 
-    /** Time passes with four looks a second; what they said. */
+    /** Advances the time with four evaluations per second, and returns the alarms that started or ended. */
     public List<Alarm> looks(double seconds) {
         long end = now + Math.round(seconds * SECOND);
         List<Alarm> news = new ArrayList<>(evaluate());
@@ -172,7 +174,7 @@ public final class WatchedServer {
         return monitor.evaluate(moment());
     }
 
-    /** A key with as many waiters since now. */
+    /** Returns a key with this many waiters, which started to wait now. */
     public ObservedKey waitedFor(String key, int waiters) {
         return Observed.held(
                 key,

@@ -81,7 +81,7 @@ class KeyPatternsTest {
         return patterns.of(Key.of(key)).text();
     }
 
-    /** Returns different words that no spelling marks as ids. */
+    /** Returns distinct words that do not look like ids. */
     private static Stream<String> words(int count) {
         return IntStream.range(0, count)
                 .mapToObj(number -> "w"
