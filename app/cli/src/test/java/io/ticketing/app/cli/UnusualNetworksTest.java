@@ -46,7 +46,9 @@ class UnusualNetworksTest {
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
             assertThat(process.waitFor()).as(output).isZero();
-            assertThat(output).contains("to 127.0.0.1:" + port + ", after none to 127.0.0.2:" + port, "single mode");
+            assertThat(output)
+                    .contains(
+                            "to 127.0.0.1:" + port + ", after failing to connect to 127.0.0.2:" + port, "single mode");
         }
     }
 

@@ -88,7 +88,7 @@ class WatchCommandTest {
     void aThresholdThatIsNoneIsTwoAndToldWhere() {
         assertThat(watch("--fail-if", "waiters>ten")).isEqualTo(2);
         assertThat(err.toString())
-                .contains("expected a whole number up to 9999999, such as 10 at character 9, not \"ten\"");
+                .contains("expected a whole number up to 9999999, such as 10 at character 9, but found \"ten\"");
     }
 
     @Test

@@ -60,8 +60,8 @@ class ClusterDoctorTest {
 
             List<Diagnosis> wrongOrder = examine(plan, addresses.reversed());
             assertThat(wrongOrder.getLast().steps().getFirst().detail())
-                    .contains("and [")
-                    .contains("was named");
+                    .contains("but you gave [")
+                    .contains("are configured with the addresses");
 
             cluster.node(2).kill();
             List<Diagnosis> withoutOne = examine(plan, addresses);

@@ -122,7 +122,7 @@ class DoctorTest {
                         "ports");
         assertThat(findings.count(CheckStatus.PASSED)).isEqualTo(9);
         assertThat(step(findings, "wire").detail()).isEqualTo(wire.label());
-        assertThat(step(findings, "requests").detail()).contains("5 tries");
+        assertThat(step(findings, "requests").detail()).contains("5 requests");
         assertThat(step(findings, "observer").detail()).contains("single mode", "server version");
     }
 
@@ -179,7 +179,7 @@ class DoctorTest {
     @Test
     void aHostThatDoesNotResolveEndsAtItsName() throws Exception {
         Diagnosis findings = examine("no-such-host.invalid:5225", Optional.empty());
-        assertThat(step(findings, "name").detail()).isEqualTo("no-such-host.invalid is not known.");
+        assertThat(step(findings, "name").detail()).isEqualTo("The host name no-such-host.invalid cannot be resolved.");
         assertThat(findings.steps().getLast().verdict()).isEqualTo(CheckStatus.SKIPPED);
     }
 
@@ -205,7 +205,7 @@ class DoctorTest {
         }
         assertThat(step(examine("127.0.0.1:" + web.getAddress().getPort(), Optional.empty()), "wire")
                         .advice())
-                .isEqualTo("It is a web server. Name the server's client port.");
+                .isEqualTo("This port belongs to a web server. Use the Ticketing server's client port.");
     }
 
     @Test
@@ -215,7 +215,7 @@ class DoctorTest {
         TicketingServer server =
                 serve(ServerConfig.sandbox().withObserverToken(ObserverToken.of("what observers know")));
         Diagnosis findings = examine(server.observerAddress().orElseThrow().toString(), Optional.empty());
-        assertThat(step(findings, "wire").advice()).startsWith("It is an observer port.");
+        assertThat(step(findings, "wire").advice()).startsWith("This is an observer port.");
     }
 
     @Test
@@ -224,7 +224,7 @@ class DoctorTest {
         patience = SHORT_PATIENCE;
         TicketingServer server = serve(ServerConfig.sandbox());
         Diagnosis findings = examine(server.observerAddress().orElseThrow().toString(), Optional.empty());
-        assertThat(step(findings, "wire").advice()).startsWith("It is an observer port.");
+        assertThat(step(findings, "wire").advice()).startsWith("This is an observer port.");
     }
 
     @Test
@@ -306,7 +306,7 @@ class DoctorTest {
         TlsFiles files = certificate(Instant.now().plus(300, ChronoUnit.DAYS));
         TicketingServer server = serve(ServerConfig.sandbox().withTls(files));
         assertThat(step(examine(server), "wire").advice())
-                .isEqualTo("It speaks TLS. Connect with --tls or --tls-ca FILE.");
+                .isEqualTo("This port uses TLS. Connect with --tls or --tls-ca FILE.");
     }
 
     @Test
@@ -316,11 +316,11 @@ class DoctorTest {
         tls = new ClientTls.CaFile(files.certificate());
         Diagnosis findings = examine(server);
         assertThat(findings.count(CheckStatus.PASSED)).isEqualTo(10);
-        assertThat(step(findings, "TLS").detail()).contains("TLSv1.3", "CN=server by CN=server until 20");
+        assertThat(step(findings, "TLS").detail()).contains("TLSv1.3", "CN=server issued by CN=server, valid until 20");
 
         TlsFiles ending = certificate(Instant.now().plus(3, ChronoUnit.DAYS));
         TicketingServer soon = serve(ServerConfig.sandbox().withTls(ending));
-        assertThat(step(examine(soon), "TLS").advice()).startsWith("That of CN=server ends on ");
+        assertThat(step(examine(soon), "TLS").advice()).startsWith("The certificate of CN=server expires on ");
     }
 
     @Test

@@ -15,7 +15,10 @@ final class AddressReading {
         try {
             return usable(text, AddressText.toConnect(text, HostPort.DEFAULT), diagnosis);
         } catch (IllegalArgumentException unreadable) {
-            diagnosis.failed(STEP, String.valueOf(unreadable.getMessage()), "Write HOST:PORT, such as 127.0.0.1:5225.");
+            diagnosis.failed(
+                    STEP,
+                    String.valueOf(unreadable.getMessage()),
+                    "Write the address as HOST:PORT, such as 127.0.0.1:5225.");
             return Optional.empty();
         }
     }
@@ -25,8 +28,8 @@ final class AddressReading {
         if (isBare) {
             diagnosis.warned(
                     STEP,
-                    "read as the IPv6 address " + address.host() + " and port " + address.port(),
-                    "Write [ADDRESS]:PORT to name the port, too.");
+                    "interpreted as the IPv6 address " + address.host() + " and port " + address.port(),
+                    "To include a port in an IPv6 address, write [ADDRESS]:PORT.");
         } else {
             diagnosis.passed(STEP, "host " + address.host() + ", port " + address.port());
         }

@@ -53,15 +53,17 @@ record Agreement(List<AddressedFigures> nodes) {
     /** Describes which leader the nodes report. */
     String leaderWords() {
         return isOnLeader()
-                ? "slot " + nodes.getFirst().figures().getLeaderSlot() + " leads in term "
-                        + nodes.getFirst().figures().getTerm() + ", say all " + nodes.size()
+                ? "all " + nodes.size() + " nodes report that slot "
+                        + nodes.getFirst().figures().getLeaderSlot() + " is the leader in term "
+                        + nodes.getFirst().figures().getTerm()
                 : nodes.stream().map(Agreement::word).collect(Collectors.joining("; "));
     }
 
     private static String word(AddressedFigures said) {
         NodeFigures figures = said.figures();
-        String leader = figures.getLeaderSlot() < 0 ? "nobody leads" : "slot " + figures.getLeaderSlot() + " leads";
-        return said.address() + " says that " + leader + " in term " + figures.getTerm();
+        String leader =
+                figures.getLeaderSlot() < 0 ? "no leader" : "slot " + figures.getLeaderSlot() + " as the leader";
+        return said.address() + " reports " + leader + " in term " + figures.getTerm();
     }
 
     /** Returns whether nodes with the same applied index have different checksums, which must never happen. */
@@ -78,7 +80,7 @@ record Agreement(List<AddressedFigures> nodes) {
     /** Describes the applied index of each node. */
     String indexWords() {
         return nodes.stream()
-                .map(said -> said.address() + " at " + said.figures().getAppliedIndex())
+                .map(said -> said.address() + " is at index " + said.figures().getAppliedIndex())
                 .collect(Collectors.joining(", "));
     }
 

@@ -42,7 +42,9 @@ final class ClientPortChecks {
         try (NettyTicketingClient client = NettyTicketingClient.open(options)) {
             return heard(settled.get(2 * request.patience().toMillis(), TimeUnit.MILLISECONDS), client);
         } catch (ExecutionException | TimeoutException impossible) {
-            return unknown(address + " neither greeted nor hung up.", "");
+            return unknown(
+                    address + " accepted the connection but sent no greeting.",
+                    "Check that this is the server's client port, and that the server is not overloaded.");
         }
     }
 
@@ -63,7 +65,7 @@ final class ClientPortChecks {
             case ConnectionState.Rejected(var _, Refusal refusal) -> rejected(refusal);
             case ConnectionState.Waiting waiting -> unknown(waiting.reason(), whoIsIt());
             case ConnectionState.Connecting _, ConnectionState.Closed _ ->
-                throw new IllegalStateException("Not settled: " + state);
+                throw new IllegalStateException("The connection attempt has no result: " + state);
         };
     }
 
@@ -91,8 +93,8 @@ final class ClientPortChecks {
 
     private String tokenAdvice() {
         return request.clientToken().isNone()
-                ? "Set TICKETING_CLIENT_TOKEN, or name a file with --client-token-file."
-                : "Compare the token with the server's; on wire 0.4 the identity fingerprint, too.";
+                ? "Set TICKETING_CLIENT_TOKEN, or pass a token file with --client-token-file."
+                : "Compare the token with the server's. On wire 0.4, also compare the identity fingerprint.";
     }
 
     private boolean greeted(WireVersion wire, NettyTicketingClient client) throws InterruptedException {
@@ -115,19 +117,21 @@ final class ClientPortChecks {
      */
     private void leaveToCluster() {
         if (request.addresses().size() > 1) {
-            diagnosis.skipped(REQUESTS, "asked of the cluster as a whole");
+            diagnosis.skipped(REQUESTS, "checked below for the whole cluster");
         } else {
             diagnosis.warned(
                     REQUESTS,
-                    "One node does not tell whether its cluster grants locks.",
-                    "Name all nodes in slot order, with commas between them.");
+                    "Requests to a cluster cannot be tested with the address of only one node.",
+                    "List the addresses of all nodes in slot order, separated by commas.");
         }
     }
 
     private void accepted() {
         diagnosis.passed(
                 AUTHENTICATION,
-                request.clientToken().isNone() ? "the server wants no client token" : "the client token is accepted");
+                request.clientToken().isNone()
+                        ? "the server requires no client token"
+                        : "the client token is accepted");
     }
 
     /**

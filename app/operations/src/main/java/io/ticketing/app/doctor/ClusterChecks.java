@@ -48,7 +48,7 @@ final class ClusterChecks {
     private void compareStates() throws InterruptedException {
         Agreement agreement = agreement();
         if (agreement.nodes().size() < 2) {
-            diagnosis.skipped(LEADER, "fewer than two nodes can be observed");
+            diagnosis.skipped(LEADER, "fewer than two nodes respond on their observer port");
             return;
         }
         if (agreement.isOnLeader()) {
@@ -57,7 +57,8 @@ final class ClusterChecks {
             diagnosis.failed(
                     LEADER,
                     agreement.leaderWords(),
-                    "Without a majority of nodes that reach each other nobody can lead: check the nodes' log ports.");
+                    "A leader needs a majority of nodes that can reach each other. Check the connections between"
+                            + " the nodes' log ports.");
         }
         compareReplicas(agreement);
     }
@@ -89,17 +90,18 @@ final class ClusterChecks {
         if (agreement.isDiverged()) {
             diagnosis.failed(
                     STATE,
-                    "Nodes hold different states at the same index: " + agreement.indexWords() + ".",
-                    "Stop the node that differs, keep its data directory, and report this.");
+                    "Nodes have different states at the same log index:  " + agreement.indexWords() + ".",
+                    "Stop the node that differs, keep its data directory, and report this as a bug.");
         } else if (agreement.lag() > MUCH_LAG) {
-            diagnosis.warned(STATE, agreement.indexWords(), "Look at the node that is behind: its disk, its network.");
+            diagnosis.warned(
+                    STATE, agreement.indexWords(), "Check the disk and the network of the node that is behind.");
         } else {
             diagnosis.passed(
                     STATE,
                     agreement.indexWords()
                             + (agreement.hasSharedIndex()
                                     ? ""
-                                    : "; their locks were not compared, as no two are equally far"));
+                                    : "; the locks were not compared, because no two nodes are at the same index"));
         }
     }
 

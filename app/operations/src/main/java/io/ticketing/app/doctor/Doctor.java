@@ -72,7 +72,7 @@ public final class Doctor {
         if (address.isPresent() && isSpokenTo(address.get(), diagnosis)) {
             look = new ObserverChecks(request, diagnosis).look(address.get(), observer(index));
         } else {
-            diagnosis.skipped("the rest", "needs what failed");
+            diagnosis.skipped("the rest", "not checked, because an earlier check failed");
         }
         return new ExaminedServer(text, diagnosis.findings(), look);
     }

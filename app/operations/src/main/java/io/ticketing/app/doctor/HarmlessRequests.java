@@ -63,17 +63,19 @@ final class HarmlessRequests {
             switch (outcome) {
                 case ReleaseOutcome.NotCurrent _, ReleaseOutcome.Released _, ReleaseOutcome.OtherKeySet _ ->
                     diagnosis.passed(step, latency());
-                case ReleaseOutcome.Moved moved -> diagnosis.passed(step, "sent on to the leader, " + moved.leader());
+                case ReleaseOutcome.Moved moved ->
+                    diagnosis.passed(step, "redirected to the leader at  " + moved.leader());
                 case ReleaseOutcome.Refused(Refusal refusal) -> diagnosis.failed(step, refusal.sentence(), "");
                 case ReleaseOutcome.Unknown unknown ->
-                    diagnosis.failed(step, unknown.what(), "Look at the server's log, and whether it is overloaded.");
+                    diagnosis.failed(
+                            step, unknown.what(), "Check the server's log, and whether the server is overloaded.");
             }
         }
 
         private String latency() {
             return String.format(
                     Locale.ROOT,
-                    "answered in %.1f to %.1f ms, %d tries",
+                    "answered in %.1f to %.1f ms (%d requests)",
                     nanos.getMin() / NANOS_PER_MILLI,
                     nanos.getMax() / NANOS_PER_MILLI,
                     nanos.getCount());
@@ -83,7 +85,7 @@ final class HarmlessRequests {
     /** Sends several requests one after another, and stops at the first unexpected outcome. */
     Answer ask() throws InterruptedException {
         LongSummaryStatistics nanos = new LongSummaryStatistics();
-        ReleaseOutcome outcome = new ReleaseOutcome.Unknown("Nothing was asked.");
+        ReleaseOutcome outcome = new ReleaseOutcome.Unknown("No request was sent.");
         for (int i = 0; i < TRIES; i++) {
             long start = System.nanoTime();
             outcome = askOnce();
@@ -109,7 +111,7 @@ final class HarmlessRequests {
             return client.release(new ReleaseRequest(KeySet.of(key), 1))
                     .get(2 * patience.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException silent) {
-            return new ReleaseOutcome.Unknown("No answer came.");
+            return new ReleaseOutcome.Unknown("The server did not reply to a test request in time.");
         }
     }
 }

@@ -23,18 +23,24 @@ record NodeListCheck(List<Welcome> welcomes, List<HostPort> given) {
 
     void compare(DiagnosisBuilder diagnosis) {
         if (welcomes.isEmpty()) {
-            diagnosis.skipped(STEP, "no node can be observed");
+            diagnosis.skipped(STEP, "no node responds on its observer port");
         } else if (welcomes.stream().anyMatch(welcome -> welcome.getMode() != Mode.MODE_CLUSTER)) {
-            diagnosis.failed(STEP, "Not all of these are nodes of a cluster.", "Name the nodes of one cluster.");
+            diagnosis.failed(
+                    STEP,
+                    "At least one of these servers is not a cluster node.",
+                    "List only the nodes of one cluster.");
         } else if (welcomes.stream().map(NodeListCheck::lists).distinct().count() > 1) {
-            diagnosis.failed(STEP, differences(), "Give all nodes the same --peers.");
+            diagnosis.failed(
+                    STEP,
+                    "The nodes have different member lists: " + differences() + ".",
+                    "Start all nodes with the same --peers.");
         } else {
             compareWithGiven(lists(welcomes.getFirst()), diagnosis);
         }
     }
 
     private String differences() {
-        return welcomes.stream().map(welcome -> lists(welcome).toString()).collect(Collectors.joining(" against "));
+        return welcomes.stream().map(welcome -> lists(welcome).toString()).collect(Collectors.joining(" versus "));
     }
 
     /** Returns the client addresses in slot order for each wire version. */
@@ -52,12 +58,12 @@ record NodeListCheck(List<Welcome> welcomes, List<HostPort> given) {
     private void compareWithGiven(Map<String, List<String>> lists, DiagnosisBuilder diagnosis) {
         List<String> named = given.stream().map(HostPort::toString).toList();
         if (lists.containsValue(named)) {
-            diagnosis.passed(STEP, "all nodes have these addresses in this order");
+            diagnosis.passed(STEP, "the nodes are configured with these addresses in this order");
         } else {
             diagnosis.failed(
                     STEP,
-                    "The nodes are " + lists + ", and " + named + " was named.",
-                    "Clients must name all nodes, letter for letter and in the order of the slots.");
+                    "The nodes are configured with the addresses " + lists + ", but you gave " + named + ".",
+                    "Clients must list all nodes in slot order, spelled exactly as configured.");
         }
     }
 }

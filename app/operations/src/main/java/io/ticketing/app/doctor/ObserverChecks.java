@@ -57,7 +57,7 @@ final class ObserverChecks {
             return Optional.of(
                     named.map(text -> AddressText.observer(text, client)).orElseGet(client::observerByConvention));
         } catch (IllegalArgumentException none) {
-            diagnosis.failed(OBSERVER, String.valueOf(none.getMessage()), "Name the observer port with --observer.");
+            diagnosis.failed(OBSERVER, String.valueOf(none.getMessage()), "Specify the observer port with --observer.");
             return Optional.empty();
         }
     }
@@ -80,8 +80,9 @@ final class ObserverChecks {
             diagnosis.warned(
                     OBSERVER,
                     sentence,
-                    "Console, keys and watch need it. If it is elsewhere, name it with --observer; by default it"
-                            + " listens on loopback only, and older servers have none.");
+                    "The console and the keys and watch commands need the observer port. If it has another address,"
+                            + " specify it with --observer. By default it listens only on loopback, and older servers"
+                            + " have no observer port.");
         } else {
             diagnosis.failed(OBSERVER, sentence, "");
         }
@@ -93,32 +94,36 @@ final class ObserverChecks {
                 node -> ObserverProbe.options(node, request),
                 request.patience());
         switch (pairing.check(endpoint)) {
-            case SAME -> diagnosis.passed(PORTS, "both lead to the same server or cluster");
-            case UNKNOWN -> diagnosis.skipped(PORTS, "no request could be followed from one port to the other");
+            case SAME -> diagnosis.passed(PORTS, "both ports belong to the same server or cluster");
+            case UNKNOWN -> diagnosis.skipped(PORTS, "could not check whether both ports belong to the same server");
             case DIFFERENT ->
                 diagnosis.failed(
                         PORTS,
                         "The observer port " + endpoint.observer() + " belongs to another server than the client port "
                                 + endpoint.client() + ".",
-                        "Name the observer port of this server with --observer.");
+                        "Specify this server's observer port with --observer.");
         }
     }
 
     private void noteClock(Optional<ObserverSignal.RoundTrip> measured) {
         if (measured.isEmpty()) {
-            diagnosis.failed(CLOCK, "No answer to a ping came.", "Look whether the server is overloaded.");
+            diagnosis.failed(
+                    CLOCK, "The server did not answer pings in time.", "Check whether the server is overloaded.");
             return;
         }
         ObserverSignal.RoundTrip trip = measured.get();
         long offset = trip.wallOffsetMillis();
         String detail = String.format(
                 Locale.ROOT,
-                "%+d ms against this machine's, round trip %.1f ms",
+                "%+d ms relative to this machine's clock, round trip %.1f ms",
                 offset,
                 trip.roundTripNanos() / NANOS_PER_MILLI);
         if (Math.abs(offset) > FAR_MILLIS) {
             diagnosis.warned(
-                    CLOCK, detail, "Leases do not depend on it, certificates and log times do: set both by NTP.");
+                    CLOCK,
+                    detail,
+                    "Synchronize both clocks with NTP. Leases do not depend on the clock, but certificates and log"
+                            + " timestamps do.");
         } else {
             diagnosis.passed(CLOCK, detail);
         }

@@ -78,7 +78,8 @@ final class ObserverProbe implements AutoCloseable {
 
     /** Returns why the observer connection failed or timed out, or empty if the server accepted it. */
     Optional<String> refusal() throws InterruptedException {
-        return within(greeted, patience.multipliedBy(2)).orElseGet(() -> Optional.of("No welcome came."));
+        return within(greeted, patience.multipliedBy(2))
+                .orElseGet(() -> Optional.of("The observer port did not respond in time."));
     }
 
     /** Returns whether the port responds as an observer port does, with either a welcome or a refusal. */

@@ -30,12 +30,12 @@ final class OtherServiceProbe {
     /** Returns what the service is and how to connect instead, or an empty string if it cannot be identified. */
     String advice() throws InterruptedException {
         if (isWebServer()) {
-            return "It is a web server. Name the server's client port.";
+            return "This port belongs to a web server. Use the Ticketing server's client port.";
         }
         if (speaksTls()) {
-            return "It speaks TLS. Connect with --tls or --tls-ca FILE.";
+            return "This port uses TLS. Connect with --tls or --tls-ca FILE.";
         }
-        return isObserverPort() ? "It is an observer port. The client port is by convention 100 below." : "";
+        return isObserverPort() ? "This is an observer port. By default, the client port is 100 lower." : "";
     }
 
     private boolean isWebServer() {

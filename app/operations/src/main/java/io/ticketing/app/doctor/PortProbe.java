@@ -29,7 +29,7 @@ sealed interface PortProbe {
         try {
             return of(List.of(InetAddress.getAllByName(address.host())), address.port(), patience);
         } catch (UnknownHostException unknown) {
-            return new Unreachable(address.host() + " is not known.");
+            return new Unreachable("The host name " + address.host() + " cannot be resolved.");
         }
     }
 
@@ -41,7 +41,7 @@ sealed interface PortProbe {
         } catch (SocketTimeoutException silent) {
             return new Unreachable(
                     addresses.stream().map(InetAddress::getHostAddress).collect(Collectors.joining(", "))
-                            + (addresses.size() == 1 ? " does" : " do") + " not answer within " + patience.toSeconds()
+                            + " did not respond within " + patience.toSeconds()
                             + " s.");
         } catch (IOException failed) {
             return ConnectFailure.isRefusal(failed, System.nanoTime() - start)

@@ -43,12 +43,15 @@ final class ReachabilityChecks {
                     NAME, found.stream().map(InetAddress::getHostAddress).collect(Collectors.joining(", ")));
             return found;
         } catch (ExecutionException unknown) {
-            diagnosis.failed(NAME, address.host() + " is not known.", "Check its spelling, and this machine's DNS.");
+            diagnosis.failed(
+                    NAME,
+                    "The host name " + address.host() + " cannot be resolved.",
+                    "Check its spelling and this machine's DNS settings.");
         } catch (TimeoutException silent) {
             diagnosis.failed(
                     NAME,
-                    "The name service did not answer within " + patience.toSeconds() + " s.",
-                    "Check this machine's DNS, or name the server by its address.");
+                    "The DNS lookup did not finish within  " + patience.toSeconds() + " s.",
+                    "Check this machine's DNS settings, or use the server's IP address.");
         }
         return List.of();
     }
@@ -61,21 +64,21 @@ final class ReachabilityChecks {
                 diagnosis.failed(
                         CONNECTION,
                         "Nothing listens on " + withPort(found) + ".",
-                        "Start the server there, or check host and port: a server that is not told otherwise listens on"
-                                + " loopback only.");
+                        "Start the server there, or check the host and port. By default, a server listens only on"
+                                + " loopback.");
             case PortProbe.Unreachable(String sentence) ->
-                diagnosis.failed(CONNECTION, sentence, "Check the network between the machines and its firewalls.");
+                diagnosis.failed(CONNECTION, sentence, "Check the network and any firewalls between the two machines.");
         }
         return probe instanceof PortProbe.Open;
     }
 
     private String describe(PortProbe.Open open, List<InetAddress> found) {
-        String made = String.format(Locale.ROOT, "made in %.1f ms", open.nanos() / NANOS_PER_MILLI);
+        String made = String.format(Locale.ROOT, "connected in %.1f ms", open.nanos() / NANOS_PER_MILLI);
         InetAddress reached = open.address().getAddress();
         List<InetAddress> failed = found.subList(0, found.indexOf(reached));
         return failed.isEmpty()
                 ? made
-                : made + " to " + withPort(List.of(reached)) + ", after none to " + withPort(failed);
+                : made + " to " + withPort(List.of(reached)) + ", after failing to connect to " + withPort(failed);
     }
 
     private String withPort(List<InetAddress> hosts) {

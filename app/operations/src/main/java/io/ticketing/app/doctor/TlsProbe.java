@@ -51,7 +51,7 @@ final class TlsProbe {
     boolean isSecured(TlsSetup setup) throws InterruptedException {
         return switch (setup) {
             case TlsSetup.Plain _ -> {
-                diagnosis.skipped(STEP, "not asked for");
+                diagnosis.skipped(STEP, "not requested");
                 yield true;
             }
             case TlsSetup.Broken broken -> failed(broken.sentence(), "");
@@ -88,8 +88,8 @@ final class TlsProbe {
                     "");
         } catch (TimeoutException silent) {
             return failed(
-                    "The handshake did not end within " + patience.toSeconds() + " s.",
-                    "Check whether this port has TLS, and whether the server is overloaded.");
+                    "The TLS handshake did not finish within  " + patience.toSeconds() + " s.",
+                    "Check whether this port uses TLS, and whether the server is overloaded.");
         } finally {
             var _ = group.shutdownGracefully(0, 0, TimeUnit.SECONDS);
         }
@@ -104,8 +104,8 @@ final class TlsProbe {
                         last -> diagnosis.warned(
                                 STEP,
                                 detail,
-                                "That of " + name(last) + " ends on "
-                                        + last.getNotAfter().toInstant() + ": have it renewed."),
+                                "The certificate of " + name(last) + " expires on "
+                                        + last.getNotAfter().toInstant() + ". Renew it before then."),
                         () -> diagnosis.passed(STEP, detail));
         return true;
     }
@@ -127,8 +127,8 @@ final class TlsProbe {
     }
 
     private static String words(X509Certificate certificate) {
-        return name(certificate) + " by "
-                + KeyText.escaped(certificate.getIssuerX500Principal().getName()) + " until "
+        return name(certificate) + " issued by "
+                + KeyText.escaped(certificate.getIssuerX500Principal().getName()) + ", valid until "
                 + certificate.getNotAfter().toInstant();
     }
 

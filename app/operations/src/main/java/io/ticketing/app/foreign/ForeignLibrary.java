@@ -54,7 +54,7 @@ public final class ForeignLibrary {
             } catch (RuntimeException | Error bug) {
                 throw bug;
             } catch (Throwable checked) {
-                throw new IllegalStateException("A foreign function throws nothing.", checked);
+                throw new IllegalStateException("A native function unexpectedly threw a checked exception.", checked);
             }
         }
     }
@@ -62,7 +62,8 @@ public final class ForeignLibrary {
     /** Returns the address of a function or variable. */
     public MemorySegment symbol(String name) {
         return symbols.find(name)
-                .orElseThrow(() -> new IllegalArgumentException("The system's library has no " + name + "."));
+                .orElseThrow(() ->
+                        new IllegalArgumentException("The system library does not contain the symbol  " + name + "."));
     }
 
     public Function returningNumber(String name, MemoryLayout... arguments) {

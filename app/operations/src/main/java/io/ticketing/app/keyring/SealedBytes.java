@@ -72,7 +72,7 @@ record SealedBytes(Sealing sealing, byte[] nonce, byte[] sealed) {
         try {
             return MessageDigest.getInstance("SHA-256").digest(bytes);
         } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("Every Java has SHA-256.", missing);
+            throw new IllegalStateException("This Java runtime does not provide SHA-256.", missing);
         }
     }
 }

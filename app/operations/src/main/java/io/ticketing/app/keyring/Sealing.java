@@ -92,7 +92,7 @@ record Sealing(int memoryKib, int passes, int lanes, byte[] salt) {
         try {
             return cipher(Cipher.ENCRYPT_MODE, key, nonce, header).doFinal(plain);
         } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("Every Java has AES-GCM.", missing);
+            throw new IllegalStateException("This Java runtime does not provide AES-GCM.", missing);
         }
     }
 
@@ -103,7 +103,7 @@ record Sealing(int memoryKib, int passes, int lanes, byte[] salt) {
         } catch (AEADBadTagException other) {
             return Optional.empty();
         } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("Every Java has AES-GCM.", missing);
+            throw new IllegalStateException("This Java runtime does not provide AES-GCM.", missing);
         }
     }
 

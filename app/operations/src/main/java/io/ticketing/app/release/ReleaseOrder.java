@@ -30,7 +30,7 @@ public record ReleaseOrder(List<SeenLock> locks, String reason, String confirmat
     public ReleaseOrder {
         locks = List.copyOf(locks);
         if (locks.isEmpty()) {
-            throw new IllegalArgumentException("An order needs at least one lock.");
+            throw new IllegalArgumentException("A force release needs at least one lock.");
         }
     }
 

@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  * A link that opens a server in the console:
  * {@code ticketing://HOST:PORT?nodes=HOST:PORT,...&observer=HOST:PORT,...&name=TEXT&tls=system&readonly=yes&key=KEY&at=INSTANT},
  * or {@code ticketing://NAME} for a saved profile. Links are untrusted, so a link carries no secret and can neither
- * change which certificates are trusted nor remove a safeguard.
+ * turn certificate verification off nor remove a safeguard.
  *
  * <p>A URL can have only one host, so the other nodes of a cluster are listed in {@code nodes}. Links that list all
  * nodes before the question mark are not valid URLs, but are accepted too.

@@ -27,12 +27,12 @@ final class SystemFacts {
         Runtime runtime = Runtime.getRuntime();
         return lines(
                 "ticketing " + version,
-                "made " + now,
+                "created " + now,
                 "java " + System.getProperty("java.vm.name") + " " + System.getProperty("java.vm.version"),
                 "system " + System.getProperty("os.name") + " " + System.getProperty("os.version") + " "
                         + System.getProperty("os.arch"),
                 "processors " + runtime.availableProcessors(),
-                "heap at most " + runtime.maxMemory() / BYTES_PER_MB + " MB",
+                "maximum heap " + runtime.maxMemory() / BYTES_PER_MB + " MB",
                 "charset " + System.getProperty("native.encoding") + ", locale " + Locale.getDefault() + ", zone "
                         + ZoneId.systemDefault());
     }

@@ -51,8 +51,8 @@ public final class ThresholdReader {
     }
 
     private Reading noThreshold(String name, int character) {
-        String sentence = quoted() + ": \"" + name + "\" at character " + character + " is no threshold. There are "
-                + examples() + ".";
+        String sentence = quoted() + ": \"" + name + "\" at character " + character
+                + " is not the name of a threshold. Examples of valid thresholds: " + examples() + ".";
         return new Reading.Unreadable(sentence, character, ExpectedInput.NAME);
     }
 
@@ -74,9 +74,9 @@ public final class ThresholdReader {
 
     private Reading expected(ExpectedInput expected) {
         int place = at + 1;
-        String found = take(REST).map(rest -> "\"" + rest + "\"").orElse("the end");
-        String sentence = quoted() + ": expected " + expected.words() + " at character " + place + ", not " + found
-                + ". There are " + examples() + ".";
+        String found = take(REST).map(rest -> "\"" + rest + "\"").orElse("the end of the text");
+        String sentence = quoted() + ": expected " + expected.words() + " at character " + place + ", but found "
+                + found + ". Examples of valid thresholds: " + examples() + ".";
         return new Reading.Unreadable(sentence, place, expected);
     }
 

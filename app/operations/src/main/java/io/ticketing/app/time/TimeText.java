@@ -121,7 +121,7 @@ public record TimeText(ZoneId zone, long nowMillis) {
                                 .flatMap(TimeText::printedDays))
                 .flatMap(format -> day(typed, format).stream())
                 .findFirst()
-                .orElseThrow(() -> new DateTimeException("no day: " + typed));
+                .orElseThrow(() -> new DateTimeException("Not a date: " + typed));
     }
 
     /** Returns the date formats that the console's tables use, with and without a year. */

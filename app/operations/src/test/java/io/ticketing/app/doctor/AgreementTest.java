@@ -26,7 +26,7 @@ class AgreementTest {
         Agreement agreement = new Agreement(
                 List.of(node("a:1", Role.ROLE_FOLLOWER, 1, 4, 10, 7), node("b:1", Role.ROLE_LEADER, 1, 4, 10, 7)));
         assertThat(agreement.isOnLeader()).isTrue();
-        assertThat(agreement.leaderWords()).isEqualTo("slot 1 leads in term 4, say all 2");
+        assertThat(agreement.leaderWords()).isEqualTo("all 2 nodes report that slot 1 is the leader in term 4");
     }
 
     @Test
@@ -35,7 +35,7 @@ class AgreementTest {
                 List.of(node("a:1", Role.ROLE_CANDIDATE, -1, 5, 10, 7), node("b:1", Role.ROLE_LEADER, 1, 4, 10, 7)));
         assertThat(agreement.isOnLeader()).isFalse();
         assertThat(agreement.leaderWords())
-                .isEqualTo("a:1 says that nobody leads in term 5; b:1 says that slot 1 leads in term 4");
+                .isEqualTo("a:1 reports no leader in term 5; b:1 reports slot 1 as the leader in term 4");
     }
 
     @Test
@@ -74,6 +74,6 @@ class AgreementTest {
                 List.of(node("a:1", Role.ROLE_LEADER, 0, 4, 10, 7), node("b:1", Role.ROLE_FOLLOWER, 0, 4, 4, 8)));
         assertThat(agreement.lag()).isEqualTo(6);
         assertThat(agreement.hasSharedIndex()).isFalse();
-        assertThat(agreement.indexWords()).isEqualTo("a:1 at 10, b:1 at 4");
+        assertThat(agreement.indexWords()).isEqualTo("a:1 is at index 10, b:1 is at index 4");
     }
 }

@@ -65,6 +65,6 @@ class NodeListCheckTest {
         CheckResult step = compared(List.of(NODE, node("db7:5225", "db8:5225")), "db7", "db8", "db9");
 
         assertThat(step.verdict()).isEqualTo(CheckStatus.FAILED);
-        assertThat(step.detail()).contains(" against ");
+        assertThat(step.detail()).contains(" versus ");
     }
 }

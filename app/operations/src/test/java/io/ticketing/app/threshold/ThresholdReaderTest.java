@@ -57,39 +57,39 @@ class ThresholdReaderTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "waiter>10|\"waiter\" at character 1 is no threshold",
-                "''|\"\" at character 1 is no threshold",
-                "'  Waiters>10'|\"Waiters\" at character 3 is no threshold",
-                "waiters|expected \">\" at character 8, not the end",
-                "waiters=10|\"waiters=10\" at character 1 is no threshold",
-                "waiters>|such as 10 at character 9, not the end",
-                "waiters>ten|such as 10 at character 9, not \"ten\"",
-                "waiters>10 or so|expected nothing more at character 12, not \"or\"",
-                "waiters>99999999|expected nothing more at character 16, not \"9\"",
-                "wait>5|a time up to 24h, such as 500ms or 5s at character 6, not \"5\"",
-                "wait>5x|such as 500ms or 5s at character 6, not \"5x\"",
+                "waiter>10|\"waiter\" at character 1 is not the name of a threshold",
+                "''|\"\" at character 1 is not the name of a threshold",
+                "'  Waiters>10'|\"Waiters\" at character 3 is not the name of a threshold",
+                "waiters|expected \">\" at character 8, but found the end of the text",
+                "waiters=10|\"waiters=10\" at character 1 is not the name of a threshold",
+                "waiters>|such as 10 at character 9, but found the end of the text",
+                "waiters>ten|such as 10 at character 9, but found \"ten\"",
+                "waiters>10 or so|expected the end of the threshold at character 12, but found \"or\"",
+                "waiters>99999999|expected the end of the threshold at character 16, but found \"9\"",
+                "wait>5|a duration up to 24h, such as 500ms or 5s at character 6, but found \"5\"",
+                "wait>5x|such as 500ms or 5s at character 6, but found \"5x\"",
                 "busy-rate>1,000/s|at character 11",
-                "wait>25h|a time up to 24h",
-                "busy-rate>1|\"%\" or \"/s\" at character 12, not the end",
-                "busy-rate>1/min|\"%\" or \"/s\" at character 12, not \"/min\"",
-                "busy-rate>100%|below 100 before \"%\" at character 11, not \"100%\"",
-                "busy-rate>100.5%|below 100 before \"%\" at character 11, not \"100.5%\"",
-                "busy-rate>1% over 2h|\"over\" and a time from 1s to 1h at character 14",
-                "busy-rate>1% in 5min|\"over\" and a time from 1s to 1h, or nothing more at character 14, not \"in\"",
-                "expiries>3|expected \"/\" at character 11, not the end",
-                "expiries>3/|such as min or 10min at character 12, not the end",
-                "expiries>3/500ms|such as min or 10min at character 12, not \"500ms\"",
-                "expiries>3/2h|a time from 1s to 1h",
-                "node-down>1|expected nothing more at character 10, not \">1\""
+                "wait>25h|a duration up to 24h",
+                "busy-rate>1|\"%\" or \"/s\" at character 12, but found the end of the text",
+                "busy-rate>1/min|\"%\" or \"/s\" at character 12, but found \"/min\"",
+                "busy-rate>100%|(below 100 for a percentage) at character 11, but found \"100%\"",
+                "busy-rate>100.5%|(below 100 for a percentage) at character 11, but found \"100.5%\"",
+                "busy-rate>1% over 2h|\"over\" and a duration from 1s to 1h at character 14",
+                "busy-rate>1% in 5min|\"over\" and a duration from 1s to 1h, or the end of the threshold at character 14, but found \"in\"",
+                "expiries>3|expected \"/\" at character 11, but found the end of the text",
+                "expiries>3/|such as min or 10min at character 12, but found the end of the text",
+                "expiries>3/500ms|such as min or 10min at character 12, but found \"500ms\"",
+                "expiries>3/2h|a duration from 1s to 1h",
+                "node-down>1|expected the end of the threshold at character 10, but found \">1\""
             })
     void aBadOneIsToldWhereAndWhatThereIs(String text, String expected) {
         assertThat(ThresholdReader.read(text))
-                .isInstanceOfSatisfying(ThresholdReader.Reading.Unreadable.class, unreadable -> assertThat(
-                                unreadable.sentence())
-                        .startsWith("\"" + text + "\": ")
-                        .contains(expected)
-                        .endsWith("There are waiters>10, wait>5s, busy-rate>1%, timeout-rate>1/s, expiries>3/min,"
-                                + " leader-changes>1/10min, node-down."));
+                .isInstanceOfSatisfying(
+                        ThresholdReader.Reading.Unreadable.class, unreadable -> assertThat(unreadable.sentence())
+                                .startsWith("\"" + text + "\": ")
+                                .contains(expected)
+                                .endsWith("Examples of valid thresholds: waiters>10, wait>5s, busy-rate>1%,"
+                                        + " timeout-rate>1/s, expiries>3/min, leader-changes>1/10min, node-down."));
     }
 
     @ParameterizedTest

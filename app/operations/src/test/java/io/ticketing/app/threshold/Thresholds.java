@@ -16,6 +16,6 @@ public final class Thresholds {
     private static Threshold one(String text) {
         return ThresholdReader.read(text) instanceof ThresholdReader.Reading.Valid(Threshold threshold)
                 ? threshold
-                : fail(text + " is no threshold");
+                : fail(text + " is not a threshold");
     }
 }

@@ -168,7 +168,10 @@ public final class PatternHistory {
         return new Series(beginNanos, SLOT_NANOS, List.of(values));
     }
 
-    /** Returns the longest hold that was released in each slot of the last six minutes, in seconds; NaN for a slot without a release. */
+    /**
+     * Returns the longest hold that was released in each slot of the last six minutes, in seconds. A slot without a
+     * release is NaN.
+     */
     public Series longestHolds(long nowNanos) {
         return new Series(
                 recent.beginNanos(nowNanos),
