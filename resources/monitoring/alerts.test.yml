@@ -15,7 +15,7 @@ tests:
         eval_time: 5m
         exp_alerts:
           - exp_labels: {job: ticketing, severity: critical}
-            exp_annotations: {summary: 'No server of ticketing answers Prometheus. Ask them with "ticketing doctor".'}
+            exp_annotations: {summary: 'No server of ticketing answers Prometheus. Check the servers with "ticketing doctor".'}
 
   - name: a service whose targets all vanish is missed, although other services remain
     interval: 1m
@@ -95,7 +95,7 @@ tests:
         eval_time: 3m
         exp_alerts:
           - exp_labels: {job: ticketing, severity: warning}
-            exp_annotations: {summary: 'Not all nodes of ticketing vote. "ticketing members list" says which.'}
+            exp_annotations: {summary: 'Not all nodes of ticketing vote. Run "ticketing members list" to see which do not.'}
 
   - name: a server that stays not ready is named, one that starts is not
     interval: 1m
@@ -108,7 +108,7 @@ tests:
         eval_time: 3m
         exp_alerts:
           - exp_labels: {job: ticketing, instance: a, severity: warning}
-            exp_annotations: {summary: 'a is not ready. Its /health/ready says why.'}
+            exp_annotations: {summary: 'a is not ready. Its /health/ready endpoint gives the reason.'}
 
   - name: waits that double are reported, not those that were always long or are still short
     interval: 1m
@@ -180,7 +180,7 @@ tests:
         eval_time: 4m
         exp_alerts:
           - exp_labels: {job: ticketing, limit: keys, severity: warning}
-            exp_annotations: {summary: 'ticketing refuses requests at a limit. Find the client that fills it, or raise it.'}
+            exp_annotations: {summary: 'ticketing refuses requests at a limit. Find the client that causes the load, or raise the limit.'}
 
   - name: connections that keep being refused are reported, one typing error is not
     interval: 1m
@@ -221,7 +221,7 @@ tests:
         eval_time: 3m
         exp_alerts:
           - exp_labels: {job: ticketing, instance: a, severity: critical}
-            exp_annotations: {summary: 'a has less than 1 GiB left and stops when its disk is full. Make room.'}
+            exp_annotations: {summary: 'a has less than 1 GiB left and stops when its disk is full. Free some disk space.'}
 
   - name: a slow disk is named, one with a slow flush now and then is not
     interval: 1m
@@ -234,7 +234,7 @@ tests:
         eval_time: 8m
         exp_alerts:
           - exp_labels: {job: ticketing, instance: a, severity: warning}
-            exp_annotations: {summary: 'Flushes at a take over 100 ms. Give its data a disk of its own.'}
+            exp_annotations: {summary: 'Flushes at a take over 100 ms. Move its data directory to a separate disk.'}
 
   - name: a certificate is reported 13 days before its end, not 15
     interval: 1m
@@ -247,4 +247,4 @@ tests:
         eval_time: 6m
         exp_alerts:
           - exp_labels: {job: ticketing, instance: a, severity: warning}
-            exp_annotations: {summary: 'A certificate of a has less than 14 days left. Renew it.'}
+            exp_annotations: {summary: 'A certificate of a expires in less than 14 days. Renew it.'}

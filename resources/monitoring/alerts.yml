@@ -10,10 +10,10 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: 'No server of {{ $labels.job }} answers Prometheus. Ask them with "ticketing doctor".'
+          summary: 'No server of {{ $labels.job }} answers Prometheus. Check the servers with "ticketing doctor".'
 
-      # Service discovery drops a server that is gone, and with it the "up" that TicketingDown needs. A job is missed by name
-      # for a day. If there is no job at all, the alert stands without a name.
+      # Service discovery removes a server that is gone, together with the "up" series that TicketingDown needs. This alert names
+      # a job for one day after its last target disappeared. If there is no Ticketing job at all, it fires without a job label.
       - alert: TicketingTargetsMissing
         expr: |
           (group by (job) (last_over_time(up{job=~"ticketing.*"}[1d])) unless on (job) up{job=~"ticketing.*"})
@@ -37,7 +37,7 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} does not answer Prometheus. Start it before another node is lost.'
 
-      # As the leader sees it: a node that Prometheus reaches may still be cut off from the others.
+      # Uses the leader's count of voters, because a node that Prometheus reaches may still be cut off from the other nodes.
       - alert: TicketingVoterMissing
         expr: |
           max by (job) (
@@ -47,16 +47,16 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: 'Not all nodes of {{ $labels.job }} vote. "ticketing members list" says which.'
+          summary: 'Not all nodes of {{ $labels.job }} vote. Run "ticketing members list" to see which do not.'
 
       - alert: TicketingNotReady
         expr: ticketing_ready == 0
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.instance }} is not ready. Its /health/ready says why.'
+          summary: '{{ $labels.instance }} is not ready. Its /health/ready endpoint gives the reason.'
 
-      # "unless", so that it also fires where nobody waited before.
+      # Uses "unless" instead of a comparison, so that the alert also fires if there were no waits in the earlier period.
       - alert: TicketingWaitsGrowing
         expr: |
           job:ticketing_wait_seconds:mean5m > 1
@@ -69,7 +69,7 @@ groups:
         annotations:
           summary: 'Waits at {{ $labels.job }} have doubled. See "ticketing keys --contended".'
 
-      # A wait is measured when it ends; behind a holder that hangs none does.
+      # Counts waiters, because wait times are recorded only when a wait ends, and waits behind a hanging holder may not end.
       - alert: TicketingQueuesGrowing
         expr: sum by (job) (ticketing_waiters) > 10 and sum by (job) (delta(ticketing_waiters[5m])) > 0
         for: 10m
@@ -77,7 +77,7 @@ groups:
         annotations:
           summary: 'More and more requests wait at {{ $labels.job }}. Look for a holder that hangs.'
 
-      # Not A3: who only tries a lock expects to be refused.
+      # Counts only requests that waited (row A4). A client that tries a lock without waiting (row A3) expects to be refused.
       - alert: TicketingWaitsTimingOut
         expr: |
           sum by (job) (rate(ticketing_refusals_total{row="A4"}[5m]))
@@ -92,7 +92,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.job }} refuses requests at a limit. Find the client that fills it, or raise it.'
+          summary: '{{ $labels.job }} refuses requests at a limit. Find the client that causes the load, or raise the limit.'
 
       - alert: TicketingConnectionsRefused
         expr: sum by (job) (rate(ticketing_connections_refused_total[5m])) > 0
@@ -113,18 +113,18 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: '{{ $labels.instance }} has less than 1 GiB left and stops when its disk is full. Make room.'
+          summary: '{{ $labels.instance }} has less than 1 GiB left and stops when its disk is full. Free some disk space.'
 
       - alert: TicketingDiskSlow
         expr: quantile_over_time(0.5, ticketing_cluster_flush_seconds[5m]) > 0.1
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: 'Flushes at {{ $labels.instance }} take over 100 ms. Give its data a disk of its own.'
+          summary: 'Flushes at {{ $labels.instance }} take over 100 ms. Move its data directory to a separate disk.'
 
       - alert: TicketingCertificateExpiring
         expr: ticketing_certificate_expiry_timestamp_seconds - time() < 14 * 86400
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: 'A certificate of {{ $labels.instance }} has less than 14 days left. Renew it.'
+          summary: 'A certificate of {{ $labels.instance }} expires in less than 14 days. Renew it.'
