@@ -5,18 +5,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Runs the published PyPI client 0.3.0 in its own virtual environment. */
-final class PythonClient {
+public final class PythonClient {
     private static final Path SCRIPTS = Path.of("../..", "resources", "demo", "python");
     private static final Path VENV = Path.of("target", "python-client").toAbsolutePath();
 
-    static final String PYTHON = VENV.resolve("bin").resolve("python").toString();
+    public static final String PYTHON = VENV.resolve("bin").resolve("python").toString();
     static final String ONCE = SCRIPTS.resolve("once.py").toString();
     static final String CONTEND = SCRIPTS.resolve("contend.py").toString();
 
     private PythonClient() {}
 
     /** Installs the client if necessary. If that fails, the test is skipped, or fails in CI. */
-    static void install() throws InterruptedException, IOException {
+    public static void install() throws InterruptedException, IOException {
         if (Files.exists(VENV.resolve("installed"))) {
             return;
         }
