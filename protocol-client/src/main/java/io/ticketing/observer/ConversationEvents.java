@@ -8,7 +8,7 @@ import io.ticketing.problem.Problem;
 interface ConversationEvents {
     void welcomed(Welcome welcome);
 
-    void signal(ObserverSignal signal);
+    void signal(Signal signal);
 
     /** Comes only to those who asked for it. */
     default void history(HistoryPart part) {}

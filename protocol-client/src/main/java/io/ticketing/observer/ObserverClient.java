@@ -30,7 +30,7 @@ public final class ObserverClient implements ObserverSession {
     private static final Logger LOG = LoggerFactory.getLogger(ObserverClient.class);
 
     private final ObserverOptions options;
-    private final Consumer<? super ObserverSignal> signals;
+    private final Consumer<? super Signal> signals;
     private final TlsSetup tls;
     private final EventLoopGroup group;
     private final EventLoop loop;
@@ -48,7 +48,7 @@ public final class ObserverClient implements ObserverSession {
     private volatile boolean closed;
 
     private ObserverClient(
-            ObserverOptions options, ObserverSubscription subscription, Consumer<? super ObserverSignal> signals) {
+            ObserverOptions options, ObserverSubscription subscription, Consumer<? super Signal> signals) {
         this.options = options;
         this.tls = TlsSetup.of(options.tls());
         this.subscription = subscription;
@@ -58,12 +58,22 @@ public final class ObserverClient implements ObserverSession {
     }
 
     /**
-     * Begins to look at a server.
+     * Starts a session that reports the records of version 0.1.0. {@link #start} reports everything that a server sends.
      *
-     * @param signals called on the session's thread, in order; must return at once
+     * @param signals is called on the session's thread, in order, and must not block
      */
     public static ObserverClient open(
             ObserverOptions options, ObserverSubscription subscription, Consumer<? super ObserverSignal> signals) {
+        return start(options, subscription, signal -> signals.accept(ReleasedTypes.toReleased(signal)));
+    }
+
+    /**
+     * Starts a session with a server and returns at once. The session reconnects until it is refused or closed.
+     *
+     * @param signals is called on the session's thread, in order, and must not block
+     */
+    public static ObserverClient start(
+            ObserverOptions options, ObserverSubscription subscription, Consumer<? super Signal> signals) {
         ObserverClient client = new ObserverClient(options, subscription, signals);
         client.loop.execute(client::connect);
         return client;
@@ -74,7 +84,7 @@ public final class ObserverClient implements ObserverSession {
             return;
         }
         attempt++;
-        events.signal(new ObserverSignal.Connecting(options.address(), attempt));
+        events.signal(new Signal.Connecting(options.address(), attempt));
         if (tls instanceof TlsSetup.Broken broken) {
             events.refused(broken.problem());
         } else {
@@ -180,11 +190,11 @@ public final class ObserverClient implements ObserverSession {
         @Override
         public void welcomed(Welcome welcome) {
             welcomedNanos = options.nanoTime().getAsLong();
-            signal(new ObserverSignal.Connected(options.address(), welcome));
+            signal(new Signal.Connected(options.address(), welcome));
         }
 
         @Override
-        public void signal(ObserverSignal signal) {
+        public void signal(Signal signal) {
             try {
                 if (!closed) {
                     signals.accept(signal);
@@ -207,7 +217,7 @@ public final class ObserverClient implements ObserverSession {
 
         @Override
         public void refused(Problem problem) {
-            signal(new ObserverSignal.Refused(options.address(), problem));
+            signal(new Signal.Refused(options.address(), problem));
         }
 
         @Override
@@ -219,7 +229,7 @@ public final class ObserverClient implements ObserverSession {
             backoff = hadWelcome ? backoff.afterSession(Duration.ofNanos(now - welcomedNanos)) : backoff.afterFailure();
             attempt = hadWelcome ? 0 : attempt;
             Duration delay = backoff.delay();
-            signal(new ObserverSignal.Lost(options.address(), reason, now + delay.toNanos()));
+            signal(new Signal.Lost(options.address(), reason, now + delay.toNanos()));
             var unused = loop.schedule(ObserverClient.this::connect, delay.toMillis(), TimeUnit.MILLISECONDS);
         }
     }

@@ -84,7 +84,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
             case SNAPSHOT -> stream.read(reply.getSnapshot(), heardNanos);
             case DELTA -> stream.read(reply.getDelta(), heardNanos);
             case EVENTS -> stream.read(reply.getEvents(), heardNanos);
-            case FIGURES -> events.signal(new ObserverSignal.Figures(reply.getFigures(), heardNanos));
+            case FIGURES -> events.signal(new Signal.Figures(reply.getFigures(), heardNanos));
             case PONG ->
                 roundTrips
                         .pong(reply.getPong().getId(), reply.getPong().getClock())
@@ -98,7 +98,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
         }
     }
 
-    private void measured(ObserverSignal.RoundTrip trip, Clock server) {
+    private void measured(Signal.RoundTrip trip, Clock server) {
         events.signal(trip);
         if (clocks.haveParted(server.getMonotonicNanos(), heardNanos, trip.roundTripNanos())) {
             send(subscription);
@@ -114,7 +114,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
         heardNanos = now();
         if (silent) {
             silent = false;
-            events.signal(new ObserverSignal.Heard());
+            events.signal(new Signal.Heard());
         }
     }
 
@@ -152,7 +152,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
         long quietNanos = now() - heardNanos;
         if (!silent && quietNanos > 2 * TimeUnit.MILLISECONDS.toNanos(heartbeatMillis())) {
             silent = true;
-            events.signal(new ObserverSignal.Silent(heardNanos));
+            events.signal(new Signal.Silent(heardNanos));
         }
         if (quietNanos > giveUpNanos()) {
             end = Problem.of("silent.again", options.address(), TimeUnit.NANOSECONDS.toSeconds(quietNanos));
@@ -169,9 +169,9 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
         hasAnswered = true;
         String text = KeyText.escaped(message.getText());
         switch (message.getReason()) {
-            case REFUSAL_REASON_STOPPING -> end = unlessReworded(Problem.of("closed.stopping"), text);
+            case REFUSAL_REASON_STOPPING -> end = Problem.of("closed.stopping");
             case REFUSAL_REASON_TOO_MANY_OBSERVERS -> end = Problem.of("observer.many", text);
-            case REFUSAL_REASON_TOKEN -> refusal = unlessReworded(Problem.of("token.observer"), text);
+            case REFUSAL_REASON_TOKEN -> refusal = Problem.of("token.observer");
             case REFUSAL_REASON_VERSION -> refusal = Problem.of("observer.version", text);
             case REFUSAL_REASON_NO_MEMORY -> refusal = Problem.of("observer.memory", text);
             case REFUSAL_REASON_MALFORMED, REFUSAL_REASON_UNSPECIFIED, UNRECOGNIZED -> refusal = Problem.verbatim(text);
@@ -236,12 +236,6 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     /** A connection that once was secured broke for now: there is no other way to speak to this server. */
     private Optional<Problem> tlsRefusal(Throwable cause) {
         return isSecured ? Optional.empty() : TlsFailure.problem(options.address(), cause);
-    }
-
-    /** A server of another version may have more to say than what its reason usually means. */
-    private static Problem unlessReworded(Problem usual, String text) {
-        Problem said = Problem.verbatim(text);
-        return usual.equals(said) ? usual : said;
     }
 
     /** The first reason counts: what follows it is only its echo. */

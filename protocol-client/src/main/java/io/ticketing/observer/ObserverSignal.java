@@ -8,7 +8,11 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.List;
 
-/** Everything that an observer session reports, in order, on its one thread. Instants are local monotonic. */
+/**
+ * Something that an observer session reports, as version 0.1.0 released it. These records never change, so they are safe to use in
+ * record patterns. {@link Signal} also carries what later versions have added. Signals arrive in order, on the session's thread.
+ * All instants are of the local monotonic clock.
+ */
 public sealed interface ObserverSignal {
     /** Which it is, for a switch that the compiler checks in Java 17, too. */
     SignalKind kind();

@@ -57,7 +57,7 @@ public final class PastDownload {
             throws IOException, InterruptedException {
         PastDownload download = new PastDownload(options, wanted, folder);
         try (ObserverClient client =
-                ObserverClient.open(options, ObserverSubscription.figuresOnly(0), download::onSignal)) {
+                ObserverClient.start(options, ObserverSubscription.figuresOnly(0), download::onSignal)) {
             if (!download.await(download.welcome).getKeepsHistory()) {
                 return List.of();
             }
@@ -81,14 +81,14 @@ public final class PastDownload {
         }
     }
 
-    private void onSignal(ObserverSignal signal) {
-        if (signal instanceof ObserverSignal.Connected connected) {
+    private void onSignal(Signal signal) {
+        if (signal instanceof Signal.Connected connected) {
             clockOffsetNanos = options.nanoTime().getAsLong()
                     - connected.welcome().getClock().getMonotonicNanos();
             welcome.complete(connected.welcome());
-        } else if (signal instanceof ObserverSignal.Lost lost) {
+        } else if (signal instanceof Signal.Lost lost) {
             fail(lost.problem());
-        } else if (signal instanceof ObserverSignal.Refused refused) {
+        } else if (signal instanceof Signal.Refused refused) {
             fail(refused.problem());
         }
     }

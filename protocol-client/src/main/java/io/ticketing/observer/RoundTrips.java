@@ -20,7 +20,7 @@ final class RoundTrips {
     private final LongSupplier nanoTime;
     private final InstantSource wall;
     private final Map<Long, Long> sentNanos = new HashMap<>();
-    private final ArrayDeque<ObserverSignal.RoundTrip> samples = new ArrayDeque<>();
+    private final ArrayDeque<Signal.RoundTrip> samples = new ArrayDeque<>();
     private long lastId;
 
     RoundTrips(LongSupplier nanoTime, InstantSource wall) {
@@ -38,22 +38,22 @@ final class RoundTrips {
     }
 
     /** The newest trip, with the offset of the best; empty for a pong that nobody asked for. */
-    Optional<ObserverSignal.RoundTrip> pong(long id, Clock server) {
+    Optional<Signal.RoundTrip> pong(long id, Clock server) {
         Long sent = sentNanos.remove(id);
         if (sent == null) {
             return Optional.empty();
         }
         long tripNanos = nanoTime.getAsLong() - sent;
         long midMillis = wall.millis() - tripNanos / 2 / NANOS_PER_MILLI;
-        keep(new ObserverSignal.RoundTrip(tripNanos, server.getWallMillis() - midMillis));
+        keep(new Signal.RoundTrip(tripNanos, server.getWallMillis() - midMillis));
         long offset = samples.stream()
-                .min(Comparator.comparingLong(ObserverSignal.RoundTrip::roundTripNanos))
+                .min(Comparator.comparingLong(Signal.RoundTrip::roundTripNanos))
                 .orElseThrow()
                 .wallOffsetMillis();
-        return Optional.of(new ObserverSignal.RoundTrip(tripNanos, offset));
+        return Optional.of(new Signal.RoundTrip(tripNanos, offset));
     }
 
-    private void keep(ObserverSignal.RoundTrip sample) {
+    private void keep(Signal.RoundTrip sample) {
         samples.addLast(sample);
         if (samples.size() > KEPT) {
             samples.removeFirst();

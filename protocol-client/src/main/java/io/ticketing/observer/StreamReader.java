@@ -10,11 +10,11 @@ import java.util.function.Consumer;
 /** Turns the frames of the subscription that stands into signals; frames of an earlier one are dropped. */
 final class StreamReader {
     private final EventSequence sequence;
-    private final Consumer<ObserverSignal> signals;
-    private final List<ObservedKey> snapshot = new ArrayList<>();
+    private final Consumer<Signal> signals;
+    private final List<ReportedKey> snapshot = new ArrayList<>();
     private long generation;
 
-    StreamReader(EventSequence sequence, Consumer<ObserverSignal> signals) {
+    StreamReader(EventSequence sequence, Consumer<Signal> signals) {
         this.sequence = sequence;
         this.signals = signals;
     }
@@ -30,10 +30,10 @@ final class StreamReader {
         if (part.getGeneration() != generation) {
             return;
         }
-        FrameReader reader = new FrameReader(part.getClock(), arrivedNanos);
+        MessageDecoder reader = new MessageDecoder(part.getClock(), arrivedNanos);
         part.getKeysList().forEach(state -> snapshot.add(reader.key(state)));
         if (part.getLast()) {
-            signals.accept(new ObserverSignal.Snapshot(List.copyOf(snapshot), part.getKeysInAll(), arrivedNanos));
+            signals.accept(new Signal.Snapshot(List.copyOf(snapshot), part.getKeysInAll(), arrivedNanos));
             snapshot.clear();
         }
     }
@@ -42,10 +42,10 @@ final class StreamReader {
         if (delta.getGeneration() != generation) {
             return;
         }
-        FrameReader reader = new FrameReader(delta.getClock(), arrivedNanos);
-        signals.accept(new ObserverSignal.Delta(
+        MessageDecoder reader = new MessageDecoder(delta.getClock(), arrivedNanos);
+        signals.accept(new Signal.Delta(
                 delta.getChangedList().stream().map(reader::key).toList(),
-                FrameReader.keys(delta.getGoneList()),
+                MessageDecoder.keys(delta.getGoneList()),
                 delta.getKeysInAll(),
                 delta.getChanges(),
                 arrivedNanos));
@@ -55,15 +55,15 @@ final class StreamReader {
         if (batch.getGeneration() != generation) {
             return;
         }
-        FrameReader reader = new FrameReader(batch.getClock(), arrivedNanos);
-        List<ObservedEvent> known = batch.getEventsList().stream()
-                .filter(FrameReader::knows)
+        MessageDecoder reader = new MessageDecoder(batch.getClock(), arrivedNanos);
+        List<ReportedEvent> known = batch.getEventsList().stream()
+                .filter(MessageDecoder::isKnown)
                 .map(reader::event)
                 .toList();
         // What a newer server tells and this version has no word for is missed as well.
         long missed = sequence.missedBefore(batch) + batch.getEventsCount() - known.size();
         if (missed > 0 || !known.isEmpty()) {
-            signals.accept(new ObserverSignal.Events(known, missed));
+            signals.accept(new Signal.Events(known, missed));
         }
     }
 }

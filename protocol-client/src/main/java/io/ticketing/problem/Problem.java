@@ -11,11 +11,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What went wrong: a code and its parts. The words of each code stand once in {@code problems.properties} and once in {@code
- * problems_de.properties}, as a {@link Template}. Problems are equal if they say the same in English, which is all that files keep
- * of them. Immutable.
+ * problems_de.properties}, as a {@link Template}. Logic and stored files use the code, so a message can be
+ * reworded freely. Two problems are equal if their English messages are equal. This class is immutable.
  */
 public final class Problem implements Serializable {
     private static final long serialVersionUID = 1L;
+
+    /** The name of the resource bundle that has the messages of the library's problems. */
+    public static final String BUNDLE = "io.ticketing.problem.problems";
 
     private final String bundle;
     private final String code;
@@ -36,7 +39,7 @@ public final class Problem implements Serializable {
 
     /** One of the library's. */
     public static Problem of(String code, @Nullable Object... parts) {
-        return new Problem("io.ticketing.problem.problems", code, parts);
+        return new Problem(BUNDLE, code, parts);
     }
 
     /** Words of others, such as the system, a server or a file, which are the same in every language. */

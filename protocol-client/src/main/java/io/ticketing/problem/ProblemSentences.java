@@ -1,47 +1,31 @@
 package io.ticketing.problem;
 
-import java.lang.ref.WeakReference;
-import java.util.Map;
-import java.util.WeakHashMap;
+import java.util.Locale;
+import java.util.ResourceBundle;
 
 /**
- * Lets a record whose component is an English sentence give the {@link Problem} that it was made from. Programs match such
- * records by their components, so these stay strings, and a record has no room for anything else. A problem is remembered for as
- * long as somebody holds its sentence. For the library's own records; safe for any thread.
+ * Converts between the library's problems and their English sentences. Records such as {@code Refusal} were released with a
+ * sentence as their component, and programs match them by their components, so they cannot hold a {@link Problem}. They use
+ * this class to offer {@code problem()} nevertheless. This class is thread-safe and keeps no state between calls.
+ *
+ * <p>Only sentences of this version are recognised. To store a problem, store its code and its parts.
  */
 public final class ProblemSentences {
-    private static final Map<String, Origin> ORIGINS = new WeakHashMap<>();
-
     private ProblemSentences() {}
 
-    /** The problem in English. Equal sentences are one string, so that each who holds it keeps the entry alive. */
+    /** Returns the problem's English sentence. */
     public static String sentenceOf(Problem problem) {
-        String sentence = problem.toString();
-        if (problem.code().equals("verbatim")) {
-            return sentence;
-        }
-        synchronized (ORIGINS) {
-            Origin known = ORIGINS.get(sentence);
-            String held = known == null ? null : known.sentence().get();
-            if (held != null) {
-                return held;
-            }
-            ORIGINS.put(sentence, new Origin(new WeakReference<>(sentence), problem));
-            return sentence;
-        }
+        return problem.toString();
     }
 
-    /**
-     * The problem that {@link #sentenceOf} made this very string of; any other verbatim, even an equal one, since what a stored
-     * sentence shows must not depend on what else has gone wrong lately.
-     */
-    @SuppressWarnings("ReferenceEquality")
+    /** Returns the library's problem that has this English sentence, or a verbatim problem if there is none. */
     public static Problem problemOf(String sentence) {
-        synchronized (ORIGINS) {
-            Origin known = ORIGINS.get(sentence);
-            return known != null && known.sentence().get() == sentence ? known.problem() : Problem.verbatim(sentence);
-        }
+        return Lazy.PARSER.parse(sentence);
     }
 
-    private record Origin(WeakReference<String> sentence, Problem problem) {}
+    /** Delays building the parser, which most programs never need. */
+    private static final class Lazy {
+        static final SentenceParser PARSER =
+                new SentenceParser(ResourceBundle.getBundle(Problem.BUNDLE, Locale.ROOT), Problem::of);
+    }
 }

@@ -1,48 +1,32 @@
 package io.ticketing.recording;
 
-import io.ticketing.problem.Problem;
 import io.ticketing.problem.ProblemException;
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
-import java.util.zip.Deflater;
-import java.util.zip.DeflaterOutputStream;
-import java.util.zip.InflaterInputStream;
 
 /**
- * A stretch of a recording: its own mark, length and checksum, so that damage costs no more than one of them.
+ * A block of a recording in format 1, as version 0.1.0 released it. {@link SignalBlock} and {@link RecordingFormat} handle all
+ * formats. The constants and the checksum here hold for all formats.
  *
- * @param isWhole whether it begins with all that was known, so that reading may begin here
- * @param wallMillis by the recorder's wall clock, at {@code lastNanos}
+ * @param isWhole whether the block repeats the whole state, so that a reader can start with it
+ * @param wallMillis the recorder's wall clock at {@code lastNanos}, in milliseconds since 1970
  */
 public record Block(boolean isWhole, long firstNanos, long lastNanos, long wallMillis, List<RecordedSignal> entries) {
-    /** The first bytes of each; improbable anywhere else. */
+    /** The first bytes of each block. A reader searches for them to find the next block after damage. */
     public static final long MARK = 0x8E54_4B42_4C4F_434BL;
-    /** Mark, length of the body, checksum. */
+    /** The size of what precedes the body: the mark, the length of the body, and its checksum. */
     public static final int HEAD_BYTES = Long.BYTES + 2 * Integer.BYTES;
-    /** Whole, first, last and wall instant, number of entries. */
+    /** The size of the uncompressed start of the body: the flag, the three instants, and the number of entries. */
     public static final int BODY_HEAD_BYTES = 1 + 3 * Long.BYTES + Integer.BYTES;
-    /** Each call of the compression costs as much as many bytes. */
-    private static final int BUFFER_BYTES = 16 * 1024;
-    /** No body is longer. */
+    /** A reader treats a longer body as damage. */
     public static final int MAX_BODY_BYTES = 256 * 1024 * 1024;
 
-    /** No block inflates to more. A million keys take some 120 MB, and 2.4 GB if all are of the longest and in the largest sets. */
-    private static final long MAX_INFLATED_MIB = 4_096;
-
-    /** Deflate cannot pack more bytes into one. */
-    private static final long MAX_INFLATION = 1_032;
-
-    /** Of these entries, at least one. */
+    /** Creates a block from at least one entry, in the order of their times. */
     public static Block of(boolean isWhole, long wallMillis, List<RecordedSignal> entries) {
         return new Block(
                 isWhole,
@@ -52,85 +36,38 @@ public record Block(boolean isWhole, long firstNanos, long lastNanos, long wallM
                 List.copyOf(entries));
     }
 
-    /** As it stands in the file. */
+    /** Returns the block as a file in format 1 stores it. */
     public byte[] bytes() throws IOException {
-        byte[] body = body();
-        return ByteBuffer.allocate(HEAD_BYTES + body.length)
-                .putLong(MARK)
-                .putInt(body.length)
-                .putInt(checksum(ByteBuffer.wrap(body)))
-                .put(body)
-                .array();
-    }
-
-    private byte[] body() throws IOException {
-        ByteArrayOutputStream body = new ByteArrayOutputStream();
-        DataOutputStream head = new DataOutputStream(body);
-        head.writeBoolean(isWhole);
-        head.writeLong(firstNanos);
-        head.writeLong(lastNanos);
-        head.writeLong(wallMillis);
-        head.writeInt(entries.size());
-        // A server writes these beside its work, and the usual level costs it several times as much for a little less
-        // room.
-        Deflater fastest = new Deflater(Deflater.BEST_SPEED);
-        try (DataOutputStream deflated =
-                new DataOutputStream(new BufferedOutputStream(new DeflaterOutputStream(body, fastest), BUFFER_BYTES))) {
-            SignalOut out = new SignalOut(deflated);
+        return new BlockFrame(isWhole, firstNanos, lastNanos, wallMillis, entries.size()).wrap(stream -> {
+            SignalOut out = new SignalOut(new DataOutputStream(stream));
             for (RecordedSignal entry : entries) {
                 out.entry(entry);
             }
-        } finally {
-            fastest.end();
-        }
-        return body.toByteArray();
+        });
     }
 
     /**
-     * Of a body that has been checked, with all its monotonic instants later by {@code shiftNanos}.
+     * Reads the body of a block in format 1, whose checksum the caller has verified.
      *
-     * @throws ProblemException if its entries inflate to more than 4,096 MiB
+     * @param shiftNanos is added to all monotonic instants
+     * @throws ProblemException if the entries inflate to more than 4,096 MiB
+     * @throws IOException if the body is malformed
      */
     public static Block read(byte[] body, long shiftNanos) throws IOException {
-        requireInflatedAtMost(body, MAX_INFLATED_MIB);
-        DataInputStream head = new DataInputStream(new ByteArrayInputStream(body));
-        boolean isWhole = head.readBoolean();
-        long first = head.readLong() + shiftNanos;
-        long last = head.readLong() + shiftNanos;
-        long wall = head.readLong();
-        int count = head.readInt();
-        SignalIn in = new SignalIn(
-                new DataInputStream(new BufferedInputStream(new InflaterInputStream(head), BUFFER_BYTES)), shiftNanos);
+        BlockFrame frame = BlockFrame.read(body, shiftNanos);
         List<RecordedSignal> entries = new ArrayList<>();
-        try {
-            for (int i = 0; i < count; i++) {
+        try (DataInputStream stream = new DataInputStream(BlockFrame.entries(body))) {
+            SignalIn in = new SignalIn(stream, shiftNanos);
+            for (int i = 0; i < frame.entryCount(); i++) {
                 entries.add(in.entry());
             }
-        } catch (IndexOutOfBoundsException | IllegalArgumentException unknown) {
-            throw new IOException("Entry " + entries.size() + " has a value that this release does not know.", unknown);
+        } catch (IndexOutOfBoundsException | IllegalArgumentException invalid) {
+            throw new IOException("Entry " + entries.size() + " has an invalid value.", invalid);
         }
-        return new Block(isWhole, first, last, wall, entries);
+        return new Block(frame.isWhole(), frame.firstNanos(), frame.lastNanos(), frame.wallMillis(), entries);
     }
 
-    /** In a pass of its own that keeps nothing: entries would fill the heap before they reached the limit. */
-    static void requireInflatedAtMost(byte[] body, long mebibytes) throws IOException {
-        long left = mebibytes * 1024 * 1024;
-        if (body.length * MAX_INFLATION <= left) {
-            return;
-        }
-        byte[] buffer = new byte[BUFFER_BYTES];
-        try (InputStream inflated = new InflaterInputStream(
-                new ByteArrayInputStream(body, BODY_HEAD_BYTES, body.length - BODY_HEAD_BYTES))) {
-            for (int read = inflated.read(buffer); read >= 0; read = inflated.read(buffer)) {
-                left -= read;
-                if (left < 0) {
-                    throw new ProblemException(Problem.of("block.large", mebibytes));
-                }
-            }
-        }
-    }
-
-    /** CRC32C of what remains in the buffer. */
+    /** Returns the CRC32C of the buffer's remaining bytes, and consumes them. */
     public static int checksum(ByteBuffer body) {
         CRC32C sum = new CRC32C();
         sum.update(body);

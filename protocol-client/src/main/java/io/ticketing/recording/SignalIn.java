@@ -19,7 +19,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what {@link SignalOut} wrote, with all monotonic instants later by {@code shiftNanos}. */
+/**
+ * Reads the entries of format 1, and adds {@code shiftNanos} to all monotonic instants. The format is frozen, and so is this class:
+ * fields are found by position and enum constants by ordinal.
+ */
 record SignalIn(DataInputStream in, long shiftNanos) {
     private static final SignalKind[] KINDS = SignalKind.values();
     private static final MatrixRow[] ROWS = MatrixRow.values();

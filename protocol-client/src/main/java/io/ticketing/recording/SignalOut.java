@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Writes signals; {@link SignalIn} reads them. Enums go by their place, so that a new constant belongs at the end. */
+/** Writes the entries of format 1, which observers of version 0.1.0 need. It is frozen, like {@link SignalIn}. */
 record SignalOut(DataOutputStream out) {
     void entry(RecordedSignal entry) throws IOException {
         out.writeLong(entry.atNanos());

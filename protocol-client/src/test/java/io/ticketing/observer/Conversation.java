@@ -29,7 +29,7 @@ final class Conversation implements ConversationEvents {
     static final HostPort ADDRESS = new HostPort("127.0.0.1", 5_325);
     static final long START_NANOS = 5_000_000_000L;
 
-    final List<ObserverSignal> signals = new ArrayList<>();
+    final List<Signal> signals = new ArrayList<>();
     final List<String> refusals = new ArrayList<>();
     final List<String> losses = new ArrayList<>();
     final EmbeddedChannel channel;
@@ -138,11 +138,11 @@ final class Conversation implements ConversationEvents {
         }
     }
 
-    <T extends ObserverSignal> List<T> all(Class<T> kind) {
+    <T extends Signal> List<T> all(Class<T> kind) {
         return signals.stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
-    <T extends ObserverSignal> T only(Class<T> kind) {
+    <T extends Signal> T only(Class<T> kind) {
         List<T> found = all(kind);
         if (found.size() != 1) {
             throw new AssertionError("not one " + kind.getSimpleName() + " but " + found.size() + " among " + signals);
@@ -152,11 +152,11 @@ final class Conversation implements ConversationEvents {
 
     @Override
     public void welcomed(Welcome welcome) {
-        signals.add(new ObserverSignal.Connected(ADDRESS, welcome));
+        signals.add(new Signal.Connected(ADDRESS, welcome));
     }
 
     @Override
-    public void signal(ObserverSignal signal) {
+    public void signal(Signal signal) {
         signals.add(signal);
     }
 

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.TextFormat;
 import io.ticketing.observer.proto.ObserverReply;
+import io.ticketing.problem.ProblemDecoder;
 import io.ticketing.recording.Block;
-import io.ticketing.recording.RecordedSignal;
+import io.ticketing.recording.RecordingFormat;
+import io.ticketing.recording.SignalBlock;
+import io.ticketing.recording.SignalEntry;
 import io.ticketing.testing.FuzzTarget;
 import io.ticketing.testing.PipelineErrors;
 import io.ticketing.wire.Channels;
@@ -55,21 +58,29 @@ class ObserverClientFuzzTest extends FuzzTarget {
 
         errors.assertOnlyDeclared();
         assertThat(session.refusals.size() + session.losses.size()).isOne();
-        assertThat(session.all(ObserverSignal.Connected.class))
-                .as("each starts timers")
-                .hasSizeLessThan(2);
+        assertThat(session.all(Signal.Connected.class)).as("each starts timers").hasSizeLessThan(2);
         if (session.signals.isEmpty()) {
             return false;
         }
-        Block block = Block.of(
+        SignalBlock block = SignalBlock.of(
                 true,
                 0,
                 session.signals.stream()
-                        .map(signal -> new RecordedSignal(0, Conversation.ADDRESS, signal))
+                        .map(signal -> new SignalEntry(0, Conversation.ADDRESS, signal))
                         .toList());
-        byte[] bytes = block.bytes();
-        assertThat(Block.read(Arrays.copyOfRange(bytes, Block.HEAD_BYTES, bytes.length), 0))
-                .isEqualTo(block);
+        for (RecordingFormat format : RecordingFormat.values()) {
+            // The first pass may drop what the format cannot hold, such as a request id in format 1.
+            SignalBlock read = recorded(format, block);
+            assertThat(read.entries())
+                    .extracting(entry -> entry.signal().kind())
+                    .isEqualTo(session.signals.stream().map(Signal::kind).toList());
+            assertThat(recorded(format, read)).isEqualTo(read);
+        }
         return true;
+    }
+
+    private static SignalBlock recorded(RecordingFormat format, SignalBlock block) throws IOException {
+        byte[] bytes = format.encode(block);
+        return format.decode(Arrays.copyOfRange(bytes, Block.HEAD_BYTES, bytes.length), 0, ProblemDecoder.VERBATIM);
     }
 }

@@ -8,6 +8,7 @@ import io.ticketing.observer.proto.ObserverRequest;
 import io.ticketing.observer.proto.RefusalReason;
 import io.ticketing.observer.proto.Refused;
 import io.ticketing.observer.proto.Subscribe;
+import io.ticketing.problem.Problem;
 import io.ticketing.testing.TestPorts;
 import io.ticketing.tls.ClientTls;
 import java.io.IOException;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(120)
 class ObserverClientTest {
-    private final BlockingQueue<ObserverSignal> signals = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Signal> signals = new LinkedBlockingQueue<>();
     private FakeObserverPort port;
 
     @BeforeEach
@@ -46,16 +47,16 @@ class ObserverClientTest {
             first.welcome("life-1");
             first.sayEmptySnapshot(1);
             first.sayNextEvent(1, 42);
-            next(ObserverSignal.Snapshot.class);
+            next(Signal.Snapshot.class);
             first.hangUp();
 
-            assertThat(next(ObserverSignal.Lost.class).reason()).contains("closed");
+            assertThat(next(Signal.Lost.class).problem().toString()).contains("closed");
             FakeObserverPort.Guest second = port.accept();
             Subscribe again = second.welcome("life-1");
             second.sayEmptySnapshot(again.getGeneration());
 
             assertThat(again.getEvents().getFromSequence()).isEqualTo(42);
-            next(ObserverSignal.Snapshot.class);
+            next(Signal.Snapshot.class);
         }
     }
 
@@ -79,8 +80,8 @@ class ObserverClientTest {
         try (ObserverClient _ = open()) {
             refuse(port.accept(), RefusalReason.REFUSAL_REASON_TOO_MANY_OBSERVERS, "Full.");
 
-            ObserverSignal.Lost lost = next(ObserverSignal.Lost.class);
-            assertThat(lost.reason()).isEqualTo("Full.");
+            Signal.Lost lost = next(Signal.Lost.class);
+            assertThat(lost.problem()).isEqualTo(Problem.of("observer.many", "Full."));
             assertThat(port.accept().welcome("life-1").getGeneration()).isEqualTo(1);
         }
     }
@@ -88,7 +89,7 @@ class ObserverClientTest {
     @Test
     void aListenerThatThrowsEndsNoSessionButTheConnectionWhoseNewsItMissed() throws Exception {
         try (ObserverClient _ = open(signal -> {
-            if (!(signal instanceof ObserverSignal.Connected)) {
+            if (!(signal instanceof Signal.Connected)) {
                 throw new IllegalStateException("of the listener");
             }
         })) {
@@ -105,7 +106,7 @@ class ObserverClientTest {
         ObserverClient session = open();
         refuse(port.accept(), RefusalReason.REFUSAL_REASON_TOKEN, "Wrong token.");
 
-        assertThat(next(ObserverSignal.Refused.class).sentence()).isEqualTo("Wrong token.");
+        assertThat(next(Signal.Refused.class).problem().code()).isEqualTo("token.observer");
         session.close();
         assertThat(signals).isEmpty();
     }
@@ -121,10 +122,10 @@ class ObserverClientTest {
                 Duration.ofSeconds(1),
                 () -> 0,
                 InstantSource.system());
-        try (ObserverClient _ = ObserverClient.open(clockAtZero, ObserverSubscription.EVERYTHING, signals::add)) {
+        try (ObserverClient _ = ObserverClient.start(clockAtZero, ObserverSubscription.EVERYTHING, signals::add)) {
             for (int attempt = 1; attempt <= 3; attempt++) {
-                assertThat(next(ObserverSignal.Connecting.class).attempt()).isEqualTo(attempt);
-                assertThat(next(ObserverSignal.Lost.class).nextTryNanos())
+                assertThat(next(Signal.Connecting.class).attempt()).isEqualTo(attempt);
+                assertThat(next(Signal.Lost.class).nextTryNanos())
                         .isEqualTo(TimeUnit.MILLISECONDS.toNanos(100L << (attempt - 1)));
             }
         }
@@ -134,7 +135,7 @@ class ObserverClientTest {
     void noSignalFollowsTheClose() throws Exception {
         ObserverClient session = open();
         port.accept().welcome("life-1");
-        next(ObserverSignal.Connected.class);
+        next(Signal.Connected.class);
         session.close();
         signals.clear();
         session.subscribe(ObserverSubscription.EVERYTHING);
@@ -147,9 +148,9 @@ class ObserverClientTest {
     void aSessionMayBeClosedFromItsOwnSignal() throws Exception {
         CompletableFuture<ObserverClient> session = new CompletableFuture<>();
         CompletableFuture<Duration> closing = new CompletableFuture<>();
-        session.complete(ObserverClient.open(
+        session.complete(ObserverClient.start(
                 ObserverOptions.to(port.address(), "test"), ObserverSubscription.EVERYTHING, signal -> {
-                    if (signal instanceof ObserverSignal.Connected) {
+                    if (signal instanceof Signal.Connected) {
                         ObserverClient own = session.join();
                         long startNanos = System.nanoTime();
                         own.close();
@@ -176,14 +177,14 @@ class ObserverClientTest {
         return open(signals::add);
     }
 
-    private ObserverClient open(Consumer<ObserverSignal> listener) {
-        return ObserverClient.open(
+    private ObserverClient open(Consumer<Signal> listener) {
+        return ObserverClient.start(
                 ObserverOptions.to(port.address(), "test"), ObserverSubscription.EVERYTHING, listener);
     }
 
-    private <T extends ObserverSignal> T next(Class<T> kind) throws InterruptedException {
+    private <T extends Signal> T next(Class<T> kind) throws InterruptedException {
         while (true) {
-            ObserverSignal signal = signals.poll(1, TimeUnit.MINUTES);
+            Signal signal = signals.poll(1, TimeUnit.MINUTES);
             assertThat(signal)
                     .as("a signal of the kind " + kind.getSimpleName())
                     .isNotNull();

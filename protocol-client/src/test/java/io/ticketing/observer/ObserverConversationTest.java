@@ -22,6 +22,7 @@ import io.ticketing.observer.proto.Refused;
 import io.ticketing.observer.proto.Row;
 import io.ticketing.observer.proto.SnapshotPart;
 import io.ticketing.observer.proto.Waiter;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.io.ByteArrayOutputStream;
@@ -48,20 +49,19 @@ class ObserverConversationTest {
         assertThat(it.requests())
                 .extracting(ObserverRequest::getKindCase)
                 .startsWith(ObserverRequest.KindCase.WATCH_QUEUES, ObserverRequest.KindCase.SUBSCRIBE);
-        assertThat(it.only(ObserverSignal.Connected.class).welcome().getServerId())
-                .isEqualTo("life-1");
+        assertThat(it.only(Signal.Connected.class).welcome().getServerId()).isEqualTo("life-1");
     }
 
     @Test
     void aSnapshotIsToldOnceWithItsLastPart() {
         Conversation it = Conversation.welcomed();
         it.say(part(1, false, state("a")));
-        assertThat(it.all(ObserverSignal.Snapshot.class)).isEmpty();
+        assertThat(it.all(Signal.Snapshot.class)).isEmpty();
 
         it.say(part(1, true, state("b")));
 
-        assertThat(it.only(ObserverSignal.Snapshot.class).keys())
-                .extracting(ObservedKey::key)
+        assertThat(it.only(Signal.Snapshot.class).keys())
+                .extracting(ReportedKey::key)
                 .containsExactly(Key.of("a"), Key.of("b"));
     }
 
@@ -84,7 +84,7 @@ class ObserverConversationTest {
                                 .setHeldMillis(1_000))
                         .addQueue(Waiter.newBuilder().setWaitedMillis(250).setWaitRemainingMillis(750))));
 
-        ObservedKey key = it.only(ObserverSignal.Delta.class).changed().getFirst();
+        ReportedKey key = it.only(Signal.Delta.class).changed().getFirst();
         long now = it.nowNanos();
         assertThat(key.changedNanos()).isEqualTo(now - 100 * MILLI);
         assertThat(key.oldestWaiterSinceNanos()).isEqualTo(now - 250 * MILLI);
@@ -102,7 +102,7 @@ class ObserverConversationTest {
         Conversation it = Conversation.welcomed();
         it.say(delta(1, state("a").setHolder(Holder.newBuilder().setLeaseRemainingMillis(-1))));
 
-        ObservedKey key = it.only(ObserverSignal.Delta.class).changed().getFirst();
+        ReportedKey key = it.only(Signal.Delta.class).changed().getFirst();
         assertThat(key.holder())
                 .satisfies(holder -> assertThat(holder.leaseEndsNanos()).isGreaterThan(it.nowNanos()));
     }
@@ -187,7 +187,7 @@ class ObserverConversationTest {
         Conversation it = Conversation.welcomed();
         it.say(events(1, 41, 42, 43));
 
-        assertThat(it.only(ObserverSignal.Events.class).missed()).isEqualTo(41);
+        assertThat(it.only(Signal.Events.class).missed()).isEqualTo(41);
     }
 
     @Test
@@ -196,8 +196,8 @@ class ObserverConversationTest {
         it.say(events(1, 0, 1, 3));
         it.say(events(1, 0, 10, 12));
 
-        assertThat(it.all(ObserverSignal.Events.class))
-                .extracting(ObserverSignal.Events::missed)
+        assertThat(it.all(Signal.Events.class))
+                .extracting(Signal.Events::missed)
                 .containsExactly(0L, 7L);
     }
 
@@ -214,7 +214,7 @@ class ObserverConversationTest {
         assertThat(fromSequence(second)).isEqualTo(5);
         second.say(events(1, 0, 8, 9));
 
-        assertThat(second.only(ObserverSignal.Events.class).missed()).isEqualTo(3);
+        assertThat(second.only(Signal.Events.class).missed()).isEqualTo(3);
     }
 
     @Test
@@ -224,7 +224,7 @@ class ObserverConversationTest {
         first.say(Conversation.welcome("life-1"));
         assertThat(fromSequence(first)).isZero();
         first.say(reply(EventBatch.newBuilder().setGeneration(1).setNextSequence(100)));
-        assertThat(first.all(ObserverSignal.Events.class)).isEmpty();
+        assertThat(first.all(Signal.Events.class)).isEmpty();
         var _ = first.channel.close();
 
         Conversation second = new Conversation(narrow(), sequence);
@@ -245,7 +245,7 @@ class ObserverConversationTest {
         assertThat(fromSequence(second)).isEqualTo(1);
         second.say(events(1, 0, 4, 6));
 
-        assertThat(second.only(ObserverSignal.Events.class).missed()).isEqualTo(3);
+        assertThat(second.only(Signal.Events.class).missed()).isEqualTo(3);
     }
 
     @Test
@@ -261,7 +261,7 @@ class ObserverConversationTest {
                 .setNextSequence(2)
                 .addEvents(event(1).setMonotonicNanos(49_700 * MILLI))));
 
-        ObservedEvent event = it.only(ObserverSignal.Events.class).events().getFirst();
+        ReportedEvent event = it.only(Signal.Events.class).events().getFirst();
         assertThat(event.atNanos()).isEqualTo(it.nowNanos() - 300 * MILLI);
         assertThat(event.wallMillis()).isEqualTo(1_699_999_999_700L);
     }
@@ -284,13 +284,13 @@ class ObserverConversationTest {
                 .addEvents(event(2).setRowValue(78))));
         it.say(delta(1, state("a").setLastRowValue(79).setHoldingValue(80)));
 
-        ObserverSignal.Events events = it.only(ObserverSignal.Events.class);
+        Signal.Events events = it.only(Signal.Events.class);
         assertThat(events.missed()).isEqualTo(1);
         assertThat(events.events()).singleElement().satisfies(event -> {
             assertThat(event.sequence()).isEqualTo(2);
             assertThat(event.row()).isNull();
         });
-        assertThat(it.only(ObserverSignal.Delta.class).changed()).hasSize(1);
+        assertThat(it.only(Signal.Delta.class).changed()).hasSize(1);
         assertThat(it.losses).isEmpty();
     }
 
@@ -302,12 +302,12 @@ class ObserverConversationTest {
         assertThat(it.signals).isEmpty();
 
         it.passMillis(260);
-        assertThat(it.only(ObserverSignal.Silent.class).lastFrameNanos()).isEqualTo(lastFrame);
+        assertThat(it.only(Signal.Silent.class).lastFrameNanos()).isEqualTo(lastFrame);
 
         it.say(delta(1));
-        assertThat(it.signals.get(1)).isInstanceOf(ObserverSignal.Heard.class);
+        assertThat(it.signals.get(1)).isInstanceOf(Signal.Heard.class);
         it.passMillis(1_000);
-        assertThat(it.all(ObserverSignal.Silent.class)).hasSize(1);
+        assertThat(it.all(Signal.Silent.class)).hasSize(1);
     }
 
     @Test
@@ -319,7 +319,7 @@ class ObserverConversationTest {
             it.say(new byte[] {one});
         }
 
-        assertThat(it.signals).singleElement().isInstanceOf(ObserverSignal.Snapshot.class);
+        assertThat(it.signals).singleElement().isInstanceOf(Signal.Snapshot.class);
         assertThat(it.channel.isOpen()).isTrue();
     }
 
@@ -330,7 +330,7 @@ class ObserverConversationTest {
 
         assertThat(it.losses).singleElement().asString().contains("said nothing for 10 s");
         assertThat(it.channel.isOpen()).isFalse();
-        assertThat(it.all(ObserverSignal.Silent.class)).hasSize(1);
+        assertThat(it.all(Signal.Silent.class)).hasSize(1);
     }
 
     @Test
@@ -355,11 +355,10 @@ class ObserverConversationTest {
         it.passMillis(40);
         it.say(pong(id, sentMillis + 20 + 3_600_000));
 
-        assertThat(it.only(ObserverSignal.RoundTrip.class))
-                .isEqualTo(new ObserverSignal.RoundTrip(40 * MILLI, 3_600_000));
+        assertThat(it.only(Signal.RoundTrip.class)).isEqualTo(new Signal.RoundTrip(40 * MILLI, 3_600_000));
         it.say(pong(id, 0));
         it.say(pong(0, 0));
-        assertThat(it.all(ObserverSignal.RoundTrip.class)).hasSize(1);
+        assertThat(it.all(Signal.RoundTrip.class)).hasSize(1);
     }
 
     @Test
@@ -375,8 +374,7 @@ class ObserverConversationTest {
 
         assertThat(it.signals)
                 .extracting(signal -> (Object) signal.getClass())
-                .containsExactly(
-                        ObserverSignal.Connected.class, ObserverSignal.Snapshot.class, ObserverSignal.Delta.class);
+                .containsExactly(Signal.Connected.class, Signal.Snapshot.class, Signal.Delta.class);
     }
 
     @Test
@@ -426,14 +424,14 @@ class ObserverConversationTest {
 
     @ParameterizedTest
     @CsvSource({
-        "TOKEN, true",
-        "VERSION, true",
-        "NO_MEMORY, true",
-        "MALFORMED, true",
-        "TOO_MANY_OBSERVERS, false",
-        "STOPPING, false"
+        "TOKEN, true, token.observer",
+        "VERSION, true, observer.version",
+        "NO_MEMORY, true, observer.memory",
+        "MALFORMED, true, verbatim",
+        "TOO_MANY_OBSERVERS, false, observer.many",
+        "STOPPING, false, closed.stopping"
     })
-    void aRefusalIsFinalUnlessItIsForNow(String reason, boolean isFinal) {
+    void aRefusalHasTheCodeOfItsReasonAndIsFinalUnlessItIsTemporary(String reason, boolean isFinal, String code) {
         Conversation it = new Conversation();
         it.say(ObserverReply.newBuilder()
                 .setRefused(Refused.newBuilder()
@@ -441,7 +439,8 @@ class ObserverConversationTest {
                         .setText("No, for a reason."))
                 .build());
 
-        assertThat(isFinal ? it.refusals : it.losses).containsExactly("No, for a reason.");
+        assertThat(isFinal ? it.refusals : it.losses)
+                .containsExactly(Problem.of(code, "No, for a reason.").toString());
         assertThat(isFinal ? it.losses : it.refusals).isEmpty();
         assertThat(it.channel.isOpen()).isFalse();
     }

@@ -16,9 +16,9 @@ class RoundTripsTest {
 
     @Test
     void theOffsetIsThatOfTheShortestRecentTrip() {
-        assertThat(trip(2, 8, 500)).isEqualTo(new ObserverSignal.RoundTrip(10 * MILLI, 497));
-        assertThat(trip(1, 1, 500)).isEqualTo(new ObserverSignal.RoundTrip(2 * MILLI, 500));
-        assertThat(trip(400, 0, 500)).isEqualTo(new ObserverSignal.RoundTrip(400 * MILLI, 500));
+        assertThat(trip(2, 8, 500)).isEqualTo(new Signal.RoundTrip(10 * MILLI, 497));
+        assertThat(trip(1, 1, 500)).isEqualTo(new Signal.RoundTrip(2 * MILLI, 500));
+        assertThat(trip(400, 0, 500)).isEqualTo(new Signal.RoundTrip(400 * MILLI, 500));
     }
 
     @Test
@@ -38,7 +38,7 @@ class RoundTripsTest {
     }
 
     /** There and back, with the server's wall clock ahead by so much. */
-    private ObserverSignal.RoundTrip trip(long thereMillis, long backMillis, long aheadMillis) {
+    private Signal.RoundTrip trip(long thereMillis, long backMillis, long aheadMillis) {
         long id = trips.nextPing();
         nowMillis += thereMillis;
         Clock server = Clock.newBuilder().setWallMillis(nowMillis + aheadMillis).build();

@@ -1,40 +1,49 @@
 package io.ticketing.problem;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.ticketing.client.AcquireOutcome;
-import java.lang.ref.WeakReference;
+import java.util.Locale;
+import java.util.ResourceBundle;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class ProblemSentencesTest {
-    @Test
-    void anOutcomeIsMatchedByItsSentenceAndStillKnowsItsCode() {
-        AcquireOutcome.Unknown outcome = new AcquireOutcome.Unknown(Problem.of("network", "reset"));
+    /** The excluded codes are parts of other messages, and never the sentence of a record. */
+    static Stream<String> codes() {
+        return ResourceBundle.getBundle(Problem.BUNDLE, Locale.ROOT).keySet().stream()
+                .filter(code -> !code.matches("verbatim|operation\\..*|check\\.rule\\..*"))
+                .sorted();
+    }
 
-        assertThat(outcome instanceof AcquireOutcome.Unknown(String what) ? what : "")
-                .contains("reset");
-        assertThat(outcome.problem().code()).isEqualTo("network");
+    @ParameterizedTest
+    @MethodSource("codes")
+    void everyProblemOfTheLibraryIsFoundFromItsSentence(String code) {
+        Problem problem = Problem.of(code, "db7:5225", "1", "orders", "42");
+
+        Problem found = ProblemSentences.problemOf(ProblemSentences.sentenceOf(problem));
+
+        assertThat(found.code()).isEqualTo(code);
+        assertThat(found.in(Locale.GERMAN)).isEqualTo(problem.in(Locale.GERMAN));
     }
 
     @Test
-    void aProblemOutlivesAnEarlierOneThatSaidTheSame() {
-        ProblemSentences.sentenceOf(Problem.of("network", "twice"));
-        String held = ProblemSentences.sentenceOf(Problem.of("network", "twice"));
+    void anOutcomeThatIsRebuiltFromItsComponentStillKnowsItsCodeAndNestedProblem() {
+        Problem nested = Problem.of("network", "reset");
+        String what = new AcquireOutcome.Unknown(Problem.of("lost.reply", nested)).what();
 
-        System.gc();
+        Problem found = new AcquireOutcome.Unknown(new StringBuilder(what).toString()).problem();
 
-        assertThat(ProblemSentences.problemOf(held).code()).isEqualTo("network");
+        assertThat(found.code()).isEqualTo("lost.reply");
+        assertThat(found.parts()).singleElement().isInstanceOfSatisfying(Problem.class, part -> assertThat(part.code())
+                .isEqualTo("network"));
     }
 
     @Test
-    void aProblemIsForgottenWithItsSentence() {
-        WeakReference<String> sentence =
-                new WeakReference<>(ProblemSentences.sentenceOf(Problem.of("network", "once")));
-
-        await().until(() -> {
-            System.gc();
-            return sentence.refersTo(null);
-        });
+    void aSentenceOfSomebodyElseStaysVerbatim() {
+        assertThat(ProblemSentences.problemOf("Connection reset: by peer").code())
+                .isEqualTo("verbatim");
     }
 }

@@ -14,8 +14,8 @@ class BlockTest {
 
     @Test
     void aBlockMayInflateToTheLimitAndNotAByteMore() {
-        assertThatCode(() -> Block.requireInflatedAtMost(bodyOf(MIB), 1)).doesNotThrowAnyException();
-        assertThatThrownBy(() -> Block.requireInflatedAtMost(bodyOf(MIB + 1), 1))
+        assertThatCode(() -> BlockFrame.requireInflatedAtMost(bodyOf(MIB), 1)).doesNotThrowAnyException();
+        assertThatThrownBy(() -> BlockFrame.requireInflatedAtMost(bodyOf(MIB + 1), 1))
                 .isInstanceOf(ProblemException.class)
                 .hasMessageContaining("more than the limit of 1 MiB");
     }

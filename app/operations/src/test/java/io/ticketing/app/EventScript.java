@@ -1,7 +1,7 @@
 package io.ticketing.app;
 
-import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedEvent.Kind;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;
@@ -19,7 +19,7 @@ public final class EventScript {
 
     private static final long WALL_MILLIS = 1_764_590_400_000L;
 
-    private final List<ObservedEvent> pending = new ArrayList<>();
+    private final List<ReportedEvent> pending = new ArrayList<>();
     private long sequence;
     private long setByMillis;
     private Optional<String> nextAddress = Optional.empty();
@@ -31,8 +31,8 @@ public final class EventScript {
     }
 
     /** What happened since the last call. */
-    public List<ObservedEvent> take() {
-        List<ObservedEvent> taken = List.copyOf(pending);
+    public List<ReportedEvent> take() {
+        List<ReportedEvent> taken = List.copyOf(pending);
         pending.clear();
         return taken;
     }
@@ -112,7 +112,7 @@ public final class EventScript {
             String... keys) {
         boolean asked = kind != Kind.EXPIRED;
         sequence++;
-        pending.add(new ObservedEvent(
+        pending.add(new ReportedEvent(
                 sequence,
                 kind,
                 row,

@@ -4,6 +4,8 @@ import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObservedWaiter;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;
@@ -17,12 +19,12 @@ public final class Observed {
     private Observed() {}
 
     /** A key held with this token until this instant. */
-    public static ObservedKey held(String key, long token, long leaseEndsNanos) {
+    public static ReportedKey held(String key, long token, long leaseEndsNanos) {
         return held(key, token, leaseEndsNanos, List.of());
     }
 
     /** The same with waiters. */
-    public static ObservedKey held(String key, long token, long leaseEndsNanos, List<ObservedWaiter> queue) {
+    public static ReportedKey held(String key, long token, long leaseEndsNanos, List<ObservedWaiter> queue) {
         ObservedHolder holder = new ObservedHolder(
                 token,
                 token * 1_000,
@@ -32,7 +34,7 @@ public final class Observed {
                 leaseEndsNanos,
                 leaseEndsNanos - 30 * SECOND,
                 WireVersion.V0_3);
-        return new ObservedKey(
+        return new ReportedKey(
                 Key.of(key),
                 ObservedKey.Holding.HELD,
                 holder,
@@ -45,18 +47,18 @@ public final class Observed {
     }
 
     /** A key that this client holds; connection 0 is one that has closed. */
-    public static ObservedKey heldBy(
+    public static ReportedKey heldBy(
             String key, long token, String address, long owner, long connection, WireVersion wire) {
         long now = System.nanoTime();
         ObservedHolder holder =
                 new ObservedHolder(token, owner, connection, address, 600_000, now + 600 * SECOND, now, wire);
-        return new ObservedKey(
+        return new ReportedKey(
                 Key.of(key), ObservedKey.Holding.HELD, holder, 0, 0, now, MatrixRow.A1, List.of(), List.of());
     }
 
     /** The same key, of which the server says that its lease has ended. */
-    public static ObservedKey expired(ObservedKey key) {
-        return new ObservedKey(
+    public static ReportedKey expired(ReportedKey key) {
+        return new ReportedKey(
                 key.key(),
                 ObservedKey.Holding.EXPIRED,
                 key.holder(),
@@ -69,8 +71,8 @@ public final class Observed {
     }
 
     /** The same key as part of a grant of these keys, in byte order. */
-    public static ObservedKey inSet(ObservedKey key, String... keys) {
-        return new ObservedKey(
+    public static ReportedKey inSet(ReportedKey key, String... keys) {
+        return new ReportedKey(
                 key.key(),
                 key.holding(),
                 key.holder(),
@@ -89,8 +91,8 @@ public final class Observed {
     }
 
     /** A grant of a key. */
-    public static ObservedEvent granted(long sequence, String key, long token) {
-        return new ObservedEvent(
+    public static ReportedEvent granted(long sequence, String key, long token) {
+        return new ReportedEvent(
                 sequence,
                 ObservedEvent.Kind.GRANTED,
                 MatrixRow.A1,

@@ -3,6 +3,7 @@ package io.ticketing.app;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObservedWaiter;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;
@@ -104,13 +105,13 @@ public final class ScriptedLocks {
         return this;
     }
 
-    public ObservedKey[] keys() {
-        return queues.keySet().stream().map(this::state).toArray(ObservedKey[]::new);
+    public ReportedKey[] keys() {
+        return queues.keySet().stream().map(this::state).toArray(ReportedKey[]::new);
     }
 
-    private ObservedKey state(String key) {
+    private ReportedKey state(String key) {
         List<ObservedWaiter> queue = List.copyOf(queueOf(key));
-        return new ObservedKey(
+        return new ReportedKey(
                 Key.of(key),
                 holders.containsKey(key) ? ObservedKey.Holding.HELD : ObservedKey.Holding.FREE,
                 holders.get(key),

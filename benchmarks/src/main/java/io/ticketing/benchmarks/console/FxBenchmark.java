@@ -32,7 +32,8 @@ import io.ticketing.app.ui.shell.RecordingsPart;
 import io.ticketing.file.UserFolders;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
@@ -147,27 +148,27 @@ public final class FxBenchmark extends Application {
 
     private void begin() {
         store.dispatch(new Action.TargetChosen(TARGET, false));
-        List<ObservedKey> all = keys.stream().map(key -> held(key, 30)).toList();
-        observe(new ObserverSignal.Snapshot(all, KEYS, System.nanoTime()));
+        List<ReportedKey> all = keys.stream().map(key -> held(key, 30)).toList();
+        observe(new Signal.Snapshot(all, KEYS, System.nanoTime()));
         var _ = feeder.scheduleAtFixedRate(this::change, 1_000, BATCH_MILLIS, TimeUnit.MILLISECONDS);
         Thread.ofPlatform().daemon().name("bench-measure").start(this::measure);
     }
 
-    private void observe(ObserverSignal signal) {
+    private void observe(Signal signal) {
         store.dispatch(new Action.Observed(TARGET, signal));
     }
 
     private void change() {
         int count = CHANGES_PER_SECOND * BATCH_MILLIS / 1_000;
-        List<ObservedKey> changed = new ArrayList<>(count);
+        List<ReportedKey> changed = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             changed.add(held(keys.get(random.nextInt(KEYS)), 5 + random.nextInt(55)));
         }
         oldestUnshownNanos.compareAndSet(0, System.nanoTime());
-        observe(new ObserverSignal.Delta(changed, List.of(), KEYS, token.get(), System.nanoTime()));
+        observe(new Signal.Delta(changed, List.of(), KEYS, token.get(), System.nanoTime()));
     }
 
-    private ObservedKey held(Key key, int leaseSeconds) {
+    private ReportedKey held(Key key, int leaseSeconds) {
         long now = System.nanoTime();
         long number = token.incrementAndGet();
         ObservedHolder holder = new ObservedHolder(
@@ -179,7 +180,7 @@ public final class FxBenchmark extends Application {
                 now + leaseSeconds * 1_000_000_000L,
                 now,
                 WireVersion.V0_3);
-        return new ObservedKey(key, ObservedKey.Holding.HELD, holder, 0, 0, now, MatrixRow.A1, List.of(), List.of());
+        return new ReportedKey(key, ObservedKey.Holding.HELD, holder, 0, 0, now, MatrixRow.A1, List.of(), List.of());
     }
 
     /**

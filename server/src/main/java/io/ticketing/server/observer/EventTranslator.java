@@ -1,33 +1,20 @@
 package io.ticketing.server.observer;
 
-import com.google.protobuf.ByteString;
+import io.ticketing.observer.MessageEncoder;
 import io.ticketing.observer.proto.Event;
 import io.ticketing.observer.proto.EventKind;
-import io.ticketing.observer.proto.Row;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
-import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.Requester;
 import io.ticketing.server.loop.ConnectionInfo;
-import java.util.EnumMap;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** What the ring keeps, in the words of the observer protocol. */
 final class EventTranslator {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
     private static final long NANOS_PER_MILLI = 1_000_000L;
-
-    private static final Map<MatrixRow, Row> ROWS = new EnumMap<>(MatrixRow.class);
-
-    static {
-        for (MatrixRow row : MatrixRow.values()) {
-            ROWS.put(row, Row.valueOf("ROW_" + row.name()));
-        }
-    }
 
     private final ConnectionNames names;
 
@@ -60,7 +47,7 @@ final class EventTranslator {
     }
 
     private void happened(Effect effect, Event.Builder event) {
-        event.setRow(row(effect.row()));
+        event.setRow(MessageEncoder.row(effect.row()));
         keys(effect.keys(), event);
         switch (effect) {
             case Effect.Reply reply -> reply(reply, event);
@@ -107,7 +94,7 @@ final class EventTranslator {
 
     private static void granted(Effect.Granted granted, Event.Builder event) {
         event.setKind(EventKind.EVENT_KIND_GRANTED)
-                .setCause(row(granted.cause()))
+                .setCause(MessageEncoder.row(granted.cause()))
                 .setOwner(granted.owner())
                 .setFencingToken(granted.fencingToken())
                 .setPreviousToken(granted.previousToken())
@@ -140,16 +127,8 @@ final class EventTranslator {
 
     private static void keys(KeySet keys, Event.Builder event) {
         for (Key key : keys.keys()) {
-            event.addKeys(bytes(key));
+            event.addKeys(MessageEncoder.bytes(key));
         }
-    }
-
-    static ByteString bytes(Key key) {
-        return ByteString.copyFrom(key.bytes());
-    }
-
-    static Row row(@Nullable MatrixRow row) {
-        return row == null ? Row.ROW_UNSPECIFIED : ROWS.getOrDefault(row, Row.ROW_UNSPECIFIED);
     }
 
     /** Rounded up, to what the client asked for: a wait of wire 0.4 is a little shorter. */

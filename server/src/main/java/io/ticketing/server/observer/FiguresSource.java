@@ -1,5 +1,6 @@
 package io.ticketing.server.observer;
 
+import io.ticketing.observer.MessageEncoder;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.RowCount;
 import io.ticketing.protocol.MatrixRow;
@@ -39,7 +40,7 @@ public record FiguresSource(
                 .setConnectionsRefused(frontEnds.refusedCount());
         for (MatrixRow row : MatrixRow.values()) {
             figures.addRowCounts(
-                    RowCount.newBuilder().setRow(EventTranslator.row(row)).setCount(rows.of(row)));
+                    RowCount.newBuilder().setRow(MessageEncoder.row(row)).setCount(rows.of(row)));
         }
         return figures;
     }

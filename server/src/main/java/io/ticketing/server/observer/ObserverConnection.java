@@ -83,18 +83,18 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
     private void serve(ChannelHandlerContext context, ObserverRequest request) {
         switch (request.getKindCase()) {
             case PING -> pong(context, request.getPing().getId());
-            case SUBSCRIBE -> hub.subscribe(context.channel(), request.getSubscribe());
-            case WATCH_QUEUES -> hub.watchQueues(context.channel(), request.getWatchQueues());
+            case SUBSCRIBE -> hub.live().subscribe(context.channel(), request.getSubscribe());
+            case WATCH_QUEUES -> hub.live().watchQueues(context.channel(), request.getWatchQueues());
             case HELLO, KIND_NOT_SET -> malformed(context, "This observer port does not know that request.");
         }
     }
 
     private void readPast(ChannelHandlerContext context, ReadHistory wanted) {
-        if (hasReadHistory || !hub.keepsPast()) {
+        if (hasReadHistory || hub.history().isEmpty()) {
             malformed(context, "The history is read once for each connection, and only where Welcome offers it.");
         } else {
             hasReadHistory = true;
-            hub.sendPast(context.channel(), wanted);
+            hub.history().orElseThrow().send(context.channel(), wanted);
         }
     }
 
@@ -114,7 +114,7 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
                     context,
                     RefusalReason.REFUSAL_REASON_TOKEN,
                     Problem.of("token.observer").toString());
-        } else if (hub.subscriberCount() >= maxObservers) {
+        } else if (hub.live().subscriberCount() >= maxObservers) {
             refuse(
                     context,
                     RefusalReason.REFUSAL_REASON_TOO_MANY_OBSERVERS,
@@ -126,13 +126,14 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
 
     private void welcome(ChannelHandlerContext context, Hello hello) {
         welcomed = true;
-        hub.welcome(context.channel());
+        hub.live().welcome(context.channel());
         log.line("observer {}: welcomed: {}", Ports.remoteOf(context.channel()), printable(hello.getObserverName()));
         var _ = write(
                 context,
                 ObserverReply.newBuilder()
-                        .setWelcome(
-                                welcome.get().setKeepsHistory(hub.keepsPast()).setClock(hub.clock())));
+                        .setWelcome(welcome.get()
+                                .setKeepsHistory(hub.history().isPresent())
+                                .setClock(hub.clock())));
     }
 
     /** The name is whatever an unknown peer sent: one short line of it goes into the log. */
@@ -146,7 +147,7 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
 
     /** No pong while the lock loop is stuck: what the observer shows is not fresh then, and silence tells it so. */
     private void pong(ChannelHandlerContext context, long id) {
-        if (context.channel().isWritable() && hub.isAlive()) {
+        if (context.channel().isWritable() && hub.live().isAlive()) {
             var _ = write(
                     context,
                     ObserverReply.newBuilder()
@@ -207,7 +208,7 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         stopHelloLimit();
-        hub.leave(context.channel());
+        hub.live().leave(context.channel());
     }
 
     @Override

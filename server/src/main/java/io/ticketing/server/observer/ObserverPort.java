@@ -5,8 +5,8 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.util.concurrent.Promise;
 import io.ticketing.observer.ObserverFrames;
-import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverToken;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.ObserverRequest;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
@@ -84,7 +84,7 @@ public final class ObserverPort implements AutoCloseable {
         address.filter(_ -> limits.memoryBytes() > 0).ifPresent(own -> {
             ServerPast kept = new ServerPast(limits);
             past = Optional.of(kept);
-            thread.execute(() -> hub.keepPast(kept, pastThread, new ObserverSignal.Connected(own, welcome), limits));
+            thread.execute(() -> hub.keepPast(kept, pastThread, new Signal.Connected(own, welcome), limits));
         });
     }
 
@@ -95,7 +95,7 @@ public final class ObserverPort implements AutoCloseable {
 
     /** How many observers were welcomed and are still there. From any thread. */
     public int observerCount() {
-        return hub.observerCount();
+        return hub.live().observerCount();
     }
 
     private void prepare(Channel channel, Supplier<Welcome.Builder> welcome) {

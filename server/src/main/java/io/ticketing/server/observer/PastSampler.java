@@ -54,10 +54,6 @@ final class PastSampler {
         return feed;
     }
 
-    PastWriter writer() {
-        return writer;
-    }
-
     Mirror mirror() {
         return mirror;
     }

@@ -4,9 +4,11 @@ import com.google.protobuf.ByteString;
 import io.netty.channel.Channel;
 import io.ticketing.observer.proto.HistoryPart;
 import io.ticketing.observer.proto.ObserverReply;
+import io.ticketing.server.past.SegmentReader;
 import io.ticketing.server.past.ServerPast;
 import java.util.NavigableMap;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /** Sends segments to one observer, each part when the one before has left: a slow reader costs one part. On the past's thread. */
 final class PastStream {
@@ -16,12 +18,14 @@ final class PastStream {
     private final NavigableMap<Long, Long> unsent;
     private final Channel channel;
     private final Executor thread;
-    private int offset;
+    private final int newestFormat;
+    private @Nullable SegmentReader segment;
 
     /** @param unsent the bytes of each segment by its start */
-    PastStream(ServerPast past, NavigableMap<Long, Long> unsent, Channel channel, Executor thread) {
+    PastStream(ServerPast past, NavigableMap<Long, Long> unsent, int newestFormat, Channel channel, Executor thread) {
         this.past = past;
         this.unsent = unsent;
+        this.newestFormat = newestFormat;
         this.channel = channel;
         this.thread = thread;
     }
@@ -39,17 +43,19 @@ final class PastStream {
 
     private HistoryPart nextPart() {
         while (!unsent.isEmpty()) {
-            int length = (int) Math.min(PART_BYTES, unsent.firstEntry().getValue() - offset);
-            ByteString data = past.read(unsent.firstKey(), offset, length);
+            if (segment == null) {
+                segment = new SegmentReader(
+                        past, unsent.firstKey(), unsent.firstEntry().getValue(), newestFormat);
+            }
+            ByteString data = segment.next(PART_BYTES);
             if (!data.isEmpty()) {
-                offset += data.size();
                 return HistoryPart.newBuilder()
                         .setStartNanos(unsent.firstKey())
                         .setData(data)
                         .build();
             }
             unsent.pollFirstEntry();
-            offset = 0;
+            segment = null;
         }
         return HistoryPart.newBuilder().setLast(true).build();
     }

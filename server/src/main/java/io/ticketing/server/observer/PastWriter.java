@@ -1,14 +1,14 @@
 package io.ticketing.server.observer;
 
 import io.netty.channel.Channel;
-import io.ticketing.observer.FrameReader;
-import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.MessageDecoder;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.ReadHistory;
-import io.ticketing.recording.Block;
-import io.ticketing.recording.RecordedSignal;
+import io.ticketing.recording.SignalBlock;
+import io.ticketing.recording.SignalEntry;
 import io.ticketing.server.past.ServerPast;
 import java.io.IOException;
 import java.util.AbstractList;
@@ -31,7 +31,7 @@ final class PastWriter {
 
     private final ServerPast past;
     private final Executor thread;
-    private final ObserverSignal.Connected welcome;
+    private final Signal.Connected welcome;
     private final StateTranslator states;
     private final EventTranslator events;
     private final AtomicInteger waiting = new AtomicInteger();
@@ -41,7 +41,7 @@ final class PastWriter {
     /** Whether changes of keys are missing, which only a new segment makes up for. */
     private boolean lacksChanges;
 
-    PastWriter(ServerPast past, Executor thread, ObserverSignal.Connected welcome, ConnectionNames names) {
+    PastWriter(ServerPast past, Executor thread, Signal.Connected welcome, ConnectionNames names) {
         this.past = past;
         this.thread = thread;
         this.welcome = welcome;
@@ -65,7 +65,9 @@ final class PastWriter {
     }
 
     void send(ReadHistory wanted, Channel channel, long nowNanos) {
-        thread.execute(() -> new PastStream(past, past.select(wanted, nowNanos), channel, thread).sendNext());
+        thread.execute(
+                () -> new PastStream(past, past.select(wanted, nowNanos), wanted.getNewestFormat(), channel, thread)
+                        .sendNext());
     }
 
     void write(PastSample sample) {
@@ -98,7 +100,7 @@ final class PastWriter {
         if (last == null) {
             beginSegment(sample);
         }
-        past.add(Block.of(false, clock.getWallMillis(), news(sample)));
+        past.add(SignalBlock.of(false, clock.getWallMillis(), news(sample)));
         if (lacksChanges || past.wantsWhole(nowNanos)) {
             beginSegment(sample);
         }
@@ -110,11 +112,11 @@ final class PastWriter {
     private void beginSegment(PastSample sample) throws IOException {
         if (sample.all() != null) {
             Clock clock = sample.figures().getClock();
-            List<ObserverSignal> signals = List.of(
+            List<Signal> signals = List.of(
                     welcome,
-                    new ObserverSignal.Figures(sample.figures(), clock.getMonotonicNanos()),
+                    new Signal.Figures(sample.figures(), clock.getMonotonicNanos()),
                     snapshot(sample.all(), sample.figures()));
-            past.add(Block.of(
+            past.add(SignalBlock.of(
                     true,
                     clock.getWallMillis(),
                     signals.stream()
@@ -125,11 +127,11 @@ final class PastWriter {
     }
 
     /** A reader takes events only from the node that leads: they follow the figures of a new leader, and precede those of a former. */
-    private List<RecordedSignal> news(PastSample sample) {
+    private List<SignalEntry> news(PastSample sample) {
         NodeFigures figures = sample.figures();
         long nowNanos = figures.getClock().getMonotonicNanos();
-        List<RecordedSignal> news = new ArrayList<>();
-        news.add(entry(nowNanos, new ObserverSignal.Figures(figures, nowNanos)));
+        List<SignalEntry> news = new ArrayList<>();
+        news.add(entry(nowNanos, new Signal.Figures(figures, nowNanos)));
         if (last != null && PastSample.decides(last)) {
             long newestNanos = sample.events().isEmpty()
                     ? nowNanos
@@ -139,7 +141,7 @@ final class PastWriter {
             if (sample.changed() != null) {
                 news.add(entry(
                         nowNanos,
-                        new ObserverSignal.Delta(
+                        new Signal.Delta(
                                 keys(sample.changed(), figures.getClock()),
                                 sample.gone(),
                                 figures.getKeys(),
@@ -155,11 +157,11 @@ final class PastWriter {
         return news;
     }
 
-    private Optional<ObserverSignal> eventsOf(PastSample sample) {
-        FrameReader reader = reader(sample.figures().getClock());
+    private Optional<Signal> eventsOf(PastSample sample) {
+        MessageDecoder reader = reader(sample.figures().getClock());
         return sample.events().isEmpty() && sample.missed() == 0
                 ? Optional.empty()
-                : Optional.of(new ObserverSignal.Events(
+                : Optional.of(new Signal.Events(
                         sample.events().stream()
                                 .map(events::translate)
                                 .map(reader::event)
@@ -167,19 +169,19 @@ final class PastWriter {
                         sample.missed()));
     }
 
-    private ObserverSignal snapshot(List<KeySnapshot> all, NodeFigures figures) {
-        return new ObserverSignal.Snapshot(
+    private Signal snapshot(List<KeySnapshot> all, NodeFigures figures) {
+        return new Signal.Snapshot(
                 keys(all, figures.getClock()),
                 figures.getKeys(),
                 figures.getClock().getMonotonicNanos());
     }
 
     /** Each is translated while it is written: all at once would be another copy of the table on the heap. */
-    private List<ObservedKey> keys(List<KeySnapshot> rows, Clock clock) {
-        FrameReader reader = reader(clock);
+    private List<ReportedKey> keys(List<KeySnapshot> rows, Clock clock) {
+        MessageDecoder reader = reader(clock);
         return new AbstractList<>() {
             @Override
-            public ObservedKey get(int index) {
+            public ReportedKey get(int index) {
                 return reader.key(states.translate(rows.get(index), 0, clock.getMonotonicNanos()));
             }
 
@@ -190,11 +192,11 @@ final class PastWriter {
         };
     }
 
-    private static FrameReader reader(Clock clock) {
-        return new FrameReader(clock, clock.getMonotonicNanos());
+    private static MessageDecoder reader(Clock clock) {
+        return new MessageDecoder(clock, clock.getMonotonicNanos());
     }
 
-    private RecordedSignal entry(long atNanos, ObserverSignal signal) {
-        return new RecordedSignal(atNanos, welcome.address(), signal);
+    private SignalEntry entry(long atNanos, Signal signal) {
+        return new SignalEntry(atNanos, welcome.address(), signal);
     }
 }

@@ -2,6 +2,7 @@ package io.ticketing.server.observer;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
+import io.ticketing.observer.MessageEncoder;
 import io.ticketing.observer.ObserverFrames;
 import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.Delta;
@@ -280,7 +281,7 @@ final class StateStream {
             return state.getSerializedSize();
         }
         if (shown.remove(key)) {
-            delta.addGone(EventTranslator.bytes(key));
+            delta.addGone(MessageEncoder.bytes(key));
         }
         return 0;
     }

@@ -1,5 +1,6 @@
 package io.ticketing.server.observer;
 
+import io.ticketing.observer.MessageEncoder;
 import io.ticketing.observer.proto.Holder;
 import io.ticketing.observer.proto.Holding;
 import io.ticketing.observer.proto.KeyState;
@@ -24,11 +25,11 @@ final class StateTranslator {
     KeyState translate(KeySnapshot row, int queueLimit, long nowNanos) {
         KeyView view = row.view();
         KeyState.Builder state = KeyState.newBuilder()
-                .setKey(EventTranslator.bytes(view.key()))
+                .setKey(MessageEncoder.bytes(view.key()))
                 .setHolding(holding(view, nowNanos))
                 .setWaiters(view.waiters())
                 .setSinceChangeMillis(age(view.changedNanos(), nowNanos))
-                .setLastRow(EventTranslator.row(view.lastRow()));
+                .setLastRow(MessageEncoder.row(view.lastRow()));
         if (view.waiters() > 0) {
             state.setLongestWaitMillis(age(view.oldestWaiterSinceNanos(), nowNanos));
         }
@@ -72,7 +73,7 @@ final class StateTranslator {
 
     private static void addSet(KeySet keys, KeyState.Builder state) {
         if (!keys.isSingle()) {
-            keys.keys().forEach(key -> state.addSetKeys(EventTranslator.bytes(key)));
+            keys.keys().forEach(key -> state.addSetKeys(MessageEncoder.bytes(key)));
         }
     }
 
@@ -90,7 +91,7 @@ final class StateTranslator {
                 .setWaitRemainingMillis(ahead(view.waitEndNanos(), nowNanos))
                 .setLeaseMillis(view.leaseNanos() / NANOS_PER_MILLI);
         if (!view.keys().isSingle()) {
-            view.keys().keys().forEach(key -> waiter.addSetKeys(EventTranslator.bytes(key)));
+            view.keys().keys().forEach(key -> waiter.addSetKeys(MessageEncoder.bytes(key)));
         }
         return named(waiter, queued.connection()).build();
     }

@@ -1,8 +1,9 @@
 package io.ticketing.server.past;
 
 import com.google.protobuf.ByteString;
-import io.ticketing.recording.Block;
+import io.ticketing.recording.RecordingFormat;
 import io.ticketing.recording.RecordingHeader;
+import io.ticketing.recording.SignalBlock;
 import java.io.IOException;
 
 /**
@@ -15,8 +16,8 @@ record Segment(RecordingHeader header, ByteString bytes) {
         return header.startNanos();
     }
 
-    Segment with(Block block) throws IOException {
-        return new Segment(header, bytes.concat(ByteString.copyFrom(block.bytes())));
+    Segment with(SignalBlock block) throws IOException {
+        return new Segment(header, bytes.concat(ByteString.copyFrom(RecordingFormat.CURRENT.encode(block))));
     }
 
     /** The same in a few large pieces: a piece for each small block takes a third more heap than the limit counts. */

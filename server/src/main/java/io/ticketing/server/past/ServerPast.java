@@ -2,8 +2,9 @@ package io.ticketing.server.past;
 
 import com.google.protobuf.ByteString;
 import io.ticketing.observer.proto.ReadHistory;
-import io.ticketing.recording.Block;
+import io.ticketing.recording.RecordingFormat;
 import io.ticketing.recording.RecordingHeader;
+import io.ticketing.recording.SignalBlock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -51,7 +52,7 @@ public final class ServerPast implements AutoCloseable {
     }
 
     /** Adds the next block, and deletes what is beyond the limits. A disk that fails is logged and tried again later. */
-    public void add(Block block) throws IOException {
+    public void add(SignalBlock block) throws IOException {
         if (block.isWhole()) {
             begin(block);
         } else if (!memory.isEmpty()) {
@@ -71,9 +72,9 @@ public final class ServerPast implements AutoCloseable {
         }
     }
 
-    private void begin(Block whole) throws IOException {
+    private void begin(SignalBlock whole) throws IOException {
         RecordingHeader header = new RecordingHeader(whole.lastNanos(), whole.wallMillis());
-        Segment segment = new Segment(header, ByteString.copyFrom(header.bytes())).with(whole);
+        Segment segment = new Segment(header, ByteString.copyFrom(RecordingFormat.CURRENT.encode(header))).with(whole);
         long bytes = segment.bytes().size();
         // At least half of a segment is for what happens: repeating many keys must not become the main work.
         fullAtBytes = bytes + Math.max(bytes, limits.segmentBytes());

@@ -10,11 +10,11 @@ import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.client.TicketingClient;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverOptions;
-import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
@@ -209,10 +209,10 @@ final class ThreeNodesTest {
     private ObserverClient observeHolder(String key, AtomicReference<ObservedHolder> holder) {
         HostPort leader =
                 cluster.server(cluster.awaitLeader()).observerAddress().orElseThrow();
-        return ObserverClient.open(ObserverOptions.to(leader, "test"), ObserverSubscription.EVERYTHING, signal -> {
-            List<ObservedKey> keys = signal instanceof ObserverSignal.Snapshot all
+        return ObserverClient.start(ObserverOptions.to(leader, "test"), ObserverSubscription.EVERYTHING, signal -> {
+            List<ReportedKey> keys = signal instanceof Signal.Snapshot all
                     ? all.keys()
-                    : signal instanceof ObserverSignal.Delta some ? some.changed() : List.of();
+                    : signal instanceof Signal.Delta some ? some.changed() : List.of();
             keys.stream().filter(state -> state.key().equals(Key.of(key))).forEach(state -> holder.set(state.holder()));
         });
     }

@@ -5,11 +5,11 @@ import static io.ticketing.server.config.ServerSettings.DATA_DIRECTORY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverOptions;
-import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Mode;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.protocol.HostPort;
@@ -137,27 +137,27 @@ class SingleServerRestartTest {
                 RawSocket client = client03(server)) {
             take(client, "held");
         }
-        List<ObserverSignal> signals = new CopyOnWriteArrayList<>();
+        List<Signal> signals = new CopyOnWriteArrayList<>();
 
         TicketingServer server = start(durable());
         HostPort port = server.observerAddress().orElseThrow();
         try (ObserverClient _ =
-                ObserverClient.open(ObserverOptions.to(port, "test"), ObserverSubscription.EVERYTHING, signals::add)) {
+                ObserverClient.start(ObserverOptions.to(port, "test"), ObserverSubscription.EVERYTHING, signals::add)) {
             try (server) {
                 await().until(() ->
-                        only(ObserverSignal.Snapshot.class, signals).findAny().isPresent());
+                        only(Signal.Snapshot.class, signals).findAny().isPresent());
             }
             await().until(() -> roles(signals).contains(Role.ROLE_STOPPED));
         }
 
-        assertThat(only(ObserverSignal.Connected.class, signals)).allSatisfy(connected -> {
+        assertThat(only(Signal.Connected.class, signals)).allSatisfy(connected -> {
             assertThat(connected.welcome().getMode()).isEqualTo(Mode.MODE_SINGLE);
             assertThat(connected.welcome().getKeepsLocks()).isTrue();
         });
         assertThat(roles(signals)).isSubsetOf(Role.ROLE_SINGLE, Role.ROLE_STOPPED);
-        assertThat(only(ObserverSignal.Snapshot.class, signals))
+        assertThat(only(Signal.Snapshot.class, signals))
                 .allSatisfy(snapshot ->
-                        assertThat(snapshot.keys()).extracting(ObservedKey::key).containsExactly(Key.of("held")));
+                        assertThat(snapshot.keys()).extracting(ReportedKey::key).containsExactly(Key.of("held")));
     }
 
     @Test
@@ -248,12 +248,12 @@ class SingleServerRestartTest {
         return ByteBuffer.wrap(reply).getLong(1);
     }
 
-    private static <T> Stream<T> only(Class<T> kind, List<ObserverSignal> signals) {
+    private static <T> Stream<T> only(Class<T> kind, List<Signal> signals) {
         return signals.stream().filter(kind::isInstance).map(kind::cast);
     }
 
-    private static List<Role> roles(List<ObserverSignal> signals) {
-        return only(ObserverSignal.Figures.class, signals)
+    private static List<Role> roles(List<Signal> signals) {
+        return only(Signal.Figures.class, signals)
                 .map(told -> told.figures().getRole())
                 .toList();
     }

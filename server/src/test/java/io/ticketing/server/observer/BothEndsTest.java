@@ -7,9 +7,11 @@ import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverOptions;
-import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.ObserverToken;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
@@ -248,7 +250,7 @@ class BothEndsTest {
     /** What an observer session was told, as a console would keep it. */
     private static final class Sight implements AutoCloseable {
         private final ObserverClient session;
-        private final Map<Key, ObservedKey> keys = new HashMap<>();
+        private final Map<Key, ReportedKey> keys = new HashMap<>();
         private final StringBuilder losses = new StringBuilder();
         private String refusal = "";
         private boolean connected;
@@ -268,42 +270,42 @@ class BothEndsTest {
                     Duration.ofSeconds(1),
                     System::nanoTime,
                     InstantSource.system());
-            session = ObserverClient.open(options, ObserverSubscription.EVERYTHING, this::see);
+            session = ObserverClient.start(options, ObserverSubscription.EVERYTHING, this::see);
         }
 
-        private synchronized void see(ObserverSignal signal) {
+        private synchronized void see(Signal signal) {
             switch (signal) {
-                case ObserverSignal.Snapshot snapshot -> {
+                case Signal.Snapshot snapshot -> {
                     keys.clear();
                     snapshot.keys().forEach(key -> keys.put(key.key(), key));
                     snapshots++;
                     // Only now is it known that the server has the subscription.
                     connected = true;
                 }
-                case ObserverSignal.Delta delta -> {
+                case Signal.Delta delta -> {
                     delta.changed().forEach(key -> keys.put(key.key(), key));
                     delta.gone().forEach(keys::remove);
                 }
-                case ObserverSignal.Events events -> {
+                case Signal.Events events -> {
                     missed += events.missed();
                     events.events().forEach(this::see);
                 }
 
-                case ObserverSignal.Refused refused -> refusal = refused.sentence();
-                case ObserverSignal.Lost lost -> {
+                case Signal.Refused refused -> refusal = refused.problem().toString();
+                case Signal.Lost lost -> {
                     connected = false;
-                    losses.append(lost.reason());
+                    losses.append(lost.problem().toString());
                 }
-                case ObserverSignal.Connecting _,
-                        ObserverSignal.Connected _,
-                        ObserverSignal.Silent _,
-                        ObserverSignal.Heard _,
-                        ObserverSignal.Figures _,
-                        ObserverSignal.RoundTrip _ -> {}
+                case Signal.Connecting _,
+                        Signal.Connected _,
+                        Signal.Silent _,
+                        Signal.Heard _,
+                        Signal.Figures _,
+                        Signal.RoundTrip _ -> {}
             }
         }
 
-        private void see(ObservedEvent event) {
+        private void see(ReportedEvent event) {
             seen++;
             lastSequence = event.sequence();
             if (event.kind() == ObservedEvent.Kind.GRANTED) {

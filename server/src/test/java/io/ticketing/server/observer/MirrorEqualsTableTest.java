@@ -3,6 +3,7 @@ package io.ticketing.server.observer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.ticketing.observer.MessageEncoder;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.observer.proto.Event;
 import io.ticketing.observer.proto.EventFilter;
@@ -195,7 +196,7 @@ class MirrorEqualsTableTest {
 
     private static String text(KeyView view, Bench bench) {
         KeyView.HolderView holder = view.holder();
-        String waiters = "waiters %d by %s".formatted(view.waiters(), EventTranslator.row(view.lastRow()));
+        String waiters = "waiters %d by %s".formatted(view.waiters(), MessageEncoder.row(view.lastRow()));
         if (holder == null) {
             return Holding.HOLDING_FREE + " token 0 owner 0 connection 0 " + waiters + " set 0";
         }

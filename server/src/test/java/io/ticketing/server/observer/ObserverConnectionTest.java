@@ -56,7 +56,7 @@ class ObserverConnectionTest {
         observer.sendBytes(both.toByteArray());
 
         assertThat(observer.read()).singleElement().matches(ObserverReply::hasRefused);
-        assertThat(bench.hub.subscriberCount()).isZero();
+        assertThat(bench.hub.live().subscriberCount()).isZero();
     }
 
     @Test
@@ -173,7 +173,7 @@ class ObserverConnectionTest {
 
         assertThat(observer.channel.isOpen()).isFalse();
         assertThat(observer.read()).isEmpty();
-        assertThat(bench.hub.subscriberCount()).isZero();
+        assertThat(bench.hub.live().subscriberCount()).isZero();
     }
 
     @Test

@@ -11,11 +11,12 @@ import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverOptions;
-import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
@@ -173,8 +174,8 @@ class ObserverEndToEndTest {
 
     /** Keeps what an observer was shown. */
     private static final class Eye implements AutoCloseable {
-        final Map<Key, ObservedKey> keys = new ConcurrentHashMap<>();
-        final List<ObservedEvent> events = new CopyOnWriteArrayList<>();
+        final Map<Key, ReportedKey> keys = new ConcurrentHashMap<>();
+        final List<ReportedEvent> events = new CopyOnWriteArrayList<>();
         private final ObserverClient session;
 
         volatile boolean lost;
@@ -184,10 +185,10 @@ class ObserverEndToEndTest {
         volatile String refusal = "";
 
         Eye(HostPort address, ObserverSubscription subscription) {
-            session = ObserverClient.open(ObserverOptions.to(address, "test"), subscription, this::see);
+            session = ObserverClient.start(ObserverOptions.to(address, "test"), subscription, this::see);
         }
 
-        ObservedKey key() {
+        ReportedKey key() {
             return Optional.ofNullable(keys.get(KEY)).orElseThrow(() -> new AssertionError("not seen: " + KEY));
         }
 
@@ -200,18 +201,18 @@ class ObserverEndToEndTest {
         }
 
         @SuppressWarnings("NonAtomicVolatileUpdate") // one writer: the session's thread
-        private void see(ObserverSignal signal) {
+        private void see(Signal signal) {
             switch (signal) {
-                case ObserverSignal.Snapshot snapshot -> {
+                case Signal.Snapshot snapshot -> {
                     keys.clear();
                     snapshot.keys().forEach(key -> keys.put(key.key(), key));
                     snapshots++;
                 }
-                case ObserverSignal.Delta delta -> {
+                case Signal.Delta delta -> {
                     delta.changed().forEach(key -> keys.put(key.key(), key));
                     delta.gone().forEach(keys::remove);
                 }
-                case ObserverSignal.Events batch -> {
+                case Signal.Events batch -> {
                     missed += batch.missed();
                     grantCount += batch.events().stream()
                             .filter(event -> event.kind() == ObservedEvent.Kind.GRANTED)
@@ -221,14 +222,14 @@ class ObserverEndToEndTest {
                     }
                 }
 
-                case ObserverSignal.Lost _ -> lost = true;
-                case ObserverSignal.Refused refused -> refusal = refused.sentence();
-                case ObserverSignal.Connecting _,
-                        ObserverSignal.Connected _,
-                        ObserverSignal.Silent _,
-                        ObserverSignal.Heard _,
-                        ObserverSignal.Figures _,
-                        ObserverSignal.RoundTrip _ -> {}
+                case Signal.Lost _ -> lost = true;
+                case Signal.Refused refused -> refusal = refused.problem().toString();
+                case Signal.Connecting _,
+                        Signal.Connected _,
+                        Signal.Silent _,
+                        Signal.Heard _,
+                        Signal.Figures _,
+                        Signal.RoundTrip _ -> {}
             }
         }
 

@@ -5,19 +5,22 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.protobuf.ByteString;
 import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverToken;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.ObserverReply;
 import io.ticketing.observer.proto.ObserverRequest;
 import io.ticketing.observer.proto.ReadHistory;
 import io.ticketing.observer.proto.StateFilter;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.ProblemDecoder;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.recording.Block;
-import io.ticketing.recording.RecordedSignal;
+import io.ticketing.recording.RecordingFormat;
 import io.ticketing.recording.RecordingHeader;
+import io.ticketing.recording.SignalEntry;
 import io.ticketing.server.past.PastLimits;
 import io.ticketing.server.past.ServerPast;
 import java.io.IOException;
@@ -52,37 +55,65 @@ class PastSamplerTest {
         bench.hub.keepPast(
                 new ServerPast(LIMITS),
                 thread,
-                new ObserverSignal.Connected(new HostPort("db7", 5325), Welcome.getDefaultInstance()),
+                new Signal.Connected(new HostPort("db7", 5325), Welcome.getDefaultInstance()),
                 LIMITS);
         bench.pass(1);
     }
 
-    /** In the newest segment. */
+    /** Returns the signals of this kind in the newest segment. */
     private <S> List<S> kept(Class<S> kind) throws IOException {
-        Observer observer = bench.observer();
-        observer.send(READ);
-        TreeMap<Long, ByteString> segments = new TreeMap<>();
-        observer.read().stream()
-                .map(ObserverReply::getHistory)
-                .filter(part -> !part.getData().isEmpty())
-                .forEach(part -> segments.merge(part.getStartNanos(), part.getData(), ByteString::concat));
-        ByteBuffer bytes =
-                segments.lastEntry().getValue().substring(RecordingHeader.BYTES).asReadOnlyByteBuffer();
-        List<RecordedSignal> entries = new ArrayList<>();
-        while (bytes.hasRemaining()) {
-            byte[] body = new byte[bytes.getInt(bytes.position() + Long.BYTES)];
-            bytes.position(bytes.position() + Block.HEAD_BYTES).get(body);
-            entries.addAll(Block.read(body, 0).entries());
-        }
-        return entries.stream()
-                .map(RecordedSignal::signal)
+        return kept(2, RecordingFormat.V2).stream()
+                .map(SignalEntry::signal)
                 .filter(kind::isInstance)
                 .map(kind::cast)
                 .toList();
     }
 
+    private List<SignalEntry> kept(int newestFormat, RecordingFormat expected) throws IOException {
+        Observer observer = bench.observer();
+        observer.send(READ.toBuilder()
+                .setReadHistory(READ.getReadHistory().toBuilder().setNewestFormat(newestFormat))
+                .build());
+        TreeMap<Long, ByteString> segments = new TreeMap<>();
+        observer.read().stream()
+                .map(ObserverReply::getHistory)
+                .filter(part -> !part.getData().isEmpty())
+                .forEach(part -> segments.merge(part.getStartNanos(), part.getData(), ByteString::concat));
+        assertThat(segments.lastEntry()
+                        .getValue()
+                        .substring(Long.BYTES)
+                        .asReadOnlyByteBuffer()
+                        .getInt())
+                .isEqualTo(expected.version());
+        ByteBuffer bytes =
+                segments.lastEntry().getValue().substring(RecordingHeader.BYTES).asReadOnlyByteBuffer();
+        List<SignalEntry> entries = new ArrayList<>();
+        while (bytes.hasRemaining()) {
+            byte[] body = new byte[bytes.getInt(bytes.position() + Long.BYTES)];
+            bytes.position(bytes.position() + Block.HEAD_BYTES).get(body);
+            entries.addAll(expected.decode(body, 0, ProblemDecoder.VERBATIM).entries());
+        }
+        return entries;
+    }
+
     private void hold(int keys) {
         IntStream.range(0, keys).forEach(i -> bench.hold(i, 60, "k" + i));
+    }
+
+    @Test
+    void anObserverOfTheFirstReleaseGetsTheSameHistoryInFormat1() throws IOException {
+        keep(Runnable::run);
+        hold(100);
+        bench.pass(3);
+
+        assertThat(kept(0, RecordingFormat.V1)).hasSizeGreaterThan(10).isEqualTo(kept(2, RecordingFormat.V2));
+    }
+
+    @Test
+    void anObserverThatReadsLaterFormatsGetsTheHistoryAsItIsStored() throws IOException {
+        keep(Runnable::run);
+
+        assertThat(kept(7, RecordingFormat.CURRENT)).isNotEmpty();
     }
 
     @Test
@@ -91,7 +122,7 @@ class PastSamplerTest {
         hold(100);
         bench.pass(3);
 
-        assertThat(kept(ObserverSignal.Events.class))
+        assertThat(kept(Signal.Events.class))
                 .extracting(batch -> batch.events().size())
                 .containsExactly(50, 50, 50, 50);
     }
@@ -102,12 +133,10 @@ class PastSamplerTest {
         hold(1_000);
         bench.pass(1);
 
-        assertThat(kept(ObserverSignal.Events.class)).singleElement().satisfies(batch -> assertThat(batch.missed())
+        assertThat(kept(Signal.Events.class)).singleElement().satisfies(batch -> assertThat(batch.missed())
                 .isPositive()
                 .isEqualTo(2_000 - batch.events().size()));
-        assertThat(kept(ObserverSignal.Delta.class))
-                .flatMap(ObserverSignal.Delta::changed)
-                .hasSize(1_000);
+        assertThat(kept(Signal.Delta.class)).flatMap(Signal.Delta::changed).hasSize(1_000);
     }
 
     @Test
@@ -123,7 +152,7 @@ class PastSamplerTest {
         hold(3);
         bench.pass(2);
 
-        assertThat(kept(ObserverSignal.Snapshot.class).getLast().keys()).hasSize(3);
+        assertThat(kept(Signal.Snapshot.class).getLast().keys()).hasSize(3);
     }
 
     @Test
@@ -138,12 +167,12 @@ class PastSamplerTest {
         bench.release(token, "k");
         bench.pass(1);
 
-        List<ObserverSignal.Delta> deltas = kept(ObserverSignal.Delta.class);
+        List<Signal.Delta> deltas = kept(Signal.Delta.class);
         assertThat(deltas)
-                .flatMap(ObserverSignal.Delta::changed)
+                .flatMap(Signal.Delta::changed)
                 .extracting(key -> Objects.requireNonNull(key.holder()).connection())
                 .containsExactly(1L, 0L);
-        assertThat(deltas).flatMap(ObserverSignal.Delta::gone).containsExactly(Key.of("k"));
+        assertThat(deltas).flatMap(Signal.Delta::gone).containsExactly(Key.of("k"));
     }
 
     @Test
@@ -158,14 +187,14 @@ class PastSamplerTest {
         bench.letAnswersArrive();
         bench.pass(1);
 
-        assertThat(kept(ObserverSignal.Delta.class))
+        assertThat(kept(Signal.Delta.class))
                 .filteredOn(delta -> !delta.changed().isEmpty())
                 .extracting(delta -> delta.changed().getFirst().waiters(), delta -> delta.asOfNanos() > waitsSinceNanos)
                 .containsExactly(tuple(0, false), tuple(1, true));
-        assertThat(kept(ObserverSignal.Events.class))
-                .flatMap(ObserverSignal.Events::events)
+        assertThat(kept(Signal.Events.class))
+                .flatMap(Signal.Events::events)
                 .filteredOn(event -> event.kind() == ObservedEvent.Kind.QUEUED)
-                .extracting(ObservedEvent::atNanos)
+                .extracting(ReportedEvent::atNanos)
                 .containsExactly(waitsSinceNanos);
     }
 
@@ -215,9 +244,7 @@ class PastSamplerTest {
         bench.release(second, "second");
         bench.pass(0.6);
 
-        assertThat(kept(ObserverSignal.Delta.class))
-                .flatMap(ObserverSignal.Delta::gone)
-                .containsExactly(Key.of("first"));
+        assertThat(kept(Signal.Delta.class)).flatMap(Signal.Delta::gone).containsExactly(Key.of("first"));
         Observer observer = bench.observer();
         observer.subscribe(StateFilter.newBuilder());
         bench.tick();
@@ -234,12 +261,11 @@ class PastSamplerTest {
         bench.acquire(2, 2, 30, 30, "k7");
         bench.pass(1);
 
-        assertThat(kept(ObserverSignal.Delta.class))
-                .flatMap(ObserverSignal.Delta::changed)
-                .extracting(ObservedKey::key)
+        assertThat(kept(Signal.Delta.class))
+                .flatMap(Signal.Delta::changed)
+                .extracting(ReportedKey::key)
                 .containsExactly(Key.of("k7"));
-        assertThat(kept(ObserverSignal.Figures.class).getLast().figures().getHeld())
-                .isEqualTo(LIMITS.mostKeys() + 1);
+        assertThat(kept(Signal.Figures.class).getLast().figures().getHeld()).isEqualTo(LIMITS.mostKeys() + 1);
     }
 
     private void churn() {

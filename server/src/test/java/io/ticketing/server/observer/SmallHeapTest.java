@@ -115,10 +115,14 @@ class SmallHeapTest {
                 throw new OutOfMemoryError("made up");
             }
         };
-        bench.hub.welcome(exhausting);
-        bench.hub.subscribe(
-                exhausting,
-                Subscribe.newBuilder().setState(StateFilter.newBuilder()).build());
+        bench.hub.live().welcome(exhausting);
+        bench.hub
+                .live()
+                .subscribe(
+                        exhausting,
+                        Subscribe.newBuilder()
+                                .setState(StateFilter.newBuilder())
+                                .build());
         hold(3, 5);
         bench.pass(0.1);
 

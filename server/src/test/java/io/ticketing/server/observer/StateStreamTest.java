@@ -576,7 +576,7 @@ class StateStreamTest {
     }
 
     private int pendingOfTheOnlySubscriber() {
-        return bench.hub.pendingOf(observer.channel);
+        return bench.hub.live().pendingOf(observer.channel);
     }
 
     private void subscribeToAll() {

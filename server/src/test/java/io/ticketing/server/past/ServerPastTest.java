@@ -3,11 +3,11 @@ package io.ticketing.server.past;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.ReadHistory;
 import io.ticketing.protocol.HostPort;
-import io.ticketing.recording.Block;
-import io.ticketing.recording.RecordedSignal;
+import io.ticketing.recording.SignalBlock;
+import io.ticketing.recording.SignalEntry;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,10 +58,8 @@ class ServerPastTest {
         for (int i = 0; i < seconds; i++) {
             now += SECOND;
             wallMillis += 1_000;
-            history.add(Block.of(
-                    history.wantsWhole(now),
-                    wallMillis,
-                    List.of(new RecordedSignal(now, NODE, new ObserverSignal.Heard()))));
+            history.add(SignalBlock.of(
+                    history.wantsWhole(now), wallMillis, List.of(new SignalEntry(now, NODE, new Signal.Heard()))));
         }
         return history;
     }

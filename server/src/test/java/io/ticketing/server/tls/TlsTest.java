@@ -27,8 +27,8 @@ import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.Refusal;
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverOptions;
-import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
@@ -141,9 +141,9 @@ final class TlsTest {
     void anObserverThatTrustsTheAuthoritySees() throws Exception {
         serve(pki.issue(Pki.ofLoopback()));
 
-        assertThat(observe(new ClientTls.CaFile(pki.caFile()))).isInstanceOf(ObserverSignal.Connected.class);
+        assertThat(observe(new ClientTls.CaFile(pki.caFile()))).isInstanceOf(Signal.Connected.class);
         assertThat(observe(new ClientTls.Insecure()))
-                .isInstanceOfSatisfying(ObserverSignal.Connected.class, connected -> assertThat(
+                .isInstanceOfSatisfying(Signal.Connected.class, connected -> assertThat(
                                 connected.welcome().getNodes(0).getListeners(0).getTls())
                         .isTrue());
     }
@@ -218,9 +218,9 @@ final class TlsTest {
     void aServerWithoutTlsIsSaidToBeOne() {
         start(config());
         assertThat(rejection(new ClientTls.Insecure()).refusal().sentence()).contains("answers without TLS");
-        assertThat(observe(new ClientTls.Insecure()))
-                .isInstanceOfSatisfying(ObserverSignal.Lost.class, lost -> assertThat(lost.reason())
-                        .contains("as a server without TLS does"));
+        assertThat(observe(new ClientTls.Insecure())).isInstanceOfSatisfying(Signal.Lost.class, lost -> assertThat(
+                        lost.problem().toString())
+                .contains("as a server without TLS does"));
     }
 
     @Test
@@ -443,10 +443,10 @@ final class TlsTest {
         }
     }
 
-    private static String sentence(ObserverSignal end) {
+    private static String sentence(Signal end) {
         return switch (end) {
-            case ObserverSignal.Lost lost -> lost.reason();
-            case ObserverSignal.Refused refused -> refused.sentence();
+            case Signal.Lost lost -> lost.problem().toString();
+            case Signal.Refused refused -> refused.problem().toString();
             default -> throw new AssertionError(end);
         };
     }
@@ -460,9 +460,9 @@ final class TlsTest {
         Refusal refusal = rejection(tls).refusal();
         assertThat(refusal.reason()).isEqualTo(Refusal.Reason.TLS);
         assertThat(refusal.sentence()).contains(words);
-        assertThat(observe(tls))
-                .isInstanceOfSatisfying(ObserverSignal.Refused.class, refused -> assertThat(refused.sentence())
-                        .contains(words));
+        assertThat(observe(tls)).isInstanceOfSatisfying(Signal.Refused.class, refused -> assertThat(
+                        refused.problem().toString())
+                .contains(words));
     }
 
     private ConnectionState.Rejected rejection(ClientTls tls) {
@@ -472,12 +472,12 @@ final class TlsTest {
         }
     }
 
-    private ObserverSignal observe(ClientTls tls) {
-        BlockingQueue<ObserverSignal> ends = new LinkedBlockingQueue<>();
+    private Signal observe(ClientTls tls) {
+        BlockingQueue<Signal> ends = new LinkedBlockingQueue<>();
         HostPort port = server.orElseThrow().observerAddress().orElseThrow();
-        try (ObserverClient _ = ObserverClient.open(
+        try (ObserverClient _ = ObserverClient.start(
                 ObserverOptions.to(port, "test").withTls(tls), ObserverSubscription.EVERYTHING, signal -> {
-                    if (!(signal instanceof ObserverSignal.Connecting)) {
+                    if (!(signal instanceof Signal.Connecting)) {
                         ends.add(signal);
                     }
                 })) {

@@ -9,7 +9,7 @@ import io.ticketing.app.names.NamedFields;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.table.KeyStatus;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
 import java.util.LinkedHashMap;
@@ -169,7 +169,7 @@ final class ComparisonReport {
                 .toList();
     }
 
-    private static String side(Optional<ObservedKey> key, long nowNanos) {
+    private static String side(Optional<ReportedKey> key, long nowNanos) {
         return key.map(there -> {
                     String token = there.holder() == null
                             ? "-"

@@ -11,9 +11,9 @@ import io.ticketing.app.names.Names;
 import io.ticketing.app.table.EventColumns;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.table.PatternColumns;
-import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -34,7 +34,7 @@ final class CsvPrinter {
         this.out = out;
     }
 
-    void keys(List<ObservedKey> keys, Instants now) {
+    void keys(List<ReportedKey> keys, Instants now) {
         print(KeyColumns.ALL.sheet(keys, now));
     }
 
@@ -43,7 +43,7 @@ final class CsvPrinter {
     }
 
     /** Prints the events that pass the filter, after a row with the number of missed events if there are any. */
-    void events(ObserverSignal.Events batch, Predicate<ObservedEvent> passes, String node) {
+    void events(Signal.Events batch, Predicate<ReportedEvent> passes, String node) {
         List<EventLine> lines = new ArrayList<>();
         if (batch.missed() > 0) {
             long next = batch.events().isEmpty() ? 0 : batch.events().getFirst().wallMillis();

@@ -5,8 +5,8 @@ import io.ticketing.app.names.NameTable;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.table.EventColumns;
 import io.ticketing.app.words.Formats;
-import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.Key;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -58,22 +58,22 @@ final class EventPrinter {
      *
      * @param node the name of the node that sent them; empty for a single server
      */
-    void print(ObserverSignal.Events batch, String node) {
+    void print(Signal.Events batch, String node) {
         table.ifPresentOrElse(csv -> csv.events(batch, this::passes, node), () -> printLines(batch, node));
     }
 
-    private boolean passes(ObservedEvent event) {
+    private boolean passes(ReportedEvent event) {
         return event.keys().stream().anyMatch(passes);
     }
 
-    private void printLines(ObserverSignal.Events batch, String node) {
+    private void printLines(Signal.Events batch, String node) {
         if (batch.missed() > 0) {
             out.print(Formats.counted(batch.missed(), "event") + " not seen", "missed", batch.missed());
         }
         batch.events().stream().filter(this::passes).forEach(event -> print(event, node));
     }
 
-    private void print(ObservedEvent event, String node) {
+    private void print(ReportedEvent event, String node) {
         if (out.isJson()) {
             out.document(EventColumns.json(event, node, names));
         } else {

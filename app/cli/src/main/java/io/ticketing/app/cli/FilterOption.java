@@ -2,8 +2,8 @@ package io.ticketing.app.cli;
 
 import io.ticketing.app.release.HolderStates;
 import io.ticketing.observer.FirstFew;
-import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.proto.KeyOrder;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
@@ -57,7 +57,7 @@ final class FilterOption extends CommandPart {
     /** The values of {@code --sort}. */
     @SuppressWarnings("ImmutableEnumChecker") // The comparators have no state.
     enum Sort {
-        KEY(KeyOrder.KEY_ORDER_KEY, Comparator.comparing(ObservedKey::key)),
+        KEY(KeyOrder.KEY_ORDER_KEY, Comparator.comparing(ReportedKey::key)),
         WAITERS(KeyOrder.KEY_ORDER_WAITERS, Comparator.comparingInt(key -> -key.waiters())),
         WAIT(
                 KeyOrder.KEY_ORDER_LONGEST_WAIT,
@@ -69,9 +69,9 @@ final class FilterOption extends CommandPart {
         CHANGE(KeyOrder.KEY_ORDER_LAST_CHANGE, Comparator.comparingLong(key -> -key.changedNanos()));
 
         private final KeyOrder order;
-        private final Comparator<ObservedKey> comparator;
+        private final Comparator<ReportedKey> comparator;
 
-        Sort(KeyOrder order, Comparator<ObservedKey> comparator) {
+        Sort(KeyOrder order, Comparator<ReportedKey> comparator) {
             this.order = order;
             this.comparator = comparator;
         }
@@ -121,40 +121,40 @@ final class FilterOption extends CommandPart {
     }
 
     /** Returns the matching keys, sorted. */
-    List<ObservedKey> apply(List<ObservedKey> keys) {
+    List<ReportedKey> apply(List<ReportedKey> keys) {
         return isLimited()
                 ? page(keys, first).keys()
                 : keys.stream().filter(matcher(keys)).sorted(order()).toList();
     }
 
     /** The first matching keys, and the total number of matches. */
-    record Page(List<ObservedKey> keys, int total) {}
+    record Page(List<ReportedKey> keys, int total) {}
 
     /** Returns the first {@code most} keys that {@link #apply} would return, without sorting the rest. */
-    Page page(List<ObservedKey> keys, int most) {
-        List<ObservedKey> passing = keys.stream().filter(matcher(keys)).toList();
+    Page page(List<ReportedKey> keys, int most) {
+        List<ReportedKey> passing = keys.stream().filter(matcher(keys)).toList();
         int total = isLimited() ? Math.min(first, passing.size()) : passing.size();
         return new Page(FirstFew.of(passing.stream(), Math.min(most, total), order()), total);
     }
 
-    private Comparator<ObservedKey> order() {
-        return sort.comparator.thenComparing(ObservedKey::key);
+    private Comparator<ReportedKey> order() {
+        return sort.comparator.thenComparing(ReportedKey::key);
     }
 
     /**
      * Returns the filter that a server would apply for the {@link #subscription} at this instant. A recording needs it,
      * because it contains all keys.
      */
-    Predicate<ObservedKey> subscribedAt(long nanos) {
+    Predicate<ReportedKey> subscribedAt(long nanos) {
         String beginning = prefix();
         return key -> key.key().text().startsWith(beginning)
                 && (!contended || key.waiters() > 0)
                 && (!expired || key.isExpiredAt(nanos));
     }
 
-    private Predicate<ObservedKey> matcher(List<ObservedKey> keys) {
+    private Predicate<ReportedKey> matcher(List<ReportedKey> keys) {
         Predicate<Key> passes = keyMatcher();
-        Predicate<ObservedKey> isWantedHolder = gone ? HolderStates.among(keys::stream)::isGone : _ -> true;
+        Predicate<ReportedKey> isWantedHolder = gone ? HolderStates.among(keys::stream)::isGone : _ -> true;
         return key -> passes.test(key.key()) && isWantedHolder.test(key);
     }
 

@@ -10,9 +10,9 @@ import io.ticketing.app.state.RequestStatus.After;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.proto.KeyOrder;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
@@ -121,7 +121,7 @@ final class ForceReleaseCommand extends BaseCommand {
         Optional<ClientOptions> client = dryRun ? Optional.empty() : Optional.of(server.clientOptions());
         try (ObservedTable observed =
                 ObservedTable.at(server.observedTarget(), ObserverSubscription.EVERYTHING.withoutEvents())) {
-            Optional<List<ObservedKey>> keys = observed.snapshot(PATIENCE_SECONDS);
+            Optional<List<ReportedKey>> keys = observed.snapshot(PATIENCE_SECONDS);
             if (keys.isEmpty()) {
                 return fail(ExitCode.NO_CONNECTION, observed.problem());
             }
@@ -175,9 +175,9 @@ final class ForceReleaseCommand extends BaseCommand {
                 warn(observed.problem());
             }
             // The queue arrives shortly after the snapshot.
-            Optional<ObservedKey> seen =
+            Optional<ReportedKey> seen =
                     observed.key(key, 1, now -> now.isEmpty() || now.get().waiters() == 0 || hasQueue(now.get()));
-            ObservedHolder holder = seen.map(ObservedKey::holder).orElse(null);
+            ObservedHolder holder = seen.map(ReportedKey::holder).orElse(null);
             return holder == null
                     ? keyArgument.explained(outcomes(json)
                             .failed(ExitCode.NOT_CURRENT, key, "not current", "Nobody holds " + key + "."))
@@ -185,11 +185,11 @@ final class ForceReleaseCommand extends BaseCommand {
         }
     }
 
-    private static boolean hasQueue(ObservedKey key) {
+    private static boolean hasQueue(ReportedKey key) {
         return !key.queue().isEmpty();
     }
 
-    private ExitCode release(ClientOptions options, ObservedTable observed, ObservedKey seen, ObservedHolder holder)
+    private ExitCode release(ClientOptions options, ObservedTable observed, ReportedKey seen, ObservedHolder holder)
             throws InterruptedException {
         long token = seenToken == null ? holder.fencingToken() : seenToken;
         if (!yes && token != holder.fencingToken()) {
@@ -211,7 +211,7 @@ final class ForceReleaseCommand extends BaseCommand {
         };
     }
 
-    private String question(ObservedTable observed, ObservedKey seen, ObservedHolder holder) {
+    private String question(ObservedTable observed, ReportedKey seen, ObservedHolder holder) {
         return String.join(
                 " ",
                 "Release " + words(seen) + " on " + server.target().name() + ", held by " + who(holder) + " (owner "
@@ -238,11 +238,11 @@ final class ForceReleaseCommand extends BaseCommand {
     }
 
     /** Formats the key, or all keys of the set that it was granted with. */
-    private static String words(ObservedKey seen) {
+    private static String words(ReportedKey seen) {
         return seen.grantedKeys().keys().stream().map(Key::toString).collect(Collectors.joining(" + "));
     }
 
-    private String nextWords(ObservedKey seen) {
+    private String nextWords(ReportedKey seen) {
         if (seen.waiters() == 0) {
             return "The server has no waiter for it.";
         }
@@ -274,7 +274,7 @@ final class ForceReleaseCommand extends BaseCommand {
                 .orElseGet(After.Nobody::new);
     }
 
-    private static long tokenOf(Optional<ObservedKey> key) {
+    private static long tokenOf(Optional<ReportedKey> key) {
         return key.flatMap(now -> Optional.ofNullable(now.holder()))
                 .map(ObservedHolder::fencingToken)
                 .orElse(0L);
@@ -287,7 +287,7 @@ final class ForceReleaseCommand extends BaseCommand {
     }
 
     private ExitCode notCurrent(ObservedTable observed, long token) throws InterruptedException {
-        Optional<ObservedKey> seen = observed.key(key, PATIENCE_SECONDS, state -> tokenOf(state) != token);
+        Optional<ReportedKey> seen = observed.key(key, PATIENCE_SECONDS, state -> tokenOf(state) != token);
         if (tokenOf(seen) == token) {
             return notCurrent("Who holds it now is not yet known.");
         }

@@ -6,7 +6,7 @@ import io.ticketing.app.names.Service;
 import io.ticketing.app.table.Column;
 import io.ticketing.app.table.Columns;
 import io.ticketing.app.table.KeyColumns;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,13 +19,13 @@ final class KeyTable {
     static final int MOST_KEY_COLUMNS = 80;
 
     private static final int LEAST_KEY_COLUMNS = 8;
-    private static final List<Column<ObservedKey>> ALL =
+    private static final List<Column<ReportedKey>> ALL =
             KeyColumns.ALL.inTerminal("KEY", "STATE", "LEFT", "WAITERS", "WAITING", "TOKEN");
-    private static final Column<ObservedKey> KEY = KeyColumns.ALL.get("KEY");
-    private static final Column<ObservedKey> TOKEN = KeyColumns.ALL.get("TOKEN");
+    private static final Column<ReportedKey> KEY = KeyColumns.ALL.get("KEY");
+    private static final Column<ReportedKey> TOKEN = KeyColumns.ALL.get("TOKEN");
     private static final int KEY_COLUMNS = Math.abs(KEY.characters());
 
-    private final Map<Column<ObservedKey>, Integer> widths = new LinkedHashMap<>();
+    private final Map<Column<ReportedKey>, Integer> widths = new LinkedHashMap<>();
     private final boolean cuts;
 
     private KeyTable(boolean cuts) {
@@ -34,7 +34,7 @@ final class KeyTable {
     }
 
     /** Prints the table without truncating anything, so that keys can be searched for and copied. */
-    static void print(Printer out, List<ObservedKey> keys, long nowNanos, Names names) {
+    static void print(Printer out, List<ReportedKey> keys, long nowNanos, Names names) {
         KeyTable table = new KeyTable(false);
         table.fit(KEY, keys, KEY_COLUMNS, MOST_KEY_COLUMNS);
         table.addNames(keys, names, Integer.MAX_VALUE);
@@ -46,7 +46,7 @@ final class KeyTable {
      * Returns a layout for a screen of this width. Keys get the space that the other columns leave, and are truncated
      * to fit. On a narrow screen the columns after the token are dropped, so that tokens are never truncated.
      */
-    static KeyTable fitting(List<ObservedKey> keys, int columns, Names names) {
+    static KeyTable fitting(List<ReportedKey> keys, int columns, Names names) {
         KeyTable table = new KeyTable(true);
         table.fit(TOKEN, keys, TOKEN.heading().length(), TOKEN.characters());
         int keyColumns = table.fit(KEY, keys, LEAST_KEY_COLUMNS, KEY_COLUMNS);
@@ -63,11 +63,11 @@ final class KeyTable {
      * Appends the service and client columns, each only if it fits into the given width. They come last, so that the
      * other columns keep their positions for scripts.
      */
-    private void addNames(List<ObservedKey> keys, Names names, int columns) {
+    private void addNames(List<ReportedKey> keys, Names names, int columns) {
         if (names.isEmpty()) {
             return;
         }
-        for (Column<ObservedKey> column : new ServiceColumns(names).inTerminal()) {
+        for (Column<ReportedKey> column : new ServiceColumns(names).inTerminal()) {
             fit(column, keys, column.heading().length(), -column.characters());
             if (width() > columns) {
                 widths.remove(column);
@@ -75,7 +75,7 @@ final class KeyTable {
         }
     }
 
-    private int fit(Column<ObservedKey> column, List<ObservedKey> keys, int least, int most) {
+    private int fit(Column<ReportedKey> column, List<ReportedKey> keys, int least, int most) {
         int width = TerminalText.widest(keys.stream().map(key -> column.printedText(key, 0)), least, most);
         widths.put(column, width);
         return width;
@@ -89,11 +89,11 @@ final class KeyTable {
         return line(Column::heading);
     }
 
-    String line(ObservedKey key, long nowNanos) {
+    String line(ReportedKey key, long nowNanos) {
         return line(column -> column.printedText(key, nowNanos));
     }
 
-    private String line(Function<Column<ObservedKey>, String> text) {
+    private String line(Function<Column<ReportedKey>, String> text) {
         List<String> cells = new ArrayList<>();
         widths.forEach((column, width) -> cells.add(cell(text.apply(column), width, column.characters() > 0)));
         return String.join(" ", cells).stripTrailing();
@@ -106,7 +106,7 @@ final class KeyTable {
         return cuts ? TerminalText.left(text, width) : TerminalText.padded(text, width);
     }
 
-    private static final class ServiceColumns extends Columns<ObservedKey> {
+    private static final class ServiceColumns extends Columns<ReportedKey> {
         ServiceColumns(Names names) {
             field(
                             "",

@@ -9,8 +9,8 @@ import io.ticketing.app.replay.Assessment;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.table.PatternColumns;
-import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
 import java.util.List;
@@ -59,7 +59,7 @@ final class KeysCommand extends BaseCommand {
         }
         ObserverSubscription subscription = filter.subscription(false);
         try (ObservedTable observed = ObservedTable.at(server.observedTarget(), subscription)) {
-            Optional<List<ObservedKey>> keys = observed.snapshot(PATIENCE_SECONDS);
+            Optional<List<ReportedKey>> keys = observed.snapshot(PATIENCE_SECONDS);
             if (keys.isEmpty()) {
                 return fail(ExitCode.NO_CONNECTION, observed.problem());
             }
@@ -109,7 +109,7 @@ final class KeysCommand extends BaseCommand {
         return Key.problemOf(pattern).isPresent() || filter.test(Key.of(pattern));
     }
 
-    private void print(List<ObservedKey> keys) {
+    private void print(List<ReportedKey> keys) {
         Instants now = new Instants(System.nanoTime(), System.currentTimeMillis());
         Names names = server.names();
         if (csv) {

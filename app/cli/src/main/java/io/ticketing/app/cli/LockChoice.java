@@ -4,7 +4,7 @@ import io.ticketing.app.release.HolderClient;
 import io.ticketing.app.release.HolderStates;
 import io.ticketing.app.release.SeenLock;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
 import java.util.List;
@@ -93,9 +93,9 @@ final class LockChoice extends CommandPart {
      * Returns the selected locks. Locks from a file keep the file's order and tokens, even if their keys have other
      * holders by now.
      */
-    List<SeenLock> among(List<ObservedKey> keys) {
+    List<SeenLock> among(List<ReportedKey> keys) {
         if (isListed()) {
-            Map<Key, ObservedKey> byKey = keys.stream().collect(Collectors.toMap(ObservedKey::key, state -> state));
+            Map<Key, ReportedKey> byKey = keys.stream().collect(Collectors.toMap(ReportedKey::key, state -> state));
             return SeenLock.distinct(listed.stream().map(lock -> Optional.ofNullable(byKey.get(lock.key()))
                     .flatMap(SeenLock::of)
                     .filter(now -> now.fencingToken() == lock.fencingToken())
@@ -105,14 +105,14 @@ final class LockChoice extends CommandPart {
                 .filter(state -> state.key().text().startsWith(beginning))
                 .filter(gone ? HolderStates.among(keys::stream)::isGone : _ -> true)
                 .filter(key.map(named -> chosenBy(named, keys)).orElse(_ -> true))
-                .sorted(Comparator.comparing(ObservedKey::key)));
+                .sorted(Comparator.comparing(ReportedKey::key)));
     }
 
-    private Predicate<ObservedKey> chosenBy(Key named, List<ObservedKey> keys) {
+    private Predicate<ReportedKey> chosenBy(Key named, List<ReportedKey> keys) {
         Optional<ObservedHolder> holder = keys.stream()
                 .filter(state -> state.key().equals(named))
                 .findAny()
-                .map(ObservedKey::holder)
+                .map(ReportedKey::holder)
                 .filter(found -> token.isEmpty() || token.get() == found.fencingToken());
         if (holder.isEmpty()) {
             return _ -> false;

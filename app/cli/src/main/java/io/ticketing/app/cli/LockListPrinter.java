@@ -8,7 +8,7 @@ import io.ticketing.app.words.AppProblem;
 import io.ticketing.app.words.Formats;
 import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
@@ -31,7 +31,7 @@ final class LockListPrinter {
     private static final int MAX_MESSAGES = 5;
 
     private final List<SeenLock> locks;
-    private final Map<Key, ObservedKey> keys;
+    private final Map<Key, ReportedKey> keys;
     private final HolderStates states;
     private final Names names;
     private final Printer errors;
@@ -41,9 +41,9 @@ final class LockListPrinter {
      *
      * @param keys all keys of the server
      */
-    LockListPrinter(List<SeenLock> locks, List<ObservedKey> keys, Names names, Printer errors) {
+    LockListPrinter(List<SeenLock> locks, List<ReportedKey> keys, Names names, Printer errors) {
         this.locks = locks;
-        this.keys = keys.stream().collect(Collectors.toMap(ObservedKey::key, state -> state));
+        this.keys = keys.stream().collect(Collectors.toMap(ReportedKey::key, state -> state));
         this.states = HolderStates.among(keys::stream);
         this.names = names;
         this.errors = errors;

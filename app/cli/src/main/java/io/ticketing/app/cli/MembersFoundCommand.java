@@ -71,7 +71,7 @@ final class MembersFoundCommand extends NewGenerationCommand {
     private ExitCode follow(ObserverOptions server, ClusterConfig node, NewGeneration generation)
             throws IOException, InterruptedException {
         ServerCopy copy = new ServerCopy();
-        try (var _ = ObserverClient.open(server, ObserverSubscription.EVERYTHING.withoutEvents(), copy)) {
+        try (var _ = ObserverClient.start(server, ObserverSubscription.EVERYTHING.withoutEvents(), copy)) {
             Optional<String> problem = copy.awaitSnapshot();
             if (problem.isPresent()) {
                 return fail(ExitCode.NO_CONNECTION, problem.get() + " Nothing was changed.");

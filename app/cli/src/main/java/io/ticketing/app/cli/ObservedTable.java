@@ -10,10 +10,10 @@ import io.ticketing.app.state.Nodes;
 import io.ticketing.app.state.ReplicaState;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
-import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverClient;
-import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
@@ -52,15 +52,15 @@ final class ObservedTable implements AutoCloseable {
     private final LongSupplier nanoTime;
     private final Store store;
     private final ObserveOnlyConnections watching;
-    private Map<Key, ObservedKey> keys = Map.of();
+    private Map<Key, ReportedKey> keys = Map.of();
     private String problem = "";
     private volatile boolean closed;
 
     /** A signal that waits to be passed from a session's thread to the store. */
-    private record Pending(HostPort node, ObserverSignal signal, Consumer<ObserverSignal> store) {}
+    private record Pending(HostPort node, Signal signal, Consumer<Signal> store) {}
 
     /** A batch of events with the name of the node that sent it. The name is empty for a single server. */
-    record EventsOfNode(ObserverSignal.Events batch, String node) {}
+    record EventsOfNode(Signal.Events batch, String node) {}
 
     /** Starts to observe the target. */
     ObservedTable(
@@ -86,7 +86,7 @@ final class ObservedTable implements AutoCloseable {
     /** Returns the factory with which commands open observer sessions to the nodes of this target. */
     static ObserveOnlyConnections.Observing overTcp(Target target) {
         return (node, subscription, signals) ->
-                ObserverClient.open(target.observerOptions(node, "ticketing command line"), subscription, signals);
+                ObserverClient.start(target.observerOptions(node, "ticketing command line"), subscription, signals);
     }
 
     /**
@@ -140,7 +140,7 @@ final class ObservedTable implements AutoCloseable {
      * Waits for the current keys. If they do not arrive in time, the result is empty and {@link #problem} has the
      * reason.
      */
-    Optional<List<ObservedKey>> snapshot(long seconds) throws InterruptedException {
+    Optional<List<ReportedKey>> snapshot(long seconds) throws InterruptedException {
         await(seconds, () -> currentKeys().isPresent());
         await(
                 PATIENCES_FOR_A_TABLE * seconds,
@@ -155,7 +155,7 @@ final class ObservedTable implements AutoCloseable {
     }
 
     /** Waits until the key meets the condition or the time is up, and returns its last known state. */
-    Optional<ObservedKey> key(Key key, long seconds, Predicate<Optional<ObservedKey>> condition)
+    Optional<ReportedKey> key(Key key, long seconds, Predicate<Optional<ReportedKey>> condition)
             throws InterruptedException {
         await(seconds, () -> condition.test(Optional.ofNullable(keys.get(key))));
         return Optional.ofNullable(keys.get(key));
@@ -195,7 +195,7 @@ final class ObservedTable implements AutoCloseable {
         problem = nodes().link().isLive() ? "" : LinkProblem.of(nodes()).orElse(problem);
         chooseFollower();
         noteKeys(next.node(), next.signal());
-        return next.signal() instanceof ObserverSignal.Events batch
+        return next.signal() instanceof Signal.Events batch
                 ? nodes().node(next.node())
                         .filter(node -> !node.isRefused())
                         .map(node -> new EventsOfNode(batch, node.isOfCluster() ? node.name() : ""))
@@ -223,9 +223,9 @@ final class ObservedTable implements AutoCloseable {
         return node.facts().figures().getAppliedIndex();
     }
 
-    private void noteKeys(HostPort node, ObserverSignal signal) {
+    private void noteKeys(HostPort node, Signal signal) {
         keysByNode.computeIfAbsent(node, _ -> new KeyMirror()).apply(Changes.of(signal));
-        if (signal instanceof ObserverSignal.Lost) {
+        if (signal instanceof Signal.Lost) {
             keysByNode.remove(node);
         }
         keysByNode
@@ -235,14 +235,14 @@ final class ObservedTable implements AutoCloseable {
         keys = currentKeys().orElse(keys);
     }
 
-    private Optional<Map<Key, ObservedKey>> currentKeys() {
+    private Optional<Map<Key, ReportedKey>> currentKeys() {
         Optional<HostPort> node =
                 nodes().link().isLive() ? nodes().source() : follower().map(NodeState::id);
         return node.map(keysByNode::get).filter(KeyMirror::isRead).map(KeyMirror::all);
     }
 
     /** Returns the last known keys. */
-    List<ObservedKey> keys() {
+    List<ReportedKey> keys() {
         return List.copyOf(keys.values());
     }
 

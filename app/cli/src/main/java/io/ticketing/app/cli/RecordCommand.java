@@ -5,7 +5,7 @@ import io.ticketing.app.recording.Recorder;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.words.AppProblem;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -58,7 +58,7 @@ final class RecordCommand extends BaseCommand {
     private boolean hasConnected;
 
     /** A signal and the node whose session reported it. */
-    private record Reported(HostPort node, ObserverSignal signal) {}
+    private record Reported(HostPort node, Signal signal) {}
 
     @Override
     ExitCode run() throws InterruptedException {
@@ -190,15 +190,15 @@ final class RecordCommand extends BaseCommand {
 
     private void take(Reported report, Recorder recorder) throws IOException {
         recorder.accept(report.node(), report.signal());
-        hasConnected |= report.signal() instanceof ObserverSignal.Connected;
+        hasConnected |= report.signal() instanceof Signal.Connected;
         tell(report.signal());
     }
 
     /** Prints a line when a node accepts or refuses the connection. */
-    private void tell(ObserverSignal signal) {
-        if (signal instanceof ObserverSignal.Refused refused) {
-            errors().line("ticketing: " + refused.sentence());
-        } else if (signal instanceof ObserverSignal.Connected connected) {
+    private void tell(Signal signal) {
+        if (signal instanceof Signal.Refused refused) {
+            errors().line("ticketing: " + refused.problem());
+        } else if (signal instanceof Signal.Connected connected) {
             errors().line("ticketing: recording " + connected.address() + ".");
         }
     }

@@ -5,7 +5,7 @@ import io.ticketing.app.diagnosis.FindingKind;
 import io.ticketing.app.diagnosis.NextStep;
 import io.ticketing.app.release.HolderClient;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.KeyText;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +32,7 @@ final class ReleaseHint {
         if (!(finding.nextStep() instanceof NextStep.Release release)) {
             return List.of();
         }
-        List<ObservedKey> keys =
+        List<ReportedKey> keys =
                 release.keys().stream().filter(key -> key.holder() != null).toList();
         // Only a dead holder loses all its keys. With other findings the holder is alive and may need its other keys.
         if (finding.kind() == FindingKind.DEAD_HOLDER && keys.size() > 1 && areOfOneClient(keys)) {
@@ -47,15 +47,15 @@ final class ReleaseHint {
         return lines;
     }
 
-    private static boolean areOfOneClient(List<ObservedKey> keys) {
+    private static boolean areOfOneClient(List<ReportedKey> keys) {
         return keys.stream().allMatch(HolderClient.of(holderOf(keys.getFirst()))::holds);
     }
 
-    private static ObservedHolder holderOf(ObservedKey key) {
+    private static ObservedHolder holderOf(ReportedKey key) {
         return Objects.requireNonNull(key.holder());
     }
 
-    private static String command(ObservedKey key, List<String> options, List<String> serverArguments) {
+    private static String command(ReportedKey key, List<String> options, List<String> serverArguments) {
         String shown = KeyText.escaped(key.key());
         List<String> words = new ArrayList<>(options);
         words.addAll(List.of("--token", Long.toUnsignedString(holderOf(key).fencingToken())));

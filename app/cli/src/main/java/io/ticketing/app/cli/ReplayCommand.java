@@ -11,8 +11,8 @@ import io.ticketing.app.names.Names;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.replay.StoreSeeker;
 import io.ticketing.app.table.KeyColumns;
-import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.Key;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -157,7 +157,7 @@ final class ReplayCommand extends BaseCommand {
         Optional<CsvPrinter> table = csv ? Optional.of(new CsvPrinter(out(), names)) : Optional.empty();
         EventPrinter printer = new EventPrinter(wanted, new Printer(out(), json), table, names);
         recording.forEach(entry -> {
-            if (entry.signal() instanceof ObserverSignal.Events batch) {
+            if (entry.signal() instanceof Signal.Events batch) {
                 await(beganNanos, entry.atNanos() - recording.startNanos());
                 printer.print(batch, entry.node().toString());
             }
@@ -184,7 +184,7 @@ final class ReplayCommand extends BaseCommand {
         if (!seeker.isSeenAt(atNanos)) {
             warnOfUnseen(file);
         }
-        List<ObservedKey> keys = filter.apply(seeker.keysAt(atNanos).values().stream()
+        List<ReportedKey> keys = filter.apply(seeker.keysAt(atNanos).values().stream()
                 .filter(filter.subscribedAt(atNanos))
                 .toList());
         Instants then = new Instants(atNanos, recording.wallMillis(atNanos));

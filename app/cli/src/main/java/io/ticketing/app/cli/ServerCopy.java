@@ -4,7 +4,8 @@ import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.KeyMirror;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Mode;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
  * Keeps a copy of a single server's locks up to date until that server stops. See the final state in
  * {@code docs/observer.md}. Signals must arrive on one thread; any thread may wait for the results.
  */
-final class ServerCopy implements Consumer<ObserverSignal> {
+final class ServerCopy implements Consumer<Signal> {
     private final CompletableFuture<Optional<String>> begun = new CompletableFuture<>();
     private final CompletableFuture<Result> ended = new CompletableFuture<>();
     private final KeyMirror keys = new KeyMirror();
@@ -66,22 +67,22 @@ final class ServerCopy implements Consumer<ObserverSignal> {
     }
 
     @Override
-    public void accept(ObserverSignal signal) {
+    public void accept(Signal signal) {
         Changes changes = Changes.of(signal);
         keys.apply(changes);
         changes.keys().forEach(this::noteToken);
         switch (signal) {
-            case ObserverSignal.Connected(HostPort address, Welcome welcome) -> welcomed(address, welcome);
-            case ObserverSignal.Snapshot _ -> begun.complete(Optional.empty());
-            case ObserverSignal.Figures told -> read(told.figures());
+            case Signal.Connected(HostPort address, Welcome welcome) -> welcomed(address, welcome);
+            case Signal.Snapshot _ -> begun.complete(Optional.empty());
+            case Signal.Figures told -> read(told.figures());
             // The next connection attempt shows whether the server has stopped or only the connection broke.
-            case ObserverSignal.Lost _ when connected -> connected = false;
-            case ObserverSignal.Lost lost -> end(Optional.of(lost.reason()));
-            case ObserverSignal.Refused refused -> end(Optional.of(refused.sentence()));
-            case ObserverSignal.Connecting _, ObserverSignal.Silent _, ObserverSignal.Heard _ -> {}
-            case ObserverSignal.Delta _, ObserverSignal.Events _, ObserverSignal.RoundTrip _ -> {}
+            case Signal.Lost _ when connected -> connected = false;
+            case Signal.Lost lost -> end(Optional.of(lost.problem().toString()));
+            case Signal.Refused refused -> end(Optional.of(refused.problem().toString()));
+            case Signal.Connecting _, Signal.Silent _, Signal.Heard _ -> {}
+            case Signal.Delta _, Signal.Events _, Signal.RoundTrip _ -> {}
         }
-        followsEmptyDelta = signal instanceof ObserverSignal.Delta delta
+        followsEmptyDelta = signal instanceof Signal.Delta delta
                 && delta.changed().isEmpty()
                 && delta.gone().isEmpty();
     }
@@ -96,7 +97,7 @@ final class ServerCopy implements Consumer<ObserverSignal> {
         connected = true;
     }
 
-    private void noteToken(ObservedKey key) {
+    private void noteToken(ReportedKey key) {
         if (key.holder() != null) {
             highestToken = Math.max(highestToken, key.holder().fencingToken());
         }
@@ -136,7 +137,7 @@ final class ServerCopy implements Consumer<ObserverSignal> {
         return holders.reversed();
     }
 
-    private static Stream<InitialHolder> grantOf(ObservedKey key) {
+    private static Stream<InitialHolder> grantOf(ReportedKey key) {
         ObservedHolder holder = key.holder();
         return holder == null || key.holding() != ObservedKey.Holding.HELD
                 ? Stream.empty()

@@ -3,7 +3,7 @@ package io.ticketing.app.cli;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.table.KeyStatus;
 import io.ticketing.app.words.Formats;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,7 +132,7 @@ final class TerminalWatch {
         FilterOption.Page page = filter.page(observed.keys(), Math.max(0, height - 3));
         List<AttributedString> lines = new ArrayList<>();
         lines.add(styled(title(page.total()), AttributedStyle.BOLD, width));
-        List<ObservedKey> shown = page.keys();
+        List<ReportedKey> shown = page.keys();
         KeyTable table = KeyTable.fitting(shown, width - 1, names);
         lines.add(styled(table.header(), AttributedStyle.DEFAULT.faint(), width));
         shown.forEach(key -> lines.add(styled(table.line(key, now), styleOf(key, now), width)));
@@ -156,7 +156,7 @@ final class TerminalWatch {
         return "   filter: " + filter.text() + (typing ? "_" : "") + problem;
     }
 
-    private AttributedStyle styleOf(ObservedKey key, long now) {
+    private AttributedStyle styleOf(ReportedKey key, long now) {
         if (!colours) {
             return AttributedStyle.DEFAULT;
         }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.EventScript;
 import io.ticketing.app.recording.Recorder;
 import io.ticketing.app.state.Link;
-import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.MatrixRow;
@@ -48,18 +48,18 @@ class DiagnoseCommandTest {
                     .notCurrent(7, 1, "job")
                     .after(SECOND)
                     .released(MatrixRow.R1, 8, 2, 2_000, "job");
-            for (ObservedEvent event : script.take()) {
+            for (ReportedEvent event : script.take()) {
                 now[0] = event.atNanos();
-                recorder.accept(node, new ObserverSignal.Events(List.of(event), 0));
+                recorder.accept(node, new Signal.Events(List.of(event), 0));
             }
             for (int second = 45; second <= 3 * 3_600; second += 5) {
                 now[0] = second * SECOND;
                 if (second == 7_200) {
-                    recorder.accept(node, new ObserverSignal.Lost(node, Link.NO_PAST, now[0]));
+                    recorder.accept(node, new Signal.Lost(node, Link.NO_PAST, now[0]));
                 } else if (second == 7_800) {
                     connect(recorder, now[0]);
                 } else if (second < 7_200 || second > 7_800) {
-                    recorder.accept(node, new ObserverSignal.Heard());
+                    recorder.accept(node, new Signal.Heard());
                 }
             }
         }
@@ -67,8 +67,8 @@ class DiagnoseCommandTest {
 
     private static void connect(Recorder recorder, long nowNanos) throws IOException {
         Welcome welcome = Welcome.newBuilder().setServerId("s").build();
-        recorder.accept(HostPort.DEFAULT, new ObserverSignal.Connected(HostPort.DEFAULT, welcome));
-        recorder.accept(HostPort.DEFAULT, new ObserverSignal.Snapshot(List.of(), 0, nowNanos));
+        recorder.accept(HostPort.DEFAULT, new Signal.Connected(HostPort.DEFAULT, welcome));
+        recorder.accept(HostPort.DEFAULT, new Signal.Snapshot(List.of(), 0, nowNanos));
     }
 
     @Test

@@ -14,7 +14,7 @@ import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.app.settings.TokenPlace;
 import io.ticketing.app.state.Observations;
 import io.ticketing.app.state.Target;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.Key;
 import io.ticketing.server.TicketingServer;
@@ -78,10 +78,10 @@ abstract class ExampleFixture {
                     Recorder.create(directory.resolve(name), 1 << 20, nanos::get, () -> start.plusNanos(nanos.get()))) {
                 recorder.accept(
                         target.observer(),
-                        new ObserverSignal.Connected(
+                        new Signal.Connected(
                                 target.observer(),
                                 Welcome.newBuilder().setServerId("example").build()));
-                recorder.accept(target.observer(), new ObserverSignal.Snapshot(List.of(), 0, 0));
+                recorder.accept(target.observer(), new Signal.Snapshot(List.of(), 0, 0));
                 nanos.set(TimeUnit.SECONDS.toNanos(20));
                 recorder.accept(
                         target.observer(),

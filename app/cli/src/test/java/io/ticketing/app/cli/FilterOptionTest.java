@@ -3,6 +3,7 @@ package io.ticketing.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.util.List;
@@ -12,8 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 class FilterOptionTest {
-    private static final List<ObservedKey> KEYS = Stream.of("d", "b1", "a", "b3", "c", "b2")
-            .map(name -> new ObservedKey(
+    private static final List<ReportedKey> KEYS = Stream.of("d", "b1", "a", "b3", "c", "b2")
+            .map(name -> new ReportedKey(
                     Key.of(name), ObservedKey.Holding.FREE, null, 1, 0, 0, MatrixRow.A4, List.of(), List.of()))
             .toList();
 

@@ -7,7 +7,7 @@ import io.ticketing.app.names.NameRow;
 import io.ticketing.app.names.NameTable;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.names.Service;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +15,7 @@ class KeyTableTest {
     @Test
     void onAScreenKeysGetTheRoomThatThereIs() {
         String name = "eu-west/payments/settlement/batch-2026-12-24/customer-1002";
-        ObservedKey key = Observed.held(name, 1, 0);
+        ReportedKey key = Observed.held(name, 1, 0);
 
         assertThat(KeyTable.fitting(List.of(key), 160, NameTable.EMPTY).line(key, 0))
                 .startsWith(name + " ");
@@ -26,7 +26,7 @@ class KeyTableTest {
 
     @Test
     void aTerminalOfEightyColumnsShowsALongTokenWhole() {
-        ObservedKey key = Observed.held("eu-west/payments/settlement/batch", 1_030_931_200_005_012L, 0);
+        ReportedKey key = Observed.held("eu-west/payments/settlement/batch", 1_030_931_200_005_012L, 0);
 
         assertThat(KeyTable.fitting(List.of(key), 79, NameTable.EMPTY).line(key, 0))
                 .startsWith("eu-west/payments/")
@@ -44,7 +44,7 @@ class KeyTableTest {
 
     @Test
     void namesGiveWayBeforeTheHolderDoes() {
-        List<ObservedKey> keys = List.of(Observed.held("order:42", 7, 0));
+        List<ReportedKey> keys = List.of(Observed.held("order:42", 7, 0));
         Names names = new NameTable(List.of(new NameRow("order:", "", new Service("shop", "", "", ""))));
 
         assertThat(KeyTable.fitting(keys, 120, names).line(keys.getFirst(), 0)).endsWith(" shop    -");

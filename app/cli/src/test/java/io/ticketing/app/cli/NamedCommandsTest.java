@@ -7,7 +7,7 @@ import io.ticketing.app.recording.Recorder;
 import io.ticketing.app.sandbox.Servers;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.NettyTicketingClient;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
@@ -55,8 +55,7 @@ class NamedCommandsTest extends ShellWithServer {
         Path file = folder.resolve("day.rec");
         try (Recorder recorder = Recorder.create(file, 1_000_000, () -> 0, () -> Instant.EPOCH)) {
             recorder.accept(
-                    new HostPort("127.0.0.1", 1),
-                    new ObserverSignal.Events(List.of(Observed.granted(1, "pay:1", 5)), 0));
+                    new HostPort("127.0.0.1", 1), new Signal.Events(List.of(Observed.granted(1, "pay:1", 5)), 0));
         }
 
         assertThat(shell.run("ticketing replay --csv " + file))

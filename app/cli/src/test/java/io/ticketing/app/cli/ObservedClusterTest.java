@@ -11,10 +11,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.state.Observations;
-import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSession;
-import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.KeyOrder;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.protocol.HostPort;
@@ -36,12 +36,12 @@ import org.junit.jupiter.api.Test;
 /** Tests what commands observe of scripted nodes, in virtual time. */
 class ObservedClusterTest {
     private static final Key KEY = Key.of("order:42");
-    private static final ObservedKey COPY = Observations.held(KEY, 7, 1, "a:1");
-    private static final ObservedKey CONTENDED = Observations.held(KEY, 7, 1, "a:1", Observations.waiter(2, "b:1"));
+    private static final ReportedKey COPY = Observations.held(KEY, 7, 1, "a:1");
+    private static final ReportedKey CONTENDED = Observations.held(KEY, 7, 1, "a:1", Observations.waiter(2, "b:1"));
     private static final ObserverSubscription ORDERS =
             new ObserverSubscription("order:", false, false, 0, KeyOrder.KEY_ORDER_KEY, Set.of(), true, false, 1_000);
 
-    private final Map<HostPort, Consumer<ObserverSignal>> sessions = new ConcurrentHashMap<>();
+    private final Map<HostPort, Consumer<Signal>> sessions = new ConcurrentHashMap<>();
     private final Map<HostPort, ObserverSubscription> asked = new ConcurrentHashMap<>();
     private final StringWriter err = new StringWriter();
     private final LinkNotices notices = new LinkNotices(new Printer(new PrintWriter(err), false));
@@ -52,7 +52,7 @@ class ObservedClusterTest {
     private final ObservedTable observed =
             new ObservedTable(cluster(), ORDERS, this::observe, () -> nowNanos += stepNanos);
 
-    private ObserverSession observe(HostPort node, ObserverSubscription first, Consumer<ObserverSignal> signals) {
+    private ObserverSession observe(HostPort node, ObserverSubscription first, Consumer<Signal> signals) {
         asked.put(node, first);
         sessions.put(node, signals);
         return new ObserverSession() {
@@ -71,7 +71,7 @@ class ObservedClusterTest {
         await().until(() -> sessions.size() == 3);
     }
 
-    private Optional<ObservedTable.EventsOfNode> report(int slot, ObserverSignal signal) throws InterruptedException {
+    private Optional<ObservedTable.EventsOfNode> report(int slot, Signal signal) throws InterruptedException {
         Objects.requireNonNull(sessions.get(observer(slot))).accept(signal);
         Optional<ObservedTable.EventsOfNode> told = observed.next(0);
         notices.tell(observed.nodes());
@@ -83,7 +83,7 @@ class ObservedClusterTest {
         report(slot, says(figures, nowNanos));
     }
 
-    private void answerWith(int slot, ObservedKey key) throws InterruptedException {
+    private void answerWith(int slot, ReportedKey key) throws InterruptedException {
         await().until(() -> Objects.requireNonNull(asked.get(observer(slot))).keys());
         report(slot, Observations.snapshot(key));
     }

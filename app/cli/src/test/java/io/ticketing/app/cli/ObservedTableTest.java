@@ -9,10 +9,10 @@ import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.ReleaseRequest;
-import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObserverSession;
-import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
@@ -43,7 +43,7 @@ class ObservedTableTest {
 
     @Test
     void aTableThatNobodyReadsLetsItsSessionGoWhenItCloses() {
-        CompletableFuture<Consumer<ObserverSignal>> session = new CompletableFuture<>();
+        CompletableFuture<Consumer<Signal>> session = new CompletableFuture<>();
         ObservedTable observed = new ObservedTable(
                 Target.at(new HostPort("127.0.0.1", 5225)),
                 ObserverSubscription.EVERYTHING,
@@ -52,9 +52,9 @@ class ObservedTableTest {
                     return new SilentSession();
                 },
                 () -> 0);
-        Consumer<ObserverSignal> signals = session.join();
+        Consumer<Signal> signals = session.join();
         Thread telling = Thread.ofPlatform().daemon().start(() -> IntStream.range(0, 100)
-                .forEach(_ -> signals.accept(new ObserverSignal.Heard())));
+                .forEach(_ -> signals.accept(new Signal.Heard())));
         await().until(() -> telling.getState() == Thread.State.TIMED_WAITING);
 
         observed.close();
@@ -100,8 +100,7 @@ class ObservedTableTest {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
         long events = 0;
         while (events < EVENTS && System.nanoTime() - end < 0) {
-            if (observed.next(200).orElse(null)
-                    instanceof ObservedTable.EventsOfNode(ObserverSignal.Events batch, String _)) {
+            if (observed.next(200).orElse(null) instanceof ObservedTable.EventsOfNode(Signal.Events batch, String _)) {
                 events += batch.missed()
                         + batch.events().stream()
                                 .filter(ObservedTableTest::isOfARound)
@@ -111,7 +110,7 @@ class ObservedTableTest {
         return events;
     }
 
-    private static boolean isOfARound(ObservedEvent event) {
+    private static boolean isOfARound(ReportedEvent event) {
         return switch (event.kind()) {
             case ACQUIRE_REQUESTED, GRANTED, RELEASE_REQUESTED, RELEASED -> true;
             default -> false;

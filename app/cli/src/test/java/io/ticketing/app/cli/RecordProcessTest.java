@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.sandbox.Servers;
-import io.ticketing.observer.ObserverSignal;
-import io.ticketing.recording.RecordedSignal;
+import io.ticketing.observer.Signal;
+import io.ticketing.recording.SignalEntry;
 import io.ticketing.server.TicketingServer;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -38,14 +38,14 @@ class RecordProcessTest {
             }
         }
 
-        assertThat(signals(file)).hasAtLeastOneElementOfType(ObserverSignal.Connected.class);
+        assertThat(signals(file)).hasAtLeastOneElementOfType(Signal.Connected.class);
     }
 
-    private static List<ObserverSignal> signals(Path file) throws IOException {
-        List<RecordedSignal> entries = new ArrayList<>();
+    private static List<Signal> signals(Path file) throws IOException {
+        List<SignalEntry> entries = new ArrayList<>();
         try (Recording recording = Recording.open(file)) {
             recording.forEach(entries::add);
         }
-        return entries.stream().map(RecordedSignal::signal).toList();
+        return entries.stream().map(SignalEntry::signal).toList();
     }
 }

@@ -8,7 +8,7 @@ import io.ticketing.app.diagnosis.FindingKind;
 import io.ticketing.app.diagnosis.NextStep;
 import io.ticketing.app.diagnosis.Sentence;
 import io.ticketing.app.diagnosis.Severity;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.WireVersion;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class ReleaseHintTest {
     private static List<String> commands(FindingKind kind, String... keys) {
-        List<ObservedKey> held = Stream.of(keys)
+        List<ReportedKey> held = Stream.of(keys)
                 .map(key -> Observed.heldBy(key, 7, "10.0.3.7:4000", 1, 0, WireVersion.V0_3))
                 .toList();
         Finding finding = new Finding(

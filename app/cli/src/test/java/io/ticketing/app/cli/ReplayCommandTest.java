@@ -7,9 +7,10 @@ import io.ticketing.app.EventScript;
 import io.ticketing.app.Observed;
 import io.ticketing.app.compare.RecordingTotals;
 import io.ticketing.app.recording.Recorder;
-import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -99,11 +100,10 @@ class ReplayCommandTest {
         long[] now = {0};
         try (Recorder recorder = Recorder.create(
                 folder.resolve("cut.rec"), 1_000_000, () -> now[0], () -> Instant.EPOCH.plusNanos(now[0]))) {
-            recorder.accept(
-                    HostPort.DEFAULT, new ObserverSignal.Connected(HostPort.DEFAULT, Welcome.getDefaultInstance()));
-            recorder.accept(HostPort.DEFAULT, new ObserverSignal.Snapshot(List.of(), 0, 0));
+            recorder.accept(HostPort.DEFAULT, new Signal.Connected(HostPort.DEFAULT, Welcome.getDefaultInstance()));
+            recorder.accept(HostPort.DEFAULT, new Signal.Snapshot(List.of(), 0, 0));
             for (now[0] = 2 * SECOND; now[0] < 30 * SECOND; now[0] += 20 * SECOND) {
-                recorder.accept(HostPort.DEFAULT, new ObserverSignal.Lost(HostPort.DEFAULT, "Gone.", now[0]));
+                recorder.accept(HostPort.DEFAULT, new Signal.Lost(HostPort.DEFAULT, Problem.verbatim("Gone."), now[0]));
             }
         }
 
@@ -152,8 +152,8 @@ class ReplayCommandTest {
                 folder.resolve("night.rec"), 1_000_000, () -> now[0], () -> midnight.plusNanos(now[0]))) {
             for (int minute = fromMinute; minute <= toMinute; minute++) {
                 now[0] = minute * 60L * SECOND;
-                ObservedKey held = Observed.held("minute-" + minute, minute, now[0] + 60 * SECOND);
-                recorder.accept(HostPort.DEFAULT, new ObserverSignal.Snapshot(List.of(held), 1, now[0]));
+                ReportedKey held = Observed.held("minute-" + minute, minute, now[0] + 60 * SECOND);
+                recorder.accept(HostPort.DEFAULT, new Signal.Snapshot(List.of(held), 1, now[0]));
             }
         }
         TimeZone before = TimeZone.getDefault();
@@ -176,14 +176,14 @@ class ReplayCommandTest {
         return CommandLines.run(new PrintWriter(out), new PrintWriter(err), arguments);
     }
 
-    private void write(String name, EventScript happened, ObservedKey... keys) throws IOException {
+    private void write(String name, EventScript happened, ReportedKey... keys) throws IOException {
         long[] now = {0};
         try (Recorder recorder =
                 Recorder.create(folder.resolve(name), 1_000_000, () -> now[0], () -> Instant.EPOCH.plusNanos(now[0]))) {
-            recorder.accept(HostPort.DEFAULT, new ObserverSignal.Snapshot(List.of(keys), keys.length, 0));
-            recorder.accept(HostPort.DEFAULT, new ObserverSignal.Events(happened.take(), 0));
+            recorder.accept(HostPort.DEFAULT, new Signal.Snapshot(List.of(keys), keys.length, 0));
+            recorder.accept(HostPort.DEFAULT, new Signal.Events(happened.take(), 0));
             now[0] = 10 * SECOND;
-            recorder.accept(HostPort.DEFAULT, new ObserverSignal.Heard());
+            recorder.accept(HostPort.DEFAULT, new Signal.Heard());
         }
     }
 }

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Mode;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
@@ -23,8 +25,8 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 final class ServerCopyTest {
-    private static final ObserverSignal LOST = new ObserverSignal.Lost(HostPort.DEFAULT, "Nothing listens.", 0);
-    private static final ObserverSignal STOPPED = new ObserverSignal.Figures(
+    private static final Signal LOST = new Signal.Lost(HostPort.DEFAULT, Problem.verbatim("Nothing listens."), 0);
+    private static final Signal STOPPED = new Signal.Figures(
             NodeFigures.newBuilder()
                     .setRole(Role.ROLE_STOPPED)
                     .setHighestToken(9)
@@ -75,44 +77,44 @@ final class ServerCopyTest {
 
     @Test
     void finalFiguresProveNothingWhenTheDeltaBeforeThemWasDropped() throws InterruptedException {
-        tell(welcome("one"), snapshot(), delta(), new ObserverSignal.RoundTrip(1, 0), STOPPED, LOST, LOST);
+        tell(welcome("one"), snapshot(), delta(), new Signal.RoundTrip(1, 0), STOPPED, LOST, LOST);
         assertThat(copy.awaitEnd().doubt()).isPresent();
     }
 
     @Test
     void aNodeOfAClusterIsNotCopied() throws InterruptedException {
         tell(
-                new ObserverSignal.Connected(
+                new Signal.Connected(
                         HostPort.DEFAULT,
                         Welcome.newBuilder().setMode(Mode.MODE_CLUSTER).build()),
                 snapshot());
         assertThat(copy.awaitSnapshot().orElseThrow()).contains("is a node of a cluster");
     }
 
-    private void tell(ObserverSignal... signals) {
+    private void tell(Signal... signals) {
         List.of(signals).forEach(copy);
     }
 
-    private static ObserverSignal welcome(String serverId) {
-        return new ObserverSignal.Connected(
+    private static Signal welcome(String serverId) {
+        return new Signal.Connected(
                 HostPort.DEFAULT, Welcome.newBuilder().setServerId(serverId).build());
     }
 
-    private static ObserverSignal snapshot(ObservedKey... keys) {
-        return new ObserverSignal.Snapshot(List.of(keys), keys.length, 0);
+    private static Signal snapshot(ReportedKey... keys) {
+        return new Signal.Snapshot(List.of(keys), keys.length, 0);
     }
 
-    private static ObserverSignal delta(ObservedKey... changed) {
-        return new ObserverSignal.Delta(List.of(changed), List.of(), 0, 0, 0);
+    private static Signal delta(ReportedKey... changed) {
+        return new Signal.Delta(List.of(changed), List.of(), 0, 0, 0);
     }
 
-    private static ObservedKey held(String key, long token, String... set) {
+    private static ReportedKey held(String key, long token, String... set) {
         return row(key, ObservedKey.Holding.HELD, token, set);
     }
 
-    private static ObservedKey row(String key, ObservedKey.Holding holding, long token, String... set) {
+    private static ReportedKey row(String key, ObservedKey.Holding holding, long token, String... set) {
         ObservedHolder holder = new ObservedHolder(token, 7, 0, "", 60_000, 0, 500, WireVersion.V0_4);
-        return new ObservedKey(
+        return new ReportedKey(
                 Key.of(key),
                 holding,
                 holder,

@@ -106,7 +106,8 @@ class DemoStoriesTest {
         keep(new ObserveOnlyConnections(
                 store,
                 target,
-                (node, wanted, signals) -> ObserverClient.open(target.observerOptions(node, "test"), wanted, signals)));
+                (node, wanted, signals) ->
+                        ObserverClient.start(target.observerOptions(node, "test"), wanted, signals)));
         return () -> insights.newest().diagnosisWith(alarms.newest()).standing();
     }
 

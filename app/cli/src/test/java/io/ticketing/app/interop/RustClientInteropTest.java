@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.sandbox.Servers;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.TicketingServer;
@@ -76,10 +76,10 @@ class RustClientInteropTest {
         assertThat(firstLine(holder)).startsWith("held ");
         Process waiter = start("wait", "k");
         assertThat(firstLine(waiter)).isEqualTo("waiting");
-        await().until(() -> watcher.key("k").map(ObservedKey::waiters).orElse(0) == 1);
+        await().until(() -> watcher.key("k").map(ReportedKey::waiters).orElse(0) == 1);
 
         waiter.destroyForcibly();
-        await().until(() -> watcher.key("k").map(ObservedKey::waiters).orElse(-1) == 0);
+        await().until(() -> watcher.key("k").map(ReportedKey::waiters).orElse(-1) == 0);
         holder.destroyForcibly();
         assertThat(holder.waitFor()).isNotZero();
         assertThat(watcher.key("k")).isPresent();

@@ -1,11 +1,11 @@
 package io.ticketing.app.interop;
 
 import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverOptions;
-import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.Map;
@@ -17,27 +17,27 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Watcher implements AutoCloseable {
     private final AtomicLong grants = new AtomicLong();
     private final AtomicLong missed = new AtomicLong();
-    private final Map<Key, ObservedKey> keys = new ConcurrentHashMap<>();
+    private final Map<Key, ReportedKey> keys = new ConcurrentHashMap<>();
     private final ObserverClient session;
     private volatile boolean connected;
 
     Watcher(HostPort address) {
-        session =
-                ObserverClient.open(ObserverOptions.to(address, "interop"), ObserverSubscription.EVERYTHING, this::see);
+        session = ObserverClient.start(
+                ObserverOptions.to(address, "interop"), ObserverSubscription.EVERYTHING, this::see);
     }
 
-    private void see(ObserverSignal signal) {
+    private void see(Signal signal) {
         switch (signal) {
-            case ObserverSignal.Snapshot snapshot -> {
+            case Signal.Snapshot snapshot -> {
                 keys.clear();
                 snapshot.keys().forEach(key -> keys.put(key.key(), key));
                 connected = true;
             }
-            case ObserverSignal.Delta delta -> {
+            case Signal.Delta delta -> {
                 delta.changed().forEach(key -> keys.put(key.key(), key));
                 delta.gone().forEach(keys::remove);
             }
-            case ObserverSignal.Events batch -> {
+            case Signal.Events batch -> {
                 missed.addAndGet(batch.missed());
                 grants.addAndGet(batch.events().stream()
                         .filter(event -> event.kind() == ObservedEvent.Kind.GRANTED)
@@ -59,7 +59,7 @@ final class Watcher implements AutoCloseable {
         return missed.get();
     }
 
-    Optional<ObservedKey> key(String key) {
+    Optional<ReportedKey> key(String key) {
         return Optional.ofNullable(keys.get(Key.of(key)));
     }
 

@@ -106,6 +106,6 @@ class ClusterPastTest {
         return new ObserveOnlyConnections(
                 store,
                 target,
-                (node, wanted, signals) -> ObserverClient.open(target.observerOptions(node, "test"), wanted, signals));
+                (node, wanted, signals) -> ObserverClient.start(target.observerOptions(node, "test"), wanted, signals));
     }
 }

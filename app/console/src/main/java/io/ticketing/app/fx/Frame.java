@@ -3,8 +3,8 @@ package io.ticketing.app.fx;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Outage;
 import io.ticketing.app.state.Target;
-import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +26,9 @@ public record Frame(
         ConsoleState state,
         boolean replaceAll,
         boolean newServer,
-        List<ObservedKey> snapshot,
-        Map<Key, Optional<ObservedKey>> keys,
-        List<ObservedEvent> events,
+        List<ReportedKey> snapshot,
+        Map<Key, Optional<ReportedKey>> keys,
+        List<ReportedEvent> events,
         long missedEvents,
         Optional<NewSource> newSource,
         List<PlacedOutage> outages) {
@@ -71,8 +71,8 @@ public record Frame(
             ConsoleState state,
             boolean replaceAll,
             boolean newServer,
-            Map<Key, Optional<ObservedKey>> keys,
-            List<ObservedEvent> events,
+            Map<Key, Optional<ReportedKey>> keys,
+            List<ReportedEvent> events,
             long missedEvents) {
         this(state, replaceAll, newServer, List.of(), keys, events, missedEvents, Optional.empty(), List.of());
     }

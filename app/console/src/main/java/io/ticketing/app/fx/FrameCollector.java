@@ -4,8 +4,8 @@ import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Outage;
 import io.ticketing.app.state.WaitContinuity;
-import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,9 +24,9 @@ final class FrameCollector {
     private ConsoleState state = ConsoleState.EMPTY;
     private boolean replaceAll;
     private boolean newServer;
-    private List<ObservedKey> snapshot = List.of();
-    private Map<Key, Optional<ObservedKey>> keys = new LinkedHashMap<>();
-    private List<ObservedEvent> events = new ArrayList<>();
+    private List<ReportedKey> snapshot = List.of();
+    private Map<Key, Optional<ReportedKey>> keys = new LinkedHashMap<>();
+    private List<ReportedEvent> events = new ArrayList<>();
     private long missedEvents;
     private Optional<Frame.NewSource> newSource = Optional.empty();
 

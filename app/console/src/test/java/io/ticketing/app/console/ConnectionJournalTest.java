@@ -7,7 +7,8 @@ import io.ticketing.app.log.LogFile;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.Steps;
 import io.ticketing.app.state.Target;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,12 +35,12 @@ class ConnectionJournalTest {
     void theLogTellsHowTheConnectionFaredAndALongOutageIsOneLine() throws IOException {
         LogFile.open(folder, Level.INFO);
         take(new Action.TargetChosen(TARGET, false));
-        see(new ObserverSignal.Snapshot(List.of(), 0, 0));
+        see(new Signal.Snapshot(List.of(), 0, 0));
         for (int attempt = 0; attempt < 500; attempt++) {
-            see(new ObserverSignal.Lost(TARGET.observer(), "Nothing listens.", attempt));
-            see(new ObserverSignal.Connecting(TARGET.observer(), attempt));
+            see(new Signal.Lost(TARGET.observer(), Problem.verbatim("Nothing listens."), attempt));
+            see(new Signal.Connecting(TARGET.observer(), attempt));
         }
-        see(new ObserverSignal.Snapshot(List.of(), 0, 0));
+        see(new Signal.Snapshot(List.of(), 0, 0));
         take(new Action.TargetLeft());
         LogFile.close();
 
@@ -53,7 +54,7 @@ class ConnectionJournalTest {
                         "Selected server: none."));
     }
 
-    private void see(ObserverSignal signal) {
+    private void see(Signal signal) {
         take(new Action.Observed(TARGET, TARGET.observer(), signal));
     }
 

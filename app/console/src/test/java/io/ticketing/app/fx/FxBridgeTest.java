@@ -8,7 +8,7 @@ import io.ticketing.app.state.Action;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.shell.UiRobot;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -34,8 +34,8 @@ class FxBridgeTest {
             long begin = System.nanoTime();
             store.dispatch(new Action.TargetChosen(TARGET, false));
             for (long sent = 1; sent <= STEPS; sent++) {
-                store.dispatch(new Action.Observed(
-                        TARGET, new ObserverSignal.Events(List.of(Observed.granted(sent, "k", sent)), 0)));
+                store.dispatch(
+                        new Action.Observed(TARGET, new Signal.Events(List.of(Observed.granted(sent, "k", sent)), 0)));
             }
             await().until(() -> events.get() == STEPS);
             assertThat(frames.get()).isLessThanOrEqualTo((System.nanoTime() - begin) / Ticker.EVERY_NANOS + 2);

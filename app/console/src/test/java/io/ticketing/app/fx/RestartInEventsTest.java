@@ -13,8 +13,9 @@ import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.events.EventsViewModel;
 import io.ticketing.app.words.AppProblem;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.time.InstantSource;
@@ -43,7 +44,7 @@ class RestartInEventsTest {
         events.accept(collector.take());
         assertThat(events.lastOf(Key.of("a"))).hasSize(1);
         tell(Observations.tells(Observed.granted(2, "b", 2)));
-        tell(new ObserverSignal.Lost(SERVER.observer(), "Closed.", 0));
+        tell(new Signal.Lost(SERVER.observer(), Problem.verbatim("Closed."), 0));
         start("second");
         tell(Observations.tells(Observed.granted(1, "a", 1)));
         events.accept(collector.take());
@@ -82,11 +83,11 @@ class RestartInEventsTest {
     }
 
     private void start(String serverId) {
-        tell(new ObserverSignal.Connected(
+        tell(new Signal.Connected(
                 SERVER.observer(), Welcome.newBuilder().setServerId(serverId).build()));
     }
 
-    private void tell(ObserverSignal signal) {
+    private void tell(Signal signal) {
         store.dispatch(new Action.Observed(SERVER, signal));
     }
 }

@@ -14,9 +14,9 @@ import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.events.EventsViewModel;
 import io.ticketing.app.ui.keys.KeysViewModel;
 import io.ticketing.app.ui.kit.WindowClocks;
-import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
@@ -47,7 +47,7 @@ class PassingKeysTest {
     void keysThatCameAndWentLeaveNothingBehind() {
         events.keep(20_000);
         steps.reduce(new Action.TargetChosen(SERVER, false));
-        see(new ObserverSignal.Snapshot(List.of(), 0, script.now));
+        see(new Signal.Snapshot(List.of(), 0, script.now));
         passBy(25_000);
         long before = heapBytes();
         passBy(75_000);
@@ -58,9 +58,9 @@ class PassingKeysTest {
 
     private void passBy(int count) {
         for (int i = 0; i < count; i += AT_A_TIME) {
-            Map<Key, Optional<ObservedKey>> came = new HashMap<>();
+            Map<Key, Optional<ReportedKey>> came = new HashMap<>();
             for (int each = 0; each < AT_A_TIME; each++) {
-                ObservedKey key = held("visitor:" + ++token, token, script.now + 30 * SECOND);
+                ReportedKey key = held("visitor:" + ++token, token, script.now + 30 * SECOND);
                 came.put(key.key(), Optional.of(key));
                 script.after(SECOND / 50).granted(7, token, key.key().text());
                 script.queued(8, key.key().text())
@@ -75,8 +75,8 @@ class PassingKeysTest {
         }
     }
 
-    private void show(Map<Key, Optional<ObservedKey>> changed) {
-        see(new ObserverSignal.Delta(
+    private void show(Map<Key, Optional<ReportedKey>> changed) {
+        see(new Signal.Delta(
                 changed.values().stream().flatMap(Optional::stream).toList(),
                 changed.entrySet().stream()
                         .filter(entry -> entry.getValue().isEmpty())
@@ -85,15 +85,15 @@ class PassingKeysTest {
                 0,
                 token,
                 script.now));
-        List<ObservedEvent> happened = script.take();
-        see(new ObserverSignal.Events(happened, 0));
+        List<ReportedEvent> happened = script.take();
+        see(new Signal.Events(happened, 0));
         Frame frame = new Frame(steps.state(), false, false, Map.copyOf(changed), happened, 0);
         keys.accept(frame);
         events.accept(frame);
         insight.see(happened, script.now);
     }
 
-    private void see(ObserverSignal signal) {
+    private void see(Signal signal) {
         steps.reduce(new Action.Observed(SERVER, signal));
     }
 

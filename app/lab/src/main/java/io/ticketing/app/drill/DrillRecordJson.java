@@ -1,11 +1,10 @@
 package io.ticketing.app.drill;
 
+import io.ticketing.app.words.ProblemJson;
 import io.ticketing.history.Operation;
 import io.ticketing.history.Violation;
 import io.ticketing.problem.Problem;
 import java.util.List;
-import java.util.Map;
-import java.util.MissingResourceException;
 import java.util.function.Function;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
@@ -25,7 +24,7 @@ import tools.jackson.databind.module.SimpleModule;
 final class DrillRecordJson {
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-            .addModule(stored(Problem.class, DrillRecordJson::fields, DrillRecordJson::problem))
+            .addModule(ProblemJson.module())
             .addModule(stored(Violation.class, StoredViolation::of, DrillRecordJson::violation))
             .addModule(stored(Operation.class, HistoryJson::line, node -> HistoryJson.operation(node.asString())))
             .build();
@@ -58,28 +57,6 @@ final class DrillRecordJson {
     private static Violation violation(JsonNode node) {
         StoredViolation stored = JSON.treeToValue(node, StoredViolation.class);
         return new Violation(stored.rule(), stored.problem(), stored.evidence());
-    }
-
-    private static Map<String, Object> fields(Problem problem) {
-        return Map.of("code", problem.code(), "parts", problem.parts(), "english", problem.toString());
-    }
-
-    /**
-     * Restores a problem of the history checker, whose codes belong to the client library. A code that this version
-     * does not know falls back to the stored English text.
-     */
-    private static Problem problem(JsonNode node) {
-        Object[] parts = node.path("parts")
-                .valueStream()
-                .map(part -> part.isObject() ? problem(part) : part.asString())
-                .toArray();
-        Problem coded = Problem.of(node.path("code").asString(), parts);
-        try {
-            var _ = coded.toString();
-            return coded;
-        } catch (MissingResourceException unknown) {
-            return Problem.verbatim(node.path("english").asString());
-        }
     }
 
     private static <T> SimpleModule stored(Class<T> type, Function<T, Object> write, Function<JsonNode, T> read) {

@@ -2,9 +2,9 @@ package io.ticketing.app.localcluster;
 
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverOptions;
-import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.observer.ObserverToken;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.protocol.HostPort;
@@ -50,10 +50,10 @@ public final class LeaderWatch implements AutoCloseable {
             ObserverOptions options = ObserverOptions.to(observer, "ticketing cluster watch")
                     .withObserverToken(token)
                     .withTls(tls);
-            watch.sessions.add(ObserverClient.open(options, FIGURES, signal -> {
-                if (signal instanceof ObserverSignal.Figures(NodeFigures figures, long atNanos)) {
+            watch.sessions.add(ObserverClient.start(options, FIGURES, signal -> {
+                if (signal instanceof Signal.Figures(NodeFigures figures, long atNanos)) {
                     watch.stands(slot, figures, atNanos);
-                } else if (signal instanceof ObserverSignal.Connected connected) {
+                } else if (signal instanceof Signal.Connected connected) {
                     listener.runs(slot, connected.welcome().getServerVersion());
                 }
             }));

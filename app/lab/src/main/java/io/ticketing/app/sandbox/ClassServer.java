@@ -41,7 +41,7 @@ public final class ClassServer implements AutoCloseable {
     private ClassServer(TicketingServer server, long nowNanos) {
         this.server = server;
         this.roster = new ClassRoster(nowNanos);
-        this.observer = ObserverClient.open(
+        this.observer = ObserverClient.start(
                 ObserverOptions.to(server.observerAddress().orElseThrow(), "class"),
                 ObserverSubscription.EVERYTHING.withQueuesOf(Set.of(ClassRoster.KEY)),
                 roster::see);

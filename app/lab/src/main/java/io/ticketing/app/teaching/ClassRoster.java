@@ -3,8 +3,9 @@ package io.ticketing.app.teaching;
 import io.ticketing.app.scenario.ScenarioKey;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
@@ -29,7 +30,7 @@ public final class ClassRoster {
 
     private final SequencedMap<Long, String> names = new LinkedHashMap<>();
     private final long startNanos;
-    private @Nullable ObservedKey contended;
+    private @Nullable ReportedKey contended;
 
     /** Creates the roster of a class that starts at this monotonic instant. */
     public ClassRoster(long startNanos) {
@@ -53,29 +54,29 @@ public final class ClassRoster {
     }
 
     /** Processes a signal from an observer that is subscribed to all events and to the queue of {@link #KEY}. */
-    public synchronized void see(ObserverSignal signal) {
-        if (signal instanceof ObserverSignal.Snapshot snapshot) {
+    public synchronized void see(Signal signal) {
+        if (signal instanceof Signal.Snapshot snapshot) {
             contended = null;
             snapshot.keys().forEach(this::keep);
-        } else if (signal instanceof ObserverSignal.Delta delta) {
+        } else if (signal instanceof Signal.Delta delta) {
             delta.changed().forEach(this::keep);
             if (delta.gone().contains(KEY)) {
                 contended = null;
             }
-        } else if (signal instanceof ObserverSignal.Events batch) {
+        } else if (signal instanceof Signal.Events batch) {
             batch.events().stream()
                     .filter(event -> event.kind() == ObservedEvent.Kind.ACQUIRE_REQUESTED)
                     .forEach(this::learnName);
         }
     }
 
-    private void keep(ObservedKey key) {
+    private void keep(ReportedKey key) {
         if (key.key().equals(KEY)) {
             contended = key;
         }
     }
 
-    private void learnName(ObservedEvent request) {
+    private void learnName(ReportedEvent request) {
         String key = KeyText.escaped(request.keys().getFirst());
         if (key.startsWith(NAME_PREFIX) && !key.equals(NAME_PREFIX)) {
             names.putLast(
@@ -95,7 +96,7 @@ public final class ClassRoster {
         return new StageState(nowNanos - startNanos, key, List.of(), people, Optional.empty());
     }
 
-    private ScenarioKey picture(ObservedKey key, long nowNanos) {
+    private ScenarioKey picture(ReportedKey key, long nowNanos) {
         List<String> waiters =
                 key.queue().stream().map(waiter -> nameOf(waiter.owner())).toList();
         ObservedHolder holder = key.holder();

@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.app.intent.Sandbox;
 import io.ticketing.app.sandbox.EmbeddedSandbox;
 import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverOptions;
-import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.Key;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,7 +39,7 @@ class DemoLoadTest {
         try (Sandbox sandbox = new EmbeddedSandbox(DemoLoad::start)) {
             Sandbox.Start.Running running = (Sandbox.Start.Running) sandbox.start(true);
             ObserverOptions options = ObserverOptions.to(running.target().observer(), "test");
-            try (ObserverClient _ = ObserverClient.open(options, ObserverSubscription.EVERYTHING, this::see)) {
+            try (ObserverClient _ = ObserverClient.start(options, ObserverSubscription.EVERYTHING, this::see)) {
                 await().untilAsserted(seen);
             }
         }
@@ -58,16 +58,16 @@ class DemoLoadTest {
         assertThat(longestQueue).isEqualTo(64);
     }
 
-    private void see(ObserverSignal signal) {
+    private void see(Signal signal) {
         switch (signal) {
-            case ObserverSignal.Snapshot snapshot -> snapshot.keys().forEach(this::see);
-            case ObserverSignal.Delta delta -> delta.changed().forEach(this::see);
-            case ObserverSignal.Events batch -> batch.events().forEach(event -> kinds.add(event.kind()));
+            case Signal.Snapshot snapshot -> snapshot.keys().forEach(this::see);
+            case Signal.Delta delta -> delta.changed().forEach(this::see);
+            case Signal.Events batch -> batch.events().forEach(event -> kinds.add(event.kind()));
             default -> {}
         }
     }
 
-    private void see(ObservedKey key) {
+    private void see(ReportedKey key) {
         keys.add(key.key());
         longestQueue = Math.max(longestQueue, key.waiters());
     }

@@ -1,9 +1,9 @@
 package io.ticketing.server.observer;
 
-import io.ticketing.observer.FrameReader;
-import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.MessageDecoder;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Clock;
 import io.ticketing.protocol.Key;
 import io.ticketing.server.loop.LockService;
@@ -44,8 +44,8 @@ public final class ObserverTap {
     }
 
     /** Returns the node's statistics at the reader's instant. */
-    public ObserverSignal figures(FrameReader reader) {
-        return new ObserverSignal.Figures(
+    public Signal figures(MessageDecoder reader) {
+        return new Signal.Figures(
                 figures.read()
                         .setChanges(mirror.changes())
                         .setClock(reader.clock())
@@ -54,11 +54,11 @@ public final class ObserverTap {
     }
 
     /** Returns all keys. Later deltas are relative to this snapshot. */
-    public ObserverSignal snapshot(FrameReader reader) {
+    public Signal snapshot(MessageDecoder reader) {
         feed.activate(KeyScope.ALL);
         read();
         changed.clear();
-        return new ObserverSignal.Snapshot(
+        return new Signal.Snapshot(
                 mirror.rows().map(row -> observed(row, reader)).toList(), mirror.keysInAll(), reader.arrivedNanos());
     }
 
@@ -66,9 +66,9 @@ public final class ObserverTap {
      * Returns the keys that changed since the last snapshot or delta. A key that appeared and disappeared in between is
      * left out.
      */
-    public ObserverSignal.Delta delta(FrameReader reader) {
+    public Signal.Delta delta(MessageDecoder reader) {
         read();
-        List<ObservedKey> rows = new ArrayList<>();
+        List<ReportedKey> rows = new ArrayList<>();
         List<Key> gone = new ArrayList<>();
         changed.forEach((key, wasKnown) -> {
             KeySnapshot row = mirror.find(key);
@@ -79,17 +79,17 @@ public final class ObserverTap {
             }
         });
         changed.clear();
-        return new ObserverSignal.Delta(rows, gone, mirror.keysInAll(), mirror.changes(), reader.arrivedNanos());
+        return new Signal.Delta(rows, gone, mirror.keysInAll(), mirror.changes(), reader.arrivedNanos());
     }
 
     /** Returns the events since the last call, if there are any. */
-    public Optional<ObserverSignal> events(FrameReader reader) {
+    public Optional<Signal> events(MessageDecoder reader) {
         long missed = Math.max(0, ring.oldest() - nextEvent);
-        List<ObservedEvent> read = new ArrayList<>();
+        List<ReportedEvent> read = new ArrayList<>();
         for (nextEvent += missed; nextEvent <= ring.published(); nextEvent++) {
             read.add(reader.event(events.translate(Objects.requireNonNull(ring.read(nextEvent)))));
         }
-        return read.isEmpty() ? Optional.empty() : Optional.of(new ObserverSignal.Events(read, missed));
+        return read.isEmpty() ? Optional.empty() : Optional.of(new Signal.Events(read, missed));
     }
 
     private void read() {
@@ -101,7 +101,7 @@ public final class ObserverTap {
         } while (!batch.complete());
     }
 
-    private ObservedKey observed(KeySnapshot row, FrameReader reader) {
+    private ReportedKey observed(KeySnapshot row, MessageDecoder reader) {
         Clock clock = reader.clock();
         return reader.key(states.translate(row, 0, clock.getMonotonicNanos()));
     }

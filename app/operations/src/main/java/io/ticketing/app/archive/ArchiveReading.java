@@ -2,10 +2,10 @@ package io.ticketing.app.archive;
 
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.recording.RecordingCursor;
-import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.Signal;
 import io.ticketing.problem.Problem;
-import io.ticketing.recording.RecordedSignal;
+import io.ticketing.recording.SignalEntry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
@@ -58,7 +58,7 @@ final class ArchiveReading {
         if (opened.isPresent()) {
             try (Recording recording = opened.get()) {
                 RecordingCursor cursor = recording.cursorAt(beginningIn(recording), 0, 0);
-                for (Optional<RecordedSignal> next = next(cursor, file);
+                for (Optional<SignalEntry> next = next(cursor, file);
                         next.isPresent() && !isPast;
                         next = next(cursor, file)) {
                     take(recording, next.get());
@@ -85,9 +85,9 @@ final class ArchiveReading {
         return Optional.empty();
     }
 
-    private Optional<RecordedSignal> next(RecordingCursor cursor, Path file) {
+    private Optional<SignalEntry> next(RecordingCursor cursor, Path file) {
         try {
-            Optional<RecordedSignal> next = cursor.peek();
+            Optional<SignalEntry> next = cursor.peek();
             cursor.skip();
             return next;
         } catch (UncheckedIOException changed) {
@@ -101,14 +101,14 @@ final class ArchiveReading {
         before = null;
     }
 
-    private void take(Recording recording, RecordedSignal entry) throws IOException {
+    private void take(Recording recording, SignalEntry entry) throws IOException {
         Optional<EventLine> outage = StoredOutages.line(recording, entry);
         if (outage.isPresent()) {
             hasRestarted |= outage.get().isRestart();
             take(outage.get());
         }
-        if (entry.signal() instanceof ObserverSignal.Events batch) {
-            for (ObservedEvent event : batch.events()) {
+        if (entry.signal() instanceof Signal.Events batch) {
+            for (ReportedEvent event : batch.events()) {
                 take(new SourcedEvent(entry.node(), event));
             }
         }

@@ -2,10 +2,10 @@ package io.ticketing.app.archive;
 
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.words.AppProblem;
-import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.Signal;
 import io.ticketing.problem.Problem;
-import io.ticketing.recording.RecordedSignal;
+import io.ticketing.recording.SignalEntry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
@@ -94,10 +94,10 @@ final class ArchiveSearch {
     }
 
     /** Returns whether to go on. */
-    private boolean take(Recording recording, RecordedSignal entry) {
+    private boolean take(Recording recording, SignalEntry entry) {
         StoredOutages.line(recording, entry).ifPresent(this::takeOutage);
-        if (entry.signal() instanceof ObserverSignal.Events batch) {
-            for (ObservedEvent event : batch.events().reversed()) {
+        if (entry.signal() instanceof Signal.Events batch) {
+            for (ReportedEvent event : batch.events().reversed()) {
                 take(new SourcedEvent(entry.node(), event));
             }
         }

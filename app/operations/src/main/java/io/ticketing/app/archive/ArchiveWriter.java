@@ -2,7 +2,7 @@ package io.ticketing.app.archive;
 
 import io.ticketing.app.recording.Recorder;
 import io.ticketing.app.words.AppProblem;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
@@ -65,7 +65,7 @@ final class ArchiveWriter {
         }
     }
 
-    void accept(HostPort node, ObserverSignal signal) {
+    void accept(HostPort node, Signal signal) {
         if (limitBytes > 0) {
             write(recorder -> recorder.accept(node, signal));
         }

@@ -7,7 +7,7 @@ import io.ticketing.app.state.Outage;
 import io.ticketing.app.state.OutageLog;
 import io.ticketing.app.state.SerialExecutor;
 import io.ticketing.app.state.Store;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
@@ -44,7 +44,7 @@ public final class DiskArchive implements Archive, AutoCloseable {
     private OutageLog outages = OutageLog.NONE;
 
     /** Events of a node, or a part of an outage. */
-    private record Report(HostPort node, ObserverSignal signal) {}
+    private record Report(HostPort node, Signal signal) {}
 
     /**
      * Begins to follow the store; nothing is kept before {@link #keep}.
@@ -71,7 +71,7 @@ public final class DiskArchive implements Archive, AutoCloseable {
                     StoredOutages.signals(node, outage).forEach(signal -> waiting.offer(new Report(node, signal))));
         }
         if (limitBytes > 0 && !changes.events().isEmpty()) {
-            ObserverSignal.Events events = new ObserverSignal.Events(changes.events(), changes.missedEvents());
+            Signal.Events events = new Signal.Events(changes.events(), changes.missedEvents());
             state.nodes().source().ifPresent(node -> waiting.offer(new Report(node, events)));
         }
     }

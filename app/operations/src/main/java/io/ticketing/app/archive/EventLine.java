@@ -1,7 +1,7 @@
 package io.ticketing.app.archive;
 
 import io.ticketing.app.state.Outage;
-import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 
 /** A line of the list: something that happened, or why what stands there is not all that did. */
 public sealed interface EventLine {
@@ -13,7 +13,7 @@ public sealed interface EventLine {
      *
      * @param node that told it
      */
-    record Happened(ObservedEvent event, String node) implements EventLine {
+    record Happened(ReportedEvent event, String node) implements EventLine {
         @Override
         public long wallMillis() {
             return event.wallMillis();

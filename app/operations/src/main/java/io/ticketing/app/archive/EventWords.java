@@ -6,6 +6,7 @@ import io.ticketing.app.state.Outage;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.KeyText;
 import java.util.stream.Collectors;
 
@@ -16,7 +17,7 @@ public final class EventWords {
     private final Texts texts = Texts.beside(EventWords.class);
 
     /** What happened, without key and token. */
-    public String what(ObservedEvent event) {
+    public String what(ReportedEvent event) {
         return switch (event.kind()) {
             case ACQUIRE_REQUESTED -> texts.text("kind.ACQUIRE_REQUESTED", event.waitSeconds(), event.leaseSeconds());
             case QUEUED -> texts.text("kind.QUEUED", event.queuePosition());
@@ -35,7 +36,7 @@ public final class EventWords {
         };
     }
 
-    private String granted(ObservedEvent event) {
+    private String granted(ReportedEvent event) {
         return event.cause() == null
                 ? texts.text("kind.GRANTED")
                 : texts.text("kind.GRANTED.waited", duration(event.waitedMillis()), event.cause());
@@ -46,12 +47,12 @@ public final class EventWords {
     }
 
     /** The keys, as they may be shown. */
-    public String keys(ObservedEvent event) {
+    public String keys(ReportedEvent event) {
         return event.keys().stream().map(KeyText::escaped).collect(Collectors.joining(" + "));
     }
 
     /** The token; of a grant that follows another one, both. */
-    public String token(ObservedEvent event) {
+    public String token(ReportedEvent event) {
         if (event.fencingToken() == 0) {
             return "";
         }
@@ -60,7 +61,7 @@ public final class EventWords {
     }
 
     /** The row, or a dash for a request whose outcome is still to come. */
-    public String row(ObservedEvent event) {
+    public String row(ReportedEvent event) {
         return event.row() == null ? "–" : event.row().name();
     }
 
@@ -72,7 +73,7 @@ public final class EventWords {
     /** A whole line for the clipboard. */
     public String line(EventLine line, Names names) {
         return switch (line) {
-            case EventLine.Happened(ObservedEvent event, var _) -> line(event, names);
+            case EventLine.Happened(ReportedEvent event, var _) -> line(event, names);
             case EventLine.Gap gap -> texts.text("missed", Formats.count(gap.missed()));
             case EventLine.Source source -> texts.text("source", source.node());
             case EventLine.OfOutage(Outage outage) -> Texts.said(outage.what());
@@ -81,7 +82,7 @@ public final class EventWords {
     }
 
     /** A whole line for the clipboard, its parts apart by tabs. */
-    public String line(ObservedEvent event, Names names) {
+    public String line(ReportedEvent event, Names names) {
         return String.join(
                         "\t",
                         Formats.timeOfDay(event.wallMillis()),

@@ -1,12 +1,12 @@
 package io.ticketing.app.archive;
 
-import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.HostPort;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** An event and who told it. */
-record SourcedEvent(HostPort node, ObservedEvent event) {
+record SourcedEvent(HostPort node, ReportedEvent event) {
     /** What stands between this and the next one: a server numbers its events without holes, from 1 when it starts. */
     Optional<EventLine> until(SourcedEvent next, Function<HostPort, String> names) {
         long step = next.event.sequence() - event.sequence();

@@ -1,6 +1,7 @@
 package io.ticketing.app.audit;
 
 import io.ticketing.app.words.AppProblem;
+import io.ticketing.app.words.ProblemJson;
 import io.ticketing.file.TextFile;
 import io.ticketing.file.UnreadableText;
 import io.ticketing.problem.Problem;
@@ -30,7 +31,8 @@ public final class AuditFile implements AuditLog {
     /** Enough for the longest release of many locks at once. More of a long file is left to other tools. */
     private static final long READ_AT_MOST_BYTES = 16 << 20;
 
-    private static final ObjectMapper JSON = JsonMapper.builder().build();
+    private static final ObjectMapper JSON =
+            JsonMapper.builder().addModule(ProblemJson.module()).build();
 
     private final Path path;
 

@@ -1,8 +1,11 @@
 package io.ticketing.app.audit;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.ticketing.app.words.StoredProblems;
+import io.ticketing.problem.Problem;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A line of the audit file: that something is about to be asked, or what became of it. Numbers of 64 bits are texts, as
@@ -21,7 +24,8 @@ import java.util.Objects;
  * @param tokenAfter the fencing token of whoever holds the key afterwards, as far as known; unsigned
  * @param reason as the operator gave it
  * @param outcome one word or two, also "unknown"
- * @param detail what else is known of the outcome
+ * @param detail what else is known of the outcome, in English
+ * @param problem the same as a code with parts; null if there is no detail, and in the lines that version 0.1.0 wrote
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record AuditLine(
@@ -38,7 +42,8 @@ public record AuditLine(
         String tokenAfter,
         String reason,
         String outcome,
-        String detail) {
+        String detail,
+        @Nullable Problem problem) {
     /** What a line tells. */
     public enum Stage {
         INTENT,
@@ -63,6 +68,11 @@ public record AuditLine(
         detail = orEmpty(detail);
     }
 
+    /** Returns the detail in a form that can be shown in any language. */
+    public Problem detailAsProblem() {
+        return problem != null ? problem : StoredProblems.DECODER.fromSentence(detail);
+    }
+
     private static String orEmpty(String text) {
         return Objects.requireNonNullElse(text, "");
     }
@@ -83,6 +93,7 @@ public record AuditLine(
                 end.tokenAfter(),
                 reason,
                 end.word(),
-                end.detail());
+                end.detail().map(Problem::toString).orElse(""),
+                end.detail().orElse(null));
     }
 }

@@ -115,7 +115,8 @@ public final class AuditTrail implements AutoCloseable {
                 "",
                 entry.reason(),
                 "",
-                "");
+                "",
+                null);
     }
 
     /** Writes down what is newly known of requests that began here and have ended, by their ids. */

@@ -4,7 +4,7 @@ import io.ticketing.app.export.Instants;
 import io.ticketing.app.recording.Flaw;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.replay.StoreSeeker;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -90,8 +90,8 @@ public final class Comparison implements AutoCloseable {
     public AlignedMoment after(long offsetNanos) {
         long firstNanos = instantIn(first, offsetNanos);
         long secondNanos = instantIn(second, offsetNanos);
-        Map<Key, ObservedKey> one = firstKeys.keysAt(firstNanos);
-        Map<Key, ObservedKey> other = secondKeys.keysAt(secondNanos);
+        Map<Key, ReportedKey> one = firstKeys.keysAt(firstNanos);
+        Map<Key, ReportedKey> other = secondKeys.keysAt(secondNanos);
         TreeSet<Key> all = new TreeSet<>(one.keySet());
         all.addAll(other.keySet());
         List<KeyPair> keys = all.stream()

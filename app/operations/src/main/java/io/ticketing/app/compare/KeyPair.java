@@ -1,7 +1,7 @@
 package io.ticketing.app.compare;
 
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -11,7 +11,7 @@ import java.util.Set;
  * The state of a key in two recordings at the same offset from their starts. A side is empty if the key did not exist
  * there.
  */
-public record KeyPair(Key key, Optional<ObservedKey> first, Optional<ObservedKey> second) {
+public record KeyPair(Key key, Optional<ReportedKey> first, Optional<ReportedKey> second) {
     /** A way in which the two states can differ. */
     public enum Difference {
         /** The key exists in only one of the recordings. */
@@ -28,8 +28,8 @@ public record KeyPair(Key key, Optional<ObservedKey> first, Optional<ObservedKey
         if (first.isEmpty() || second.isEmpty()) {
             return EnumSet.of(Difference.THERE);
         }
-        ObservedKey one = first.get();
-        ObservedKey other = second.get();
+        ReportedKey one = first.get();
+        ReportedKey other = second.get();
         Set<Difference> found = EnumSet.noneOf(Difference.class);
         if (one.holding() != other.holding()) {
             found.add(Difference.STATE);
@@ -43,7 +43,7 @@ public record KeyPair(Key key, Optional<ObservedKey> first, Optional<ObservedKey
         return found;
     }
 
-    private static long tokenOf(ObservedKey key) {
+    private static long tokenOf(ReportedKey key) {
         ObservedHolder holder = key.holder();
         return holder == null ? 0 : holder.fencingToken();
     }

@@ -6,6 +6,7 @@ import io.ticketing.app.recording.Recording;
 import io.ticketing.app.replay.StoreSeeker;
 import io.ticketing.app.state.Changes;
 import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -68,11 +69,11 @@ public record RecordingTotals(
             changes.events().stream().filter(this::isSinceStart).forEach(this::add);
         }
 
-        private boolean isSinceStart(ObservedEvent event) {
+        private boolean isSinceStart(ReportedEvent event) {
             return event.atNanos() - startNanos >= 0;
         }
 
-        private void add(ObservedEvent event) {
+        private void add(ReportedEvent event) {
             events++;
             boolean endsHold =
                     event.kind() == ObservedEvent.Kind.RELEASED || event.kind() == ObservedEvent.Kind.EXPIRED;

@@ -4,7 +4,7 @@ import io.ticketing.app.insight.blocking.Blockage;
 import io.ticketing.app.insight.blocking.FailedTries;
 import io.ticketing.app.insight.client.Client;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastWantedNanos when the key was last asked for; the current time while a request is waiting
  */
 record BlockedGrant(
-        ObservedKey state,
+        ReportedKey state,
         ObservedHolder holder,
         Client client,
         @Nullable Blockage blockage,

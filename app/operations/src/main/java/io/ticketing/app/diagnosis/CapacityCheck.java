@@ -7,7 +7,8 @@ import io.ticketing.app.insight.series.Rate;
 import io.ticketing.app.state.BoundedMap;
 import io.ticketing.app.state.ServerFacts;
 import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.Collections;
 import java.util.Locale;
@@ -82,13 +83,13 @@ final class CapacityCheck implements Check {
     }
 
     @Override
-    public void refused(ObservedEvent event, Client client) {
+    public void refused(ReportedEvent event, Client client) {
         if (event.kind() == ObservedEvent.Kind.BUSY) {
             count(placeOf(event), event.atNanos()).clients.add(client);
         }
     }
 
-    private Place placeOf(ObservedEvent busy) {
+    private Place placeOf(ReportedEvent busy) {
         boolean isTaken = false;
         for (Key key : busy.keys()) {
             if (waiters(key) >= LIKELY * limit(Limit.WAITERS_PER_KEY) && limit(Limit.WAITERS_PER_KEY) > 0) {
@@ -114,7 +115,7 @@ final class CapacityCheck implements Check {
     }
 
     private int waiters(Key key) {
-        ObservedKey state = tracker.keys().contended().get(key);
+        ReportedKey state = tracker.keys().contended().get(key);
         return Math.max(
                 state == null ? 0 : state.waiters(),
                 tracker.queues().of(new Subject.OfKey(key)).size());

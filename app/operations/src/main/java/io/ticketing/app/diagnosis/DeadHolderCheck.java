@@ -6,7 +6,7 @@ import io.ticketing.app.insight.pattern.LeaseFit;
 import io.ticketing.app.insight.series.TimeWindow;
 import io.ticketing.app.state.BoundedMap;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.Collections;
 import java.util.Comparator;
@@ -53,10 +53,10 @@ final class DeadHolderCheck implements Check {
 
     private void examine(Client client, Examination now) {
         Holdings.Held held = now.seen().holdings().of(client, now.nanos());
-        List<ObservedKey> keys = held.keys().stream()
+        List<ReportedKey> keys = held.keys().stream()
                 .filter(key ->
                         !key.isExpiredAt(now.nanos()) && now.causeAt(key.key()).isEmpty())
-                .sorted(Comparator.comparing(ObservedKey::key))
+                .sorted(Comparator.comparing(ReportedKey::key))
                 .toList();
         if (keys.isEmpty() || isCommand(client, keys)) {
             if (now.seen().holdings().countedNanos() > client.disconnectedNanos()) {
@@ -72,7 +72,7 @@ final class DeadHolderCheck implements Check {
      * exits at once, and releases later from another process. If the disconnect was not observed, any client with only
      * one grant looks like that command.
      */
-    static boolean isCommand(Client client, List<ObservedKey> keys) {
+    static boolean isCommand(Client client, List<ReportedKey> keys) {
         ObservedHolder first = holder(keys.getFirst());
         return client.isDisconnected()
                 && client.grants() <= 1
@@ -81,12 +81,12 @@ final class DeadHolderCheck implements Check {
                         || client.disconnectedNanos() - first.grantedNanos() < COMMAND_EXITS_NANOS);
     }
 
-    private void report(Client client, List<ObservedKey> held, int count, Examination now) {
+    private void report(Client client, List<ReportedKey> held, int count, Examination now) {
         List<BlockedGrant> blocked = now.blockedBy(client).stream()
                 .filter(grant -> grant.lastWantedNanos() > client.disconnectedNanos())
                 .toList();
         Victims victims = Victims.of(blocked, now);
-        List<Key> keys = held.stream().map(ObservedKey::key).toList();
+        List<Key> keys = held.stream().map(ReportedKey::key).toList();
         if (blocked.stream().noneMatch(BlockedGrant::wasWaitedFor) && areLeftToExpire(keys, now)) {
             return;
         }
@@ -127,7 +127,7 @@ final class DeadHolderCheck implements Check {
                         history -> history.figures(TimeWindow.HOUR, now.nanos()).fit() == LeaseFit.LEFT_TO_EXPIRE);
     }
 
-    private static ObservedHolder holder(ObservedKey key) {
+    private static ObservedHolder holder(ReportedKey key) {
         return Objects.requireNonNull(key.holder());
     }
 }

@@ -16,7 +16,7 @@ import io.ticketing.app.insight.series.TimeWindow;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.KeyMirror;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -158,7 +158,7 @@ final class Examination {
         return blocked;
     }
 
-    private Optional<BlockedGrant> blockedGrant(ObservedKey key) {
+    private Optional<BlockedGrant> blockedGrant(ReportedKey key) {
         ObservedHolder holder = key.holder();
         if (holder == null || nanos - holder.grantedNanos() < SETTLED_NANOS || key.isExpiredAt(nanos)) {
             return Optional.empty();

@@ -10,7 +10,7 @@ import io.ticketing.app.insight.pattern.KeyPattern;
 import io.ticketing.app.insight.series.Series;
 import io.ticketing.app.insight.series.TimeWindow;
 import io.ticketing.app.state.BoundedMap;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -48,7 +48,7 @@ final class HotKeyCheck implements Check {
 
     private Set<Key> hot = Set.of();
 
-    private record Convoy(ObservedKey state, Blockage blockage, long sinceNanos, long waitNanos, long holdNanos) {}
+    private record Convoy(ReportedKey state, Blockage blockage, long sinceNanos, long waitNanos, long holdNanos) {}
 
     @Override
     public FindingKind kind() {
@@ -65,7 +65,7 @@ final class HotKeyCheck implements Check {
         now.explainedKeys().forEach(key -> explainedNanos.put(key, now.nanos()));
         List<Convoy> convoys = now.seen().tracker().keys().contended().values().stream()
                 .filter(state -> state.waiters() >= 2)
-                .sorted(Comparator.comparingInt(ObservedKey::waiters).reversed())
+                .sorted(Comparator.comparingInt(ReportedKey::waiters).reversed())
                 .limit(MAX_EXAMINED)
                 .flatMap(state ->
                         now
@@ -84,7 +84,7 @@ final class HotKeyCheck implements Check {
                 .forEach((pattern, all) -> report(pattern, all, now));
     }
 
-    private Optional<Convoy> convoy(ObservedKey state, Blockage blockage, Examination now) {
+    private Optional<Convoy> convoy(ReportedKey state, Blockage blockage, Examination now) {
         Key key = state.key();
         Long explained = explainedNanos.get(key);
         if (blockage.episodeTurns() < 2

@@ -1,7 +1,7 @@
 package io.ticketing.app.diagnosis;
 
 import io.ticketing.app.insight.pattern.KeyPattern;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.List;
 
@@ -12,7 +12,7 @@ public sealed interface NextStep {
      *
      * @param keys the keys, each with the holder and token that the finding is about; at most 10,000
      */
-    record Release(List<ObservedKey> keys) implements NextStep {}
+    record Release(List<ReportedKey> keys) implements NextStep {}
 
     /** Suggests looking at the keys that the finding {@linkplain Finding#concerns concerns}. */
     record ShowKeys() implements NextStep {}

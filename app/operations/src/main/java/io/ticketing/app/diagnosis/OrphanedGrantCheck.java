@@ -7,8 +7,8 @@ import io.ticketing.app.insight.locks.Ended;
 import io.ticketing.app.insight.locks.Hold;
 import io.ticketing.app.insight.locks.LockTracker;
 import io.ticketing.app.state.BoundedMap;
-import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.WireVersion;
 import java.util.ArrayList;
@@ -70,26 +70,26 @@ final class OrphanedGrantCheck implements Check {
     }
 
     @Override
-    public void queued(ObservedEvent event, Client client) {
+    public void queued(ReportedEvent event, Client client) {
         noteReuse(event, client);
         noteRetry(event, client);
     }
 
     @Override
-    public void refused(ObservedEvent event, Client client) {
+    public void refused(ReportedEvent event, Client client) {
         queued(event, client);
     }
 
     /**
      * Marks the client as forked if it reuses an owner that it has already released. A single process never does that.
      */
-    private void noteReuse(ObservedEvent acquire, Client client) {
+    private void noteReuse(ReportedEvent acquire, Client client) {
         if (client.equals(finishedByOwner.get(acquire.owner()))) {
             forked.add(client);
         }
     }
 
-    private void noteRetry(ObservedEvent acquire, Client client) {
+    private void noteRetry(ReportedEvent acquire, Client client) {
         ObservedHolder holder = tracker.keys().holder(acquire.keys().getFirst());
         if (holder != null
                 && holder.owner() == acquire.owner()

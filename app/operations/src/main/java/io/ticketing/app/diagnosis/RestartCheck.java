@@ -9,7 +9,8 @@ import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.ServerFacts;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -51,7 +52,7 @@ final class RestartCheck implements Check {
 
     private final Observations seen;
     private final SequencedMap<Key, Forgotten> atRisk = new LinkedHashMap<>();
-    private final SequencedMap<Key, ObservedEvent> strangeTokens = new LinkedHashMap<>();
+    private final SequencedMap<Key, ReportedEvent> strangeTokens = new LinkedHashMap<>();
     private final Set<Client> holders = new LinkedHashSet<>();
     private final Set<Key> regranted = new LinkedHashSet<>();
     private final List<Key> keys = new ArrayList<>();
@@ -92,7 +93,7 @@ final class RestartCheck implements Check {
     }
 
     @Override
-    public void restarted(Collection<ObservedKey> lost, boolean keepsLocks, long atNanos) {
+    public void restarted(Collection<ReportedKey> lost, boolean keepsLocks, long atNanos) {
         restartNanos = atNanos;
         hasNewKeys = false;
         untracked = keepsLocks ? 0 : seen.tracker().keysLeftOut();
@@ -101,7 +102,7 @@ final class RestartCheck implements Check {
         forgotten = untracked;
         long heardNanos = seen.tracker().coverage().heardNanos(atNanos);
         Map<PatternHistory, Optional<UsualHold>> usualHolds = new HashMap<>();
-        for (ObservedKey state : lost) {
+        for (ReportedKey state : lost) {
             ObservedHolder holder = state.holder();
             if (holder != null && !state.isExpiredAt(atNanos)) {
                 forgotten++;
@@ -143,7 +144,7 @@ final class RestartCheck implements Check {
 
     @Override
     public void granted(Hold hold) {
-        ObservedEvent grant = hold.grant();
+        ReportedEvent grant = hold.grant();
         firstToken = Math.min(firstToken, grant.fencingToken());
         lastToken = Math.max(lastToken, grant.fencingToken());
         for (Key key : grant.keys()) {
@@ -157,7 +158,7 @@ final class RestartCheck implements Check {
     }
 
     @Override
-    public void happened(ObservedEvent event) {
+    public void happened(ReportedEvent event) {
         Key key = event.keys().getFirst();
         long token = event.fencingToken();
         sawFirstEvent |= event.sequence() == 1;
@@ -194,15 +195,15 @@ final class RestartCheck implements Check {
         }
     }
 
-    private boolean areOfEarlierProcess(Collection<ObservedEvent> releases) {
+    private boolean areOfEarlierProcess(Collection<ReportedEvent> releases) {
         long recent = releases.stream()
-                .mapToLong(ObservedEvent::fencingToken)
+                .mapToLong(ReportedEvent::fencingToken)
                 .filter(token -> token < firstToken && token > firstToken * (1 - RECENT_TOKEN_SHARE))
                 .distinct()
                 .count();
         return recent >= 2
                 || releases.stream()
-                        .collect(Collectors.groupingBy(ObservedEvent::address, Collectors.counting()))
+                        .collect(Collectors.groupingBy(ReportedEvent::address, Collectors.counting()))
                         .values()
                         .stream()
                         .anyMatch(count -> count >= STRANGE_TOKENS_OF_A_CONNECTION);

@@ -2,8 +2,8 @@ package io.ticketing.app.doctor;
 
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverOptions;
-import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.KeyOrder;
 import io.ticketing.observer.proto.Listener;
 import io.ticketing.observer.proto.NodeFigures;
@@ -53,13 +53,13 @@ final class KeyWitness implements AutoCloseable {
                 false,
                 FIGURES_EVERY_MILLIS,
                 false);
-        this.session = ObserverClient.open(options, events, this::accept);
+        this.session = ObserverClient.start(options, events, this::accept);
     }
 
-    private void accept(ObserverSignal signal) {
+    private void accept(Signal signal) {
         switch (signal) {
-            case ObserverSignal.Connected connected -> welcome = connected.welcome();
-            case ObserverSignal.Figures told -> {
+            case Signal.Connected connected -> welcome = connected.welcome();
+            case Signal.Figures told -> {
                 NodeFigures before = figures;
                 NodeFigures now = told.figures();
                 if (before != null && (before.getTerm() != now.getTerm() || before.getRole() != now.getRole())) {
@@ -68,7 +68,7 @@ final class KeyWitness implements AutoCloseable {
                 figures = now;
                 settled.countDown();
             }
-            case ObserverSignal.Events batch -> {
+            case Signal.Events batch -> {
                 if (batch.missed() > 0) {
                     hasGap = true;
                 }
@@ -76,15 +76,11 @@ final class KeyWitness implements AutoCloseable {
                     seen.countDown();
                 }
             }
-            case ObserverSignal.Refused _, ObserverSignal.Lost _, ObserverSignal.Silent _ -> {
+            case Signal.Refused _, Signal.Lost _, Signal.Silent _ -> {
                 hasGap = true;
                 settled.countDown();
             }
-            case ObserverSignal.Connecting _,
-                    ObserverSignal.Heard _,
-                    ObserverSignal.Snapshot _,
-                    ObserverSignal.Delta _,
-                    ObserverSignal.RoundTrip _ -> {}
+            case Signal.Connecting _, Signal.Heard _, Signal.Snapshot _, Signal.Delta _, Signal.RoundTrip _ -> {}
         }
     }
 

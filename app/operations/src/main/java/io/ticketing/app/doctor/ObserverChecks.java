@@ -2,7 +2,7 @@ package io.ticketing.app.doctor;
 
 import io.ticketing.app.state.Endpoint;
 import io.ticketing.client.ClientOptions;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Mode;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.AddressText;
@@ -105,13 +105,13 @@ final class ObserverChecks {
         }
     }
 
-    private void noteClock(Optional<ObserverSignal.RoundTrip> measured) {
+    private void noteClock(Optional<Signal.RoundTrip> measured) {
         if (measured.isEmpty()) {
             diagnosis.failed(
                     CLOCK, "The server did not answer pings in time.", "Check whether the server is overloaded.");
             return;
         }
-        ObserverSignal.RoundTrip trip = measured.get();
+        Signal.RoundTrip trip = measured.get();
         long offset = trip.wallOffsetMillis();
         String detail = String.format(
                 Locale.ROOT,

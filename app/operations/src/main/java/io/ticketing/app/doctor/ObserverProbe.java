@@ -2,8 +2,8 @@ package io.ticketing.app.doctor;
 
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverOptions;
-import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
@@ -27,7 +27,7 @@ final class ObserverProbe implements AutoCloseable {
     private static final int TRIPS = 3;
 
     private final CompletableFuture<Optional<String>> greeted = new CompletableFuture<>();
-    private final CompletableFuture<ObserverSignal.RoundTrip> measured = new CompletableFuture<>();
+    private final CompletableFuture<Signal.RoundTrip> measured = new CompletableFuture<>();
     private final CompletableFuture<NodeFigures> described = new CompletableFuture<>();
     private final AtomicInteger trips = new AtomicInteger();
     private final Duration patience;
@@ -37,7 +37,7 @@ final class ObserverProbe implements AutoCloseable {
 
     ObserverProbe(HostPort address, DoctorRequest request) {
         patience = request.patience();
-        session = ObserverClient.open(
+        session = ObserverClient.start(
                 options(address, request), ObserverSubscription.figuresOnly(FIGURES_EVERY_MILLIS), this::happened);
     }
 
@@ -53,26 +53,27 @@ final class ObserverProbe implements AutoCloseable {
                 InstantSource.system());
     }
 
-    private void happened(ObserverSignal signal) {
+    private void happened(Signal signal) {
         switch (signal) {
-            case ObserverSignal.Connected connected -> {
+            case Signal.Connected connected -> {
                 welcome = connected.welcome();
                 greeted.complete(Optional.empty());
             }
-            case ObserverSignal.Refused refused -> greeted.complete(Optional.of(refused.sentence()));
-            case ObserverSignal.Lost lost -> greeted.complete(Optional.of(lost.reason()));
-            case ObserverSignal.Figures(NodeFigures newest, var _) -> {
+            case Signal.Refused refused ->
+                greeted.complete(Optional.of(refused.problem().toString()));
+            case Signal.Lost lost -> greeted.complete(Optional.of(lost.problem().toString()));
+            case Signal.Figures(NodeFigures newest, var _) -> {
                 figures = newest;
                 described.complete(newest);
             }
-            case ObserverSignal.RoundTrip trip when trips.incrementAndGet() >= TRIPS -> measured.complete(trip);
-            case ObserverSignal.Connecting _,
-                    ObserverSignal.Silent _,
-                    ObserverSignal.Heard _,
-                    ObserverSignal.Snapshot _,
-                    ObserverSignal.Delta _,
-                    ObserverSignal.Events _,
-                    ObserverSignal.RoundTrip _ -> {}
+            case Signal.RoundTrip trip when trips.incrementAndGet() >= TRIPS -> measured.complete(trip);
+            case Signal.Connecting _,
+                    Signal.Silent _,
+                    Signal.Heard _,
+                    Signal.Snapshot _,
+                    Signal.Delta _,
+                    Signal.Events _,
+                    Signal.RoundTrip _ -> {}
         }
     }
 
@@ -96,7 +97,7 @@ final class ObserverProbe implements AutoCloseable {
      * Waits for a few pings and returns the measurement, which has the clock offset of the best round trip. Returns
      * empty on a timeout.
      */
-    Optional<ObserverSignal.RoundTrip> trip() throws InterruptedException {
+    Optional<Signal.RoundTrip> trip() throws InterruptedException {
         return within(measured, patience);
     }
 

@@ -2,8 +2,8 @@ package io.ticketing.app.insight;
 
 import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.ConsoleState;
-import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,9 +20,9 @@ final class BacklogPart {
     private ConsoleState state;
     private long missed;
     private boolean replaceAll;
-    private List<ObservedKey> snapshot = List.of();
-    private final Map<Key, Optional<ObservedKey>> keys = new LinkedHashMap<>();
-    private final List<ObservedEvent> events = new ArrayList<>();
+    private List<ReportedKey> snapshot = List.of();
+    private final Map<Key, Optional<ReportedKey>> keys = new LinkedHashMap<>();
+    private final List<ReportedEvent> events = new ArrayList<>();
 
     /**
      * Creates a part with the step's "new server" flag and count of missed events. The caller must still add the step's
@@ -63,7 +63,7 @@ final class BacklogPart {
     }
 
     Changes changes() {
-        List<ObservedKey> there = Stream.concat(
+        List<ReportedKey> there = Stream.concat(
                         snapshot.stream(), keys.values().stream().flatMap(Optional::stream))
                 .toList();
         List<Key> gone = keys.entrySet().stream()

@@ -94,9 +94,7 @@ public final class Insight {
     }
 
     private static boolean lacksHistory(ConsoleState state) {
-        return !state.nodes().isCluster()
-                && state.link() instanceof Link.Lost lost
-                && lost.reason().equals(Link.NO_PAST);
+        return !state.nodes().isCluster() && state.link() instanceof Link.Lost lost && lost.isHistoryGap();
     }
 
     private void noteLeader(long nowNanos) {

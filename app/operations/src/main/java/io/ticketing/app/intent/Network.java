@@ -4,8 +4,8 @@ import io.ticketing.app.state.Target;
 import io.ticketing.client.ConnectionState;
 import io.ticketing.client.TicketingClient;
 import io.ticketing.observer.ObserverSession;
-import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
 import java.util.function.Consumer;
@@ -25,6 +25,5 @@ public interface Network {
      *
      * @param node its observer address
      */
-    ObserverSession observe(
-            Target target, HostPort node, ObserverSubscription subscription, Consumer<ObserverSignal> signals);
+    ObserverSession observe(Target target, HostPort node, ObserverSubscription subscription, Consumer<Signal> signals);
 }

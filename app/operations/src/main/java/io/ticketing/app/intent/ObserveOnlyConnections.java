@@ -6,8 +6,8 @@ import io.ticketing.app.state.SerialExecutor;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.observer.ObserverSession;
-import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.List;
@@ -36,7 +36,7 @@ public final class ObserveOnlyConnections implements AutoCloseable {
     @FunctionalInterface
     public interface Observing {
         /** Opens a session with the node at this observer address. */
-        ObserverSession observe(HostPort node, ObserverSubscription subscription, Consumer<ObserverSignal> signals);
+        ObserverSession observe(HostPort node, ObserverSubscription subscription, Consumer<Signal> signals);
     }
 
     /** Begins to look at all of this target, as the only one of the store. */

@@ -5,8 +5,8 @@ import io.ticketing.app.state.Target;
 import io.ticketing.client.ConnectionState;
 import io.ticketing.client.TicketingClient;
 import io.ticketing.observer.ObserverSession;
-import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
 import java.util.function.Consumer;
@@ -20,7 +20,7 @@ public record TappedNetwork(Network network, SignalBuffer tap) implements Networ
 
     @Override
     public ObserverSession observe(
-            Target target, HostPort node, ObserverSubscription subscription, Consumer<ObserverSignal> signals) {
+            Target target, HostPort node, ObserverSubscription subscription, Consumer<Signal> signals) {
         tap.opened(target, node);
         ObserverSession session = network.observe(target, node, subscription, signal -> {
             tap.heard(target, node, signal);

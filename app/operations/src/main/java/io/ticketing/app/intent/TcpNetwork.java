@@ -6,8 +6,8 @@ import io.ticketing.client.NettyTicketingClient;
 import io.ticketing.client.TicketingClient;
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverSession;
-import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.IdentityFingerprint;
 import java.util.List;
@@ -30,7 +30,7 @@ public record TcpNetwork(Optional<IdentityFingerprint> identity) implements Netw
 
     @Override
     public ObserverSession observe(
-            Target target, HostPort node, ObserverSubscription subscription, Consumer<ObserverSignal> signals) {
-        return ObserverClient.open(target.observerOptions(node, "ticketing console"), subscription, signals);
+            Target target, HostPort node, ObserverSubscription subscription, Consumer<Signal> signals) {
+        return ObserverClient.start(target.observerOptions(node, "ticketing console"), subscription, signals);
     }
 }

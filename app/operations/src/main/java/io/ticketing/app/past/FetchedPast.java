@@ -10,7 +10,8 @@ import io.ticketing.observer.PastDownload;
 import io.ticketing.observer.proto.ReadHistory;
 import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.HostPort;
-import io.ticketing.recording.RecordedSignal;
+import io.ticketing.recording.RecordingFormat;
+import io.ticketing.recording.SignalEntry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,6 +64,7 @@ final class FetchedPast implements AutoCloseable {
                 .setAgeMillis(Math.max(0, age.toMillis()))
                 .setReachMillis(REACH.toMillis())
                 .setMaxBytes(maxBytes)
+                .setNewestFormat(RecordingFormat.CURRENT.version())
                 .build();
         FetchedPast past = new FetchedPast(Files.createTempDirectory("ticketing-history-"));
         try {
@@ -105,7 +107,7 @@ final class FetchedPast implements AutoCloseable {
     }
 
     /** The next signal of any node; empty at the end. */
-    Optional<RecordedSignal> next() throws IOException {
+    Optional<SignalEntry> next() throws IOException {
         NodePast first = null;
         long firstNanos = Long.MAX_VALUE;
         for (NodePast node : nodes) {

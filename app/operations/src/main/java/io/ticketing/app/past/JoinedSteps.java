@@ -5,7 +5,7 @@ import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.EarlierEvents;
 import io.ticketing.app.state.Outage;
 import io.ticketing.app.state.OutageLog;
-import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -65,7 +65,7 @@ final class JoinedSteps {
         serverId = id;
         Changes told = step.changes();
         long last = lastSequences.getOrDefault(id, 0L);
-        List<ObservedEvent> events = told.events().stream()
+        List<ReportedEvent> events = told.events().stream()
                 .dropWhile(event -> event.sequence() <= last)
                 .toList();
         long missed = last == 0 || events.isEmpty() ? 0 : events.getFirst().sequence() - last - 1;

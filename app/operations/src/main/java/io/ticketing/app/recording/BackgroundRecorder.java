@@ -3,7 +3,7 @@ package io.ticketing.app.recording;
 import io.ticketing.app.recording.RecordingStatus.Reason;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
-import io.ticketing.recording.RecordedSignal;
+import io.ticketing.recording.SignalEntry;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
@@ -187,7 +187,7 @@ public final class BackgroundRecorder implements Recorders, AutoCloseable {
 
     private void writeAll(Recorder recorder) throws IOException {
         recorder.tick();
-        for (Optional<RecordedSignal> next = buffer.take(); next.isPresent(); next = buffer.take()) {
+        for (Optional<SignalEntry> next = buffer.take(); next.isPresent(); next = buffer.take()) {
             recorder.accept(next.get());
         }
     }

@@ -2,7 +2,7 @@ package io.ticketing.app.recording;
 
 import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.KeyMirror;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Mode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,49 +14,42 @@ import java.util.function.Function;
 
 /** What the signals of one node add up to: its state at a moment, and the signals that tell it to who comes later. */
 final class KnownNode {
-    private static final Set<Class<? extends ObserverSignal>> LINKS = Set.of(
-            ObserverSignal.Connecting.class,
-            ObserverSignal.Silent.class,
-            ObserverSignal.Heard.class,
-            ObserverSignal.Lost.class,
-            ObserverSignal.Refused.class);
+    private static final Set<Class<? extends Signal>> LINKS = Set.of(
+            Signal.Connecting.class, Signal.Silent.class, Signal.Heard.class, Signal.Lost.class, Signal.Refused.class);
 
     private KeyMirror keys = new KeyMirror();
     /** The newest of each kind that says something of now, in the order in which they came. */
-    private final Map<Class<? extends ObserverSignal>, ObserverSignal> newest = new LinkedHashMap<>();
+    private final Map<Class<? extends Signal>, Signal> newest = new LinkedHashMap<>();
 
     private final RecentFigures figures = new RecentFigures();
 
     /** Takes the next signal of this node. */
-    void accept(ObserverSignal signal) {
+    void accept(Signal signal) {
         keys.apply(Changes.of(signal));
         switch (signal) {
-            case ObserverSignal.Snapshot now ->
-                keep(new ObserverSignal.Snapshot(List.of(), now.keysInAll(), now.asOfNanos()));
+            case Signal.Snapshot now -> keep(new Signal.Snapshot(List.of(), now.keysInAll(), now.asOfNanos()));
             // It belongs to the snapshot before it, and leaves that in its place.
-            case ObserverSignal.Delta now ->
-                newest.put(
-                        ObserverSignal.Snapshot.class,
-                        new ObserverSignal.Snapshot(List.of(), now.keysInAll(), now.asOfNanos()));
-            case ObserverSignal.Events _ -> {}
-            case ObserverSignal.Figures now -> {
+            case Signal.Delta now ->
+                newest.put(Signal.Snapshot.class, new Signal.Snapshot(List.of(), now.keysInAll(), now.asOfNanos()));
+            case Signal.Events _ -> {}
+            case Signal.Figures now -> {
                 figures.add(now);
                 keep(now);
             }
-            case ObserverSignal.Connected now -> {
+            case Signal.Connected now -> {
                 figures.clear();
                 keep(now);
             }
-            case ObserverSignal.Connecting _,
-                    ObserverSignal.Refused _,
-                    ObserverSignal.Silent _,
-                    ObserverSignal.Heard _,
-                    ObserverSignal.Lost _,
-                    ObserverSignal.RoundTrip _ -> keep(signal);
+            case Signal.Connecting _,
+                    Signal.Refused _,
+                    Signal.Silent _,
+                    Signal.Heard _,
+                    Signal.Lost _,
+                    Signal.RoundTrip _ -> keep(signal);
         }
     }
 
-    private void keep(ObserverSignal signal) {
+    private void keep(Signal signal) {
         if (tellsLink(signal)) {
             newest.keySet().removeAll(LINKS);
         }
@@ -65,49 +58,47 @@ final class KnownNode {
     }
 
     /** What was said of the link before is over; told once more it would have the node lost for a moment. */
-    private boolean tellsLink(ObserverSignal signal) {
+    private boolean tellsLink(Signal signal) {
         return LINKS.contains(signal.getClass())
-                || (isOfCluster()
-                        ? signal instanceof ObserverSignal.Figures
-                        : signal instanceof ObserverSignal.Snapshot);
+                || (isOfCluster() ? signal instanceof Signal.Figures : signal instanceof Signal.Snapshot);
     }
 
     void forgetKeys() {
         keys = new KeyMirror();
-        newest.remove(ObserverSignal.Snapshot.class);
+        newest.remove(Signal.Snapshot.class);
     }
 
     boolean isOfCluster() {
-        return newest(ObserverSignal.Connected.class)
+        return newest(Signal.Connected.class)
                 .filter(connected -> connected.welcome().getMode() == Mode.MODE_CLUSTER)
                 .isPresent();
     }
 
-    private <S extends ObserverSignal> Optional<S> newest(Class<S> kind) {
+    private <S extends Signal> Optional<S> newest(Class<S> kind) {
         return Optional.ofNullable(newest.get(kind)).map(kind::cast);
     }
 
-    Optional<ObserverSignal> welcome() {
-        return newest(ObserverSignal.Connected.class).map(Function.identity());
+    Optional<Signal> welcome() {
+        return newest(Signal.Connected.class).map(Function.identity());
     }
 
     /** All of its keys, if they are known. */
-    Optional<ObserverSignal> snapshot() {
-        return newest(ObserverSignal.Snapshot.class).map(this::whole);
+    Optional<Signal> snapshot() {
+        return newest(Signal.Snapshot.class).map(this::whole);
     }
 
-    private ObserverSignal whole(ObserverSignal.Snapshot head) {
-        return new ObserverSignal.Snapshot(List.copyOf(keys.all().values()), head.keysInAll(), head.asOfNanos());
+    private Signal whole(Signal.Snapshot head) {
+        return new Signal.Snapshot(List.copyOf(keys.all().values()), head.keysInAll(), head.asOfNanos());
     }
 
     /** The shortest list of signals that makes another one of these the same; without the keys for a node of a cluster. */
-    List<ObserverSignal> signals() {
-        List<ObserverSignal> signals = new ArrayList<>();
-        for (ObserverSignal signal : newest.values()) {
-            if (signal instanceof ObserverSignal.Figures) {
+    List<Signal> signals() {
+        List<Signal> signals = new ArrayList<>();
+        for (Signal signal : newest.values()) {
+            if (signal instanceof Signal.Figures) {
                 figures.beforeRates().ifPresent(signals::add);
             }
-            if (!(signal instanceof ObserverSignal.Snapshot head)) {
+            if (!(signal instanceof Signal.Snapshot head)) {
                 signals.add(signal);
             } else if (!isOfCluster()) {
                 signals.add(whole(head));

@@ -1,8 +1,8 @@
 package io.ticketing.app.recording;
 
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
-import io.ticketing.recording.RecordedSignal;
+import io.ticketing.recording.SignalEntry;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -15,7 +15,7 @@ final class KnownNodes {
     private final Map<HostPort, KnownNode> nodes = new LinkedHashMap<>();
     private LeadershipFigures past = new LeadershipFigures();
 
-    void accept(HostPort node, ObserverSignal signal) {
+    void accept(HostPort node, Signal signal) {
         KnownNode known = known(node);
         known.accept(signal);
         if (known.isOfCluster()) {
@@ -44,16 +44,16 @@ final class KnownNodes {
      * Signals that make whoever takes them know the same, as entries of this instant: what the nodes went through, how they are,
      * and at the end the keys, since those of a cluster are only looked at once it is known who leads.
      */
-    List<RecordedSignal> entries(long atNanos) {
-        List<RecordedSignal> entries = new ArrayList<>();
+    List<SignalEntry> entries(long atNanos) {
+        List<SignalEntry> entries = new ArrayList<>();
         List<LeadershipFigures.ReportedFigures> before = past.told();
         if (!before.isEmpty()) {
             nodes.forEach((address, node) -> add(entries, atNanos, address, node.welcome()));
         }
-        before.forEach(told -> entries.add(new RecordedSignal(atNanos, told.node(), told.signal())));
+        before.forEach(told -> entries.add(new SignalEntry(atNanos, told.node(), told.signal())));
         nodes.keySet().stream().sorted(Comparator.comparing(past::wasLedBy)).forEach(address -> known(address)
                 .signals()
-                .forEach(signal -> entries.add(new RecordedSignal(atNanos, address, signal))));
+                .forEach(signal -> entries.add(new SignalEntry(atNanos, address, signal))));
         nodes.forEach((address, node) -> {
             if (node.isOfCluster()) {
                 add(entries, atNanos, address, node.snapshot());
@@ -62,8 +62,7 @@ final class KnownNodes {
         return entries;
     }
 
-    private static void add(
-            List<RecordedSignal> entries, long atNanos, HostPort node, Optional<ObserverSignal> signal) {
-        signal.ifPresent(there -> entries.add(new RecordedSignal(atNanos, node, there)));
+    private static void add(List<SignalEntry> entries, long atNanos, HostPort node, Optional<Signal> signal) {
+        signal.ifPresent(there -> entries.add(new SignalEntry(atNanos, node, there)));
     }
 }

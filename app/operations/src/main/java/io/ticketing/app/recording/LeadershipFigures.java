@@ -1,7 +1,7 @@
 package io.ticketing.app.recording;
 
 import io.ticketing.app.state.ObservedLeadership;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.protocol.HostPort;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ final class LeadershipFigures {
     private @Nullable ReportedFigures leader;
 
     /** What a node told of itself. */
-    record ReportedFigures(HostPort node, ObserverSignal.Figures signal) {
+    record ReportedFigures(HostPort node, Signal.Figures signal) {
         private long term() {
             return signal.figures().getTerm();
         }
@@ -39,19 +39,12 @@ final class LeadershipFigures {
     }
 
     /** Takes the next signal of a node of a cluster. */
-    void accept(HostPort node, ObserverSignal signal) {
+    void accept(HostPort node, Signal signal) {
         switch (signal) {
-            case ObserverSignal.Figures figures -> figures(new ReportedFigures(node, figures));
-            case ObserverSignal.Connected _ -> lately(node).clear();
-            case ObserverSignal.Connecting _,
-                    ObserverSignal.Silent _,
-                    ObserverSignal.Lost _,
-                    ObserverSignal.Refused _ -> claims.remove(node);
-            case ObserverSignal.Heard _,
-                    ObserverSignal.Snapshot _,
-                    ObserverSignal.Delta _,
-                    ObserverSignal.Events _,
-                    ObserverSignal.RoundTrip _ -> {}
+            case Signal.Figures figures -> figures(new ReportedFigures(node, figures));
+            case Signal.Connected _ -> lately(node).clear();
+            case Signal.Connecting _, Signal.Silent _, Signal.Lost _, Signal.Refused _ -> claims.remove(node);
+            case Signal.Heard _, Signal.Snapshot _, Signal.Delta _, Signal.Events _, Signal.RoundTrip _ -> {}
         }
     }
 
@@ -86,7 +79,7 @@ final class LeadershipFigures {
 
     private void compare(ReportedFigures now, HostPort other) {
         long index = now.signal().figures().getAppliedIndex();
-        Optional<ObserverSignal.Figures> there =
+        Optional<Signal.Figures> there =
                 index == 0 ? Optional.empty() : lately(other).at(index);
         there.filter(figures -> figures.figures().getStateChecksum()
                         != now.signal().figures().getStateChecksum())

@@ -1,10 +1,10 @@
 package io.ticketing.app.recording;
 
 import io.ticketing.app.state.Link;
-import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.PastDownload;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
-import io.ticketing.recording.RecordedSignal;
+import io.ticketing.recording.SignalEntry;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Iterator;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class NodePast implements AutoCloseable {
     private final HostPort node;
     private final Iterator<PastDownload.Segment> segments;
-    private final ArrayDeque<RecordedSignal> ready = new ArrayDeque<>();
+    private final ArrayDeque<SignalEntry> ready = new ArrayDeque<>();
     private @Nullable Recording open;
     private int nextBlock;
     private long shiftNanos;
@@ -54,7 +54,7 @@ public final class NodePast implements AutoCloseable {
     }
 
     /** The signal that {@link #nextNanos} announced. */
-    public RecordedSignal take() {
+    public SignalEntry take() {
         return ready.removeFirst();
     }
 
@@ -79,12 +79,12 @@ public final class NodePast implements AutoCloseable {
     }
 
     private void gap() {
-        add(lastNanos, new ObserverSignal.Lost(node, Link.NO_PAST, lastNanos));
+        add(lastNanos, new Signal.Lost(node, Link.NO_PAST, lastNanos));
     }
 
-    private void add(long atNanos, ObserverSignal signal) {
+    private void add(long atNanos, Signal signal) {
         lastNanos = Math.max(lastNanos, atNanos);
-        ready.add(new RecordedSignal(lastNanos, node, signal));
+        ready.add(new SignalEntry(lastNanos, node, signal));
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.ticketing.app.recording;
 
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import java.util.ArrayDeque;
 import java.util.Optional;
 
@@ -11,9 +11,9 @@ final class RecentFigures {
     /** Over so long rates are counted. */
     private static final long RATE_NANOS = 1_000_000_000L;
 
-    private final ArrayDeque<ObserverSignal.Figures> all = new ArrayDeque<>();
+    private final ArrayDeque<Signal.Figures> all = new ArrayDeque<>();
 
-    void add(ObserverSignal.Figures next) {
+    void add(Signal.Figures next) {
         all.addLast(next);
         if (all.size() > KEPT) {
             all.removeFirst();
@@ -25,12 +25,12 @@ final class RecentFigures {
     }
 
     /** The newest that are old enough for rates to be counted from them to the last ones; of the same part that it plays. */
-    Optional<ObserverSignal.Figures> beforeRates() {
-        ObserverSignal.Figures last = all.peekLast();
+    Optional<Signal.Figures> beforeRates() {
+        Signal.Figures last = all.peekLast();
         return last == null ? Optional.empty() : before(last);
     }
 
-    private Optional<ObserverSignal.Figures> before(ObserverSignal.Figures last) {
+    private Optional<Signal.Figures> before(Signal.Figures last) {
         return all.reversed().stream()
                 .filter(one -> last.asOfNanos() - one.asOfNanos() >= RATE_NANOS)
                 .findFirst()
@@ -38,7 +38,7 @@ final class RecentFigures {
     }
 
     /** Those of the time when the node had applied exactly so much. */
-    Optional<ObserverSignal.Figures> at(long appliedIndex) {
+    Optional<Signal.Figures> at(long appliedIndex) {
         return all.stream()
                 .filter(one -> one.figures().getAppliedIndex() == appliedIndex)
                 .findAny();

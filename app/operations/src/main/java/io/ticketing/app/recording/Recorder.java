@@ -1,10 +1,11 @@
 package io.ticketing.app.recording;
 
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
-import io.ticketing.recording.Block;
-import io.ticketing.recording.RecordedSignal;
+import io.ticketing.recording.RecordingFormat;
 import io.ticketing.recording.RecordingHeader;
+import io.ticketing.recording.SignalBlock;
+import io.ticketing.recording.SignalEntry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ public final class Recorder implements AutoCloseable {
     private final InstantSource wall;
     private final Appender.Opener opener;
     private final KnownNodes nodes = new KnownNodes();
-    private final List<RecordedSignal> pending = new ArrayList<>();
+    private final List<SignalEntry> pending = new ArrayList<>();
     /** Null between two files, if there was no room for the next one. */
     private @Nullable Appender file;
 
@@ -104,7 +105,7 @@ public final class Recorder implements AutoCloseable {
         long beginNanos =
                 pending.isEmpty() ? nanoTime.getAsLong() : pending.getFirst().atNanos();
         long ageMillis = (nanoTime.getAsLong() - beginNanos) / 1_000_000;
-        byte[] header = new RecordingHeader(beginNanos, wall.millis() - ageMillis).bytes();
+        byte[] header = RecordingFormat.CURRENT.encode(new RecordingHeader(beginNanos, wall.millis() - ageMillis));
         try {
             next.append(header);
         } catch (IOException full) {
@@ -119,12 +120,12 @@ public final class Recorder implements AutoCloseable {
     }
 
     /** Takes what the session of this node reports now. */
-    public void accept(HostPort node, ObserverSignal signal) throws IOException {
-        accept(new RecordedSignal(nanoTime.getAsLong(), node, signal));
+    public void accept(HostPort node, Signal signal) throws IOException {
+        accept(new SignalEntry(nanoTime.getAsLong(), node, signal));
     }
 
     /** Takes what was reported at an instant not before those of earlier entries. It is taken also where this throws. */
-    void accept(RecordedSignal entry) throws IOException {
+    void accept(SignalEntry entry) throws IOException {
         nodes.accept(entry.node(), entry.signal());
         pending.add(entry);
         tick();
@@ -168,8 +169,8 @@ public final class Recorder implements AutoCloseable {
 
     private void appendWhole() throws IOException {
         long now = nanoTime.getAsLong();
-        List<RecordedSignal> all = nodes.entries(now);
-        wholeBytes = all.isEmpty() ? 0 : append(Block.of(true, wall.millis(), all));
+        List<SignalEntry> all = nodes.entries(now);
+        wholeBytes = all.isEmpty() ? 0 : append(SignalBlock.of(true, wall.millis(), all));
         wholeNanos = now;
         bytesSinceWhole = 0;
         isWholeOwed = false;
@@ -178,12 +179,12 @@ public final class Recorder implements AutoCloseable {
     /** The wall clock is noted for the last entry, however late this is written: else it would seem to have been set. */
     private void appendPending() throws IOException {
         long ageMillis = (nanoTime.getAsLong() - pending.getLast().atNanos()) / 1_000_000;
-        append(Block.of(false, wall.millis() - ageMillis, pending));
+        append(SignalBlock.of(false, wall.millis() - ageMillis, pending));
         pending.clear();
     }
 
-    private long append(Block block) throws IOException {
-        byte[] bytes = block.bytes();
+    private long append(SignalBlock block) throws IOException {
+        byte[] bytes = RecordingFormat.CURRENT.encode(block);
         file().append(bytes);
         written += bytes.length;
         bytesSinceWhole += bytes.length;

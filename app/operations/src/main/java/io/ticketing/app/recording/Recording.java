@@ -1,11 +1,12 @@
 package io.ticketing.app.recording;
 
 import io.ticketing.app.words.AppProblem;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.app.words.StoredProblems;
+import io.ticketing.observer.Signal;
 import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.recording.Block;
-import io.ticketing.recording.RecordedSignal;
+import io.ticketing.recording.SignalEntry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -97,7 +98,7 @@ public final class Recording implements AutoCloseable {
     }
 
     /** All that was reported, in order; what only repeats the known state is left out. */
-    public void forEach(Consumer<RecordedSignal> reader) {
+    public void forEach(Consumer<SignalEntry> reader) {
         RecordingCursor cursor = new RecordingCursor(this, 0);
         for (var next = cursor.peek(); next.isPresent(); next = cursor.peek()) {
             reader.accept(next.get());
@@ -106,7 +107,7 @@ public final class Recording implements AutoCloseable {
     }
 
     /** The same, the newest first, until the reader has enough and returns false. */
-    public void newestFirst(Predicate<RecordedSignal> reader) {
+    public void newestFirst(Predicate<SignalEntry> reader) {
         var _ = IntStream.iterate(blocks() - 1, block -> block >= 0, block -> block - 1)
                 .filter(block -> block == 0 || !isWhole(block))
                 .allMatch(block -> read(block).reversed().stream().allMatch(reader));
@@ -144,8 +145,8 @@ public final class Recording implements AutoCloseable {
         return IntStream.range(0, Math.min(BLOCKS_BEFORE_KEYS, blocks()))
                 .boxed()
                 .flatMap(block -> read(block).stream())
-                .filter(entry -> entry.signal() instanceof ObserverSignal.Snapshot)
-                .mapToLong(RecordedSignal::atNanos)
+                .filter(entry -> entry.signal() instanceof Signal.Snapshot)
+                .mapToLong(SignalEntry::atNanos)
                 .findFirst()
                 .orElse(startNanos());
     }
@@ -175,7 +176,7 @@ public final class Recording implements AutoCloseable {
         return IntStream.range(0, Math.min(FIRST_BLOCKS, blocks()))
                 .boxed()
                 .flatMap(block -> read(block).stream())
-                .map(RecordedSignal::node)
+                .map(SignalEntry::node)
                 .distinct()
                 .toList();
     }
@@ -199,7 +200,7 @@ public final class Recording implements AutoCloseable {
     }
 
     private LongStream events(int block) {
-        return read(block).stream().filter(RecordedSignal::tellsEvents).mapToLong(RecordedSignal::atNanos);
+        return read(block).stream().filter(SignalEntry::hasEvents).mapToLong(SignalEntry::atNanos);
     }
 
     private int lastWhole(long nanos) {
@@ -224,12 +225,12 @@ public final class Recording implements AutoCloseable {
         return scan.blocks().get(block).begin() != scan.blocks().get(block - 1).end();
     }
 
-    List<RecordedSignal> read(int block) {
+    List<SignalEntry> read(int block) {
         return read(block, 0);
     }
 
     /** On a clock that is ahead of its own by {@code shiftNanos}. */
-    List<RecordedSignal> read(int block, long shiftNanos) {
+    List<SignalEntry> read(int block, long shiftNanos) {
         Scan.Place place = scan.blocks().get(block);
         try {
             ByteBuffer body = ByteBuffer.allocate(place.bodyBytes());
@@ -244,9 +245,11 @@ public final class Recording implements AutoCloseable {
     }
 
     /** A right checksum says that nothing changed on the way, not that a recorder wrote the block. */
-    private List<RecordedSignal> entries(byte[] body, Scan.Place place, long shiftNanos) throws ProblemException {
+    private List<SignalEntry> entries(byte[] body, Scan.Place place, long shiftNanos) throws ProblemException {
         try {
-            return Block.read(body, shiftNanos).entries();
+            return scan.format()
+                    .decode(body, shiftNanos, StoredProblems.DECODER)
+                    .entries();
         } catch (ProblemException tooLarge) {
             throw tooLarge;
         } catch (IOException unreadable) {

@@ -1,6 +1,6 @@
 package io.ticketing.app.recording;
 
-import io.ticketing.recording.RecordedSignal;
+import io.ticketing.recording.SignalEntry;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,7 +13,7 @@ public final class RecordingCursor {
     private final int firstBlock;
     private int nextBlock;
     private boolean isTorn;
-    private List<RecordedSignal> read = List.of();
+    private List<SignalEntry> read = List.of();
     private int at;
 
     RecordingCursor(Recording recording, int firstBlock) {
@@ -28,7 +28,7 @@ public final class RecordingCursor {
     }
 
     /** The next entry, without going on; empty at the end. */
-    public Optional<RecordedSignal> peek() {
+    public Optional<SignalEntry> peek() {
         while (at == read.size() && nextBlock < recording.blocks()) {
             readOn();
         }

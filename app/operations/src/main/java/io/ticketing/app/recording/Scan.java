@@ -3,6 +3,7 @@ package io.ticketing.app.recording;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.ProblemException;
 import io.ticketing.recording.Block;
+import io.ticketing.recording.RecordingFormat;
 import io.ticketing.recording.RecordingHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -14,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Where the sound blocks of a file are, and what is wrong with the rest. */
-record Scan(RecordingHeader header, List<Place> blocks, List<Flaw> flaws) {
+record Scan(RecordingFormat format, RecordingHeader header, List<Place> blocks, List<Flaw> flaws) {
     private static final int SEARCH_BYTES = 64 * 1024;
     private static final long JUMP_MILLIS = 2_000;
     private static final long NANOS_PER_MILLI = 1_000_000L;
@@ -38,7 +39,9 @@ record Scan(RecordingHeader header, List<Place> blocks, List<Flaw> flaws) {
     }
 
     static Scan of(FileChannel file, Path path) throws IOException {
-        RecordingHeader header = header(file, path);
+        ByteBuffer head = head(file, path);
+        RecordingFormat format = format(head.getInt(), path);
+        RecordingHeader header = header(head, path);
         List<Place> blocks = new ArrayList<>();
         List<Flaw> flaws = new ArrayList<>();
         long at = RecordingHeader.BYTES;
@@ -57,7 +60,7 @@ record Scan(RecordingHeader header, List<Place> blocks, List<Flaw> flaws) {
             }
         }
         addJumps(blocks, header, flaws);
-        return new Scan(header, List.copyOf(blocks), List.copyOf(flaws));
+        return new Scan(format, header, List.copyOf(blocks), List.copyOf(flaws));
     }
 
     private static long seconds(RecordingHeader header, List<Place> blocks) {
@@ -66,7 +69,8 @@ record Scan(RecordingHeader header, List<Place> blocks, List<Flaw> flaws) {
                 : TimeUnit.NANOSECONDS.toSeconds(blocks.getLast().lastNanos() - header.startNanos());
     }
 
-    private static RecordingHeader header(FileChannel file, Path path) throws IOException {
+    /** Returns the bytes of the header, positioned after the magic number. */
+    private static ByteBuffer head(FileChannel file, Path path) throws IOException {
         if (file.size() < RecordingHeader.BYTES) {
             throw new NoRecording(AppProblem.of("recording.short", path));
         }
@@ -75,10 +79,16 @@ record Scan(RecordingHeader header, List<Place> blocks, List<Flaw> flaws) {
         if (head.getLong() != RecordingHeader.MAGIC) {
             throw new NoRecording(AppProblem.of("recording.other", path));
         }
-        int version = head.getInt();
-        if (version != RecordingHeader.VERSION) {
-            throw new NoRecording(AppProblem.of("recording.version", path, version, RecordingHeader.VERSION));
-        }
+        return head;
+    }
+
+    private static RecordingFormat format(int version, Path path) throws NoRecording {
+        return RecordingFormat.of(version)
+                .orElseThrow(() -> new NoRecording(
+                        AppProblem.of("recording.version", path, version, RecordingFormat.CURRENT.version())));
+    }
+
+    private static RecordingHeader header(ByteBuffer head, Path path) throws NoRecording {
         RecordingHeader header = new RecordingHeader(head.getLong(), head.getLong());
         int sum = head.getInt();
         if (Block.checksum(head.duplicate().flip().limit(RecordingHeader.BYTES - Integer.BYTES)) != sum) {

@@ -3,9 +3,9 @@ package io.ticketing.app.recording;
 import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.words.AppProblem;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
-import io.ticketing.recording.RecordedSignal;
+import io.ticketing.recording.SignalEntry;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +22,7 @@ public final class SignalBuffer {
     private final LongSupplier nanoTime;
     private final int limit;
     private final KnownNodes known = new KnownNodes();
-    private final ArrayDeque<RecordedSignal> held = new ArrayDeque<>();
+    private final ArrayDeque<SignalEntry> held = new ArrayDeque<>();
     private Optional<Target> target = Optional.empty();
     private boolean isHolding;
     private long weight;
@@ -48,10 +48,10 @@ public final class SignalBuffer {
     }
 
     /** It reported this. */
-    public synchronized void heard(Target from, HostPort node, ObserverSignal signal) {
+    public synchronized void heard(Target from, HostPort node, Signal signal) {
         if (isTo(from)) {
             known.accept(node, signal);
-            hold(new RecordedSignal(nanoTime.getAsLong(), node, signal));
+            hold(new SignalEntry(nanoTime.getAsLong(), node, signal));
         }
     }
 
@@ -64,10 +64,10 @@ public final class SignalBuffer {
 
     /** A session that ended here must not pass for one that goes on and sees nothing new. */
     public synchronized void closed(Target from, HostPort node) {
-        heard(from, node, new ObserverSignal.Lost(node, AppProblem.of("recording.left"), nanoTime.getAsLong()));
+        heard(from, node, new Signal.Lost(node, AppProblem.of("recording.left"), nanoTime.getAsLong()));
     }
 
-    private void hold(RecordedSignal entry) {
+    private void hold(SignalEntry entry) {
         if (isHolding) {
             held.add(entry);
             weight += weightOf(entry.signal());
@@ -77,7 +77,7 @@ public final class SignalBuffer {
         }
     }
 
-    private static int weightOf(ObserverSignal signal) {
+    private static int weightOf(Signal signal) {
         Changes changes = Changes.of(signal);
         return 1
                 + changes.keys().size()
@@ -89,15 +89,14 @@ public final class SignalBuffer {
     private void shed() {
         long now = nanoTime.getAsLong();
         Map<HostPort, Long> lost = new HashMap<>();
-        for (RecordedSignal entry : held) {
-            if (entry.signal() instanceof ObserverSignal.Events batch) {
+        for (SignalEntry entry : held) {
+            if (entry.signal() instanceof Signal.Events batch) {
                 missed += batch.events().size();
                 lost.merge(entry.node(), batch.missed() + batch.events().size(), Long::sum);
             }
         }
         held.clear();
-        lost.forEach((node, events) ->
-                held.add(new RecordedSignal(now, node, new ObserverSignal.Events(List.of(), events))));
+        lost.forEach((node, events) -> held.add(new SignalEntry(now, node, new Signal.Events(List.of(), events))));
         held.addAll(known.entries(now));
         weight = 0;
     }
@@ -121,8 +120,8 @@ public final class SignalBuffer {
     }
 
     /** The next to be written. */
-    synchronized Optional<RecordedSignal> take() {
-        Optional<RecordedSignal> next = Optional.ofNullable(held.poll());
+    synchronized Optional<SignalEntry> take() {
+        Optional<SignalEntry> next = Optional.ofNullable(held.poll());
         next.ifPresent(entry -> weight = Math.max(0, weight - weightOf(entry.signal())));
         return next;
     }

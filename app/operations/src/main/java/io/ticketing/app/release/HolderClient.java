@@ -1,7 +1,7 @@
 package io.ticketing.app.release;
 
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.WireVersion;
 
 /**
@@ -44,7 +44,7 @@ public record HolderClient(String place, long number) {
     }
 
     /** Returns whether this client holds the key. */
-    public boolean holds(ObservedKey key) {
+    public boolean holds(ReportedKey key) {
         ObservedHolder holder = key.holder();
         return holder != null && equals(of(holder));
     }

@@ -1,7 +1,7 @@
 package io.ticketing.app.release;
 
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -19,7 +19,7 @@ public final class HolderStates {
     }
 
     /** Examines the holders of these keys. It reads the keys twice, so use a worker thread for a large table. */
-    public static HolderStates among(Supplier<Stream<ObservedKey>> keys) {
+    public static HolderStates among(Supplier<Stream<ReportedKey>> keys) {
         // Filter by owner first, to avoid creating a HolderClient for each of up to a million connected holders.
         Set<Long> closed = holders(keys, ObservedHolder.Presence.GONE)
                 .map(HolderClient::ownerBase)
@@ -31,7 +31,7 @@ public final class HolderStates {
     }
 
     private static Stream<ObservedHolder> holders(
-            Supplier<Stream<ObservedKey>> keys, ObservedHolder.Presence presence) {
+            Supplier<Stream<ReportedKey>> keys, ObservedHolder.Presence presence) {
         return keys.get().<ObservedHolder>mapMulti((key, found) -> {
             ObservedHolder holder = key.holder();
             if (holder != null && holder.presence() == presence) {
@@ -51,7 +51,7 @@ public final class HolderStates {
     }
 
     /** Returns whether the key is held by a client that is {@link HolderState#GONE}. */
-    public boolean isGone(ObservedKey key) {
+    public boolean isGone(ReportedKey key) {
         ObservedHolder holder = key.holder();
         return holder != null && of(holder) == HolderState.GONE;
     }

@@ -2,7 +2,7 @@ package io.ticketing.app.release;
 
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import java.util.LinkedHashMap;
@@ -25,12 +25,12 @@ public record SeenLock(Key key, KeySet keys, long fencingToken) {
     }
 
     /** Returns the locks on these keys, in order. A key set appears once, and free keys are skipped. */
-    public static List<SeenLock> allOf(Stream<ObservedKey> keys) {
+    public static List<SeenLock> allOf(Stream<ReportedKey> keys) {
         return distinct(keys.flatMap(key -> of(key).stream()));
     }
 
     /** Returns the lock on this key, or empty if the key has no holder. */
-    public static Optional<SeenLock> of(ObservedKey key) {
+    public static Optional<SeenLock> of(ReportedKey key) {
         return Optional.ofNullable(key.holder())
                 .map(holder -> new SeenLock(key.key(), key.grantedKeys(), holder.fencingToken()));
     }
@@ -43,8 +43,8 @@ public record SeenLock(Key key, KeySet keys, long fencingToken) {
     }
 
     /** Returns the key's holder in this state, or empty if the key is not held with this lock's token. */
-    public Optional<ObservedHolder> holderIn(Optional<ObservedKey> state) {
-        return state.map(ObservedKey::holder).filter(holder -> holder.fencingToken() == fencingToken);
+    public Optional<ObservedHolder> holderIn(Optional<ReportedKey> state) {
+        return state.map(ReportedKey::holder).filter(holder -> holder.fencingToken() == fencingToken);
     }
 
     /** Returns the keys of the set other than {@link #key}. */

@@ -1,8 +1,8 @@
 package io.ticketing.app.replay;
 
-import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObservedWaiter;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Set;
@@ -32,28 +32,18 @@ final class QueueFiller {
     /** Tells them as they are now, where the recording does not. */
     void fill() {
         for (Key key : watched) {
-            ObservedKey state = seeker.store().keys().all().get(key);
+            ReportedKey state = seeker.store().keys().all().get(key);
             if (state != null && state.waiters() > 0 && state.queue().isEmpty()) {
                 fill(state, queueOf.apply(key));
             }
         }
     }
 
-    private void fill(ObservedKey state, List<ObservedWaiter> queue) {
+    private void fill(ReportedKey state, List<ObservedWaiter> queue) {
         if (!queue.isEmpty()) {
-            ObservedKey filled = new ObservedKey(
-                    state.key(),
-                    state.holding(),
-                    state.holder(),
-                    state.waiters(),
-                    state.oldestWaiterSinceNanos(),
-                    state.changedNanos(),
-                    state.lastRow(),
-                    queue,
-                    state.setKeys());
+            ReportedKey filled = state.withWaiters(state.waiters(), state.oldestWaiterSinceNanos(), queue);
             var facts = seeker.store().state().facts();
-            seeker.tellSource(
-                    new ObserverSignal.Delta(List.of(filled), List.of(), facts.keysInAll(), 0, facts.asOfNanos()));
+            seeker.tellSource(new Signal.Delta(List.of(filled), List.of(), facts.keysInAll(), 0, facts.asOfNanos()));
         }
     }
 }

@@ -8,10 +8,10 @@ import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
 import io.ticketing.client.ConnectionState;
-import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.Key;
-import io.ticketing.recording.RecordedSignal;
+import io.ticketing.recording.SignalEntry;
 import java.util.Map;
 import java.util.Optional;
 
@@ -91,7 +91,7 @@ public final class StoreSeeker {
     }
 
     /** Goes all the way to this instant, and returns the keys as they were shown then. Throws as {@link #goTowards}. */
-    public Map<Key, ObservedKey> keysAt(long nanos) {
+    public Map<Key, ReportedKey> keysAt(long nanos) {
         goTo(nanos);
         return Map.copyOf(store.keys().all());
     }
@@ -124,7 +124,7 @@ public final class StoreSeeker {
     /** The same to an instant ahead, with all that lies between. */
     boolean playTowards(long wantedNanos, int mostEvents) {
         int events = 0;
-        Optional<RecordedSignal> next = cursor.peek();
+        Optional<SignalEntry> next = cursor.peek();
         while (events < mostEvents && next.isPresent() && next.get().atNanos() <= wantedNanos) {
             events += eventsIn(next.get());
             tell(next.get());
@@ -145,19 +145,17 @@ public final class StoreSeeker {
         store.dispatch(new Action.ClientChanged(target, new ConnectionState.Closed()));
     }
 
-    private void tell(RecordedSignal entry) {
+    private void tell(SignalEntry entry) {
         nowNanos = Math.max(nowNanos, entry.atNanos());
         store.dispatch(new Action.Observed(target, entry.node(), entry.signal()));
     }
 
     /** As if the node whose keys are shown had said so just now. */
-    void tellSource(ObserverSignal signal) {
+    void tellSource(Signal signal) {
         store.state().nodes().source().ifPresent(node -> store.dispatch(new Action.Observed(target, node, signal)));
     }
 
-    private static int eventsIn(RecordedSignal entry) {
-        return entry.signal() instanceof ObserverSignal.Events batch
-                ? batch.events().size()
-                : 0;
+    private static int eventsIn(SignalEntry entry) {
+        return entry.signal() instanceof Signal.Events batch ? batch.events().size() : 0;
     }
 }

@@ -1,7 +1,7 @@
 package io.ticketing.app.state;
 
 import io.ticketing.client.ConnectionState;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
@@ -27,9 +27,9 @@ public sealed interface Action {
      *
      * @param node the observer address of the node whose session it is
      */
-    record Observed(Target target, HostPort node, ObserverSignal signal) implements Action {
+    record Observed(Target target, HostPort node, Signal signal) implements Action {
         /** Of a single server. */
-        public Observed(Target target, ObserverSignal signal) {
+        public Observed(Target target, Signal signal) {
             this(target, target.observer(), signal);
         }
     }

@@ -1,8 +1,8 @@
 package io.ticketing.app.state;
 
-import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.Key;
 import java.util.List;
 
@@ -17,9 +17,9 @@ import java.util.List;
 public record Changes(
         boolean replaceAll,
         boolean newServer,
-        List<ObservedKey> keys,
+        List<ReportedKey> keys,
         List<Key> gone,
-        List<ObservedEvent> events,
+        List<ReportedEvent> events,
         long missedEvents,
         String newSource) {
     /** Nothing. */
@@ -31,20 +31,20 @@ public record Changes(
     }
 
     /** What a signal says of keys and events. */
-    public static Changes of(ObserverSignal signal) {
+    public static Changes of(Signal signal) {
         return switch (signal) {
-            case ObserverSignal.Snapshot all -> new Changes(true, false, all.keys(), List.of(), List.of(), 0, "");
-            case ObserverSignal.Delta some -> new Changes(false, false, some.changed(), some.gone(), List.of(), 0, "");
-            case ObserverSignal.Events batch ->
+            case Signal.Snapshot all -> new Changes(true, false, all.keys(), List.of(), List.of(), 0, "");
+            case Signal.Delta some -> new Changes(false, false, some.changed(), some.gone(), List.of(), 0, "");
+            case Signal.Events batch ->
                 new Changes(false, false, List.of(), List.of(), batch.events(), batch.missed(), "");
-            case ObserverSignal.Connecting _,
-                    ObserverSignal.Connected _,
-                    ObserverSignal.Refused _,
-                    ObserverSignal.Silent _,
-                    ObserverSignal.Heard _,
-                    ObserverSignal.Lost _,
-                    ObserverSignal.Figures _,
-                    ObserverSignal.RoundTrip _ -> NONE;
+            case Signal.Connecting _,
+                    Signal.Connected _,
+                    Signal.Refused _,
+                    Signal.Silent _,
+                    Signal.Heard _,
+                    Signal.Lost _,
+                    Signal.Figures _,
+                    Signal.RoundTrip _ -> NONE;
         };
     }
 
@@ -53,7 +53,7 @@ public record Changes(
     }
 
     /** The same with other events. */
-    public Changes withEvents(List<ObservedEvent> others, long missed) {
+    public Changes withEvents(List<ReportedEvent> others, long missed) {
         return new Changes(replaceAll, newServer, keys, gone, others, missed, newSource);
     }
 

@@ -1,6 +1,6 @@
 package io.ticketing.app.state;
 
-import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -19,9 +19,9 @@ public final class EarlierEvents {
      * @param node the name of the node that told them
      * @param outagesBefore the outages between the previous batch and this one
      */
-    public record Batch(String node, List<ObservedEvent> events, List<Outage> outagesBefore) {
+    public record Batch(String node, List<ReportedEvent> events, List<Outage> outagesBefore) {
         /** Events that follow the previous batch without an outage. */
-        public Batch(String node, List<ObservedEvent> events) {
+        public Batch(String node, List<ReportedEvent> events) {
             this(node, events, List.of());
         }
     }
@@ -53,7 +53,7 @@ public final class EarlierEvents {
         if (last == 0 || live.events().isEmpty()) {
             return live;
         }
-        List<ObservedEvent> later = live.events().stream()
+        List<ReportedEvent> later = live.events().stream()
                 .dropWhile(event -> event.sequence() <= last)
                 .toList();
         return live.withEvents(

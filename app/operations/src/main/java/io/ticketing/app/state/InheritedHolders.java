@@ -2,7 +2,8 @@ package io.ticketing.app.state;
 
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +57,7 @@ public final class InheritedHolders {
         changes.gone().forEach(grants::remove);
     }
 
-    private void compare(ObservedKey key, KeyMirror keys) {
+    private void compare(ReportedKey key, KeyMirror keys) {
         ObservedHolder now = key.holder();
         ObservedHolder before = keys.holder(key.key());
         if (now == null || before == null || before.fencingToken() != now.fencingToken()) {
@@ -72,15 +73,15 @@ public final class InheritedHolders {
     }
 
     /** Takes addresses from the grants among the history's events, for a console that was opened after the failover. */
-    void learn(List<ObservedEvent> events, KeyMirror keys) {
-        for (ObservedEvent event : events) {
+    void learn(List<ReportedEvent> events, KeyMirror keys) {
+        for (ReportedEvent event : events) {
             if (event.kind() == ObservedEvent.Kind.GRANTED) {
                 event.keys().forEach(key -> learn(key, event, keys.holder(key)));
             }
         }
     }
 
-    private void learn(Key key, ObservedEvent grant, @Nullable ObservedHolder holder) {
+    private void learn(Key key, ReportedEvent grant, @Nullable ObservedHolder holder) {
         if (holder != null && holder.fencingToken() == grant.fencingToken() && holder.owner() == grant.owner()) {
             remember(key, holder, grant.address());
         }

@@ -1,7 +1,7 @@
 package io.ticketing.app.state;
 
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.Collections;
 import java.util.HashMap;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** The keys of a server as last observed, kept up to date from {@link Changes}. One thread at a time. */
 public final class KeyMirror {
     private StatesByKey all = new StatesByKey(0);
-    private final Map<Key, ObservedKey> contended = new HashMap<>();
+    private final Map<Key, ReportedKey> contended = new HashMap<>();
     private boolean isRead;
 
     /** Takes what a step changed. */
@@ -21,7 +21,7 @@ public final class KeyMirror {
             contended.clear();
             isRead = !changes.newServer();
         }
-        for (ObservedKey state : changes.keys()) {
+        for (ReportedKey state : changes.keys()) {
             all.set(state);
             if (state.waiters() > 0) {
                 contended.put(state.key(), state);
@@ -39,18 +39,18 @@ public final class KeyMirror {
     }
 
     /** A view of all keys until the next snapshot, in no particular order. */
-    public Map<Key, ObservedKey> all() {
+    public Map<Key, ReportedKey> all() {
         return all;
     }
 
     /** A view of the keys that somebody waits for. */
-    public Map<Key, ObservedKey> contended() {
+    public Map<Key, ReportedKey> contended() {
         return Collections.unmodifiableMap(contended);
     }
 
     /** Who holds this key, or null when nobody is known to. */
     public @Nullable ObservedHolder holder(Key key) {
-        ObservedKey state = all.get(key);
+        ReportedKey state = all.get(key);
         return state == null ? null : state.holder();
     }
 

@@ -30,7 +30,12 @@ public sealed interface Link {
     record Silent(long lastFrameNanos) implements Link {}
 
     /** The connection is gone; the next attempt has a time. */
-    record Lost(Problem reason, long nextTryNanos) implements Link {}
+    record Lost(Problem reason, long nextTryNanos) implements Link {
+        /** Returns whether the history merely has a gap here. The node may have been healthy at that time. */
+        public boolean isHistoryGap() {
+            return reason.code().equals(NO_PAST.code());
+        }
+    }
 
     /** The server refused, or has no observer port; no further attempt is made. */
     record Refused(Problem problem) implements Link {}

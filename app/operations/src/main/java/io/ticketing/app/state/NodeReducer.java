@@ -1,38 +1,34 @@
 package io.ticketing.app.state;
 
-import io.ticketing.app.words.StoredProblems;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
-import io.ticketing.problem.Problem;
 
 /** What a node's observer session reports, as the next state of the nodes. On the state thread only. */
 final class NodeReducer {
     private final RecentChecksums checksums = new RecentChecksums();
 
     /** What was read of the source is complete from a snapshot on, until the connection is lost. */
-    Nodes after(Nodes nodes, NodeState node, ObserverSignal signal, long nowNanos) {
+    Nodes after(Nodes nodes, NodeState node, Signal signal, long nowNanos) {
         ServerFacts facts = node.facts();
         return switch (signal) {
-            case ObserverSignal.Connecting next -> nodes.with(node.withLink(new Link.Connecting(next.attempt())));
-            case ObserverSignal.Connected connected ->
+            case Signal.Connecting next -> nodes.with(node.withLink(new Link.Connecting(next.attempt())));
+            case Signal.Connected connected ->
                 welcomed(nodes, node, connected.welcome()).read(node, false);
-            case ObserverSignal.Refused refused ->
-                nodes.with(node.withLink(new Link.Refused(coded(refused.problem()))));
-            case ObserverSignal.Silent silent -> nodes.with(node.withLink(new Link.Silent(silent.lastFrameNanos())));
-            case ObserverSignal.Heard _ ->
+            case Signal.Refused refused -> nodes.with(node.withLink(new Link.Refused(refused.problem())));
+            case Signal.Silent silent -> nodes.with(node.withLink(new Link.Silent(silent.lastFrameNanos())));
+            case Signal.Heard _ ->
                 nodes.with(node.withLink(
                         nodes.isCluster() || nodes.isRead() ? new Link.Live() : new Link.Connecting(1, true)));
-            case ObserverSignal.Lost lost ->
-                nodes.with(node.withLink(new Link.Lost(coded(lost.problem()), lost.nextTryNanos())))
+            case Signal.Lost lost ->
+                nodes.with(node.withLink(new Link.Lost(lost.problem(), lost.nextTryNanos())))
                         .read(node, false);
-            case ObserverSignal.Snapshot snapshot ->
+            case Signal.Snapshot snapshot ->
                 nodes.with(snapshot(node, snapshot)).read(node, true);
-            case ObserverSignal.Delta delta ->
-                nodes.with(node.withFacts(facts.withKeys(delta.keysInAll(), delta.asOfNanos())));
-            case ObserverSignal.Events _ -> nodes;
-            case ObserverSignal.Figures figures -> figures(nodes, node, figures.figures(), figures.asOfNanos());
-            case ObserverSignal.RoundTrip(long tripNanos, long offsetMillis) ->
+            case Signal.Delta delta -> nodes.with(node.withFacts(facts.withKeys(delta.keysInAll(), delta.asOfNanos())));
+            case Signal.Events _ -> nodes;
+            case Signal.Figures figures -> figures(nodes, node, figures.figures(), figures.asOfNanos());
+            case Signal.RoundTrip(long tripNanos, long offsetMillis) ->
                 nodes.with(node.withFacts(facts.withRoundTrip(tripNanos, offsetMillis, nowNanos)));
         };
     }
@@ -50,7 +46,7 @@ final class NodeReducer {
     }
 
     /** A single server is live once its keys are read; a node of a cluster once it has reported its role. */
-    private static NodeState snapshot(NodeState node, ObserverSignal.Snapshot snapshot) {
+    private static NodeState snapshot(NodeState node, Signal.Snapshot snapshot) {
         NodeState next = node.withFacts(node.facts().withKeys(snapshot.keysInAll(), snapshot.asOfNanos()));
         return next.isOfCluster() ? next : next.withLink(new Link.Live());
     }
@@ -61,10 +57,5 @@ final class NodeReducer {
         return node.isOfCluster() && figures.getAppliedIndex() != 0
                 ? nodes.withDivergences(nodes.divergences().after(node.slot(), checksums.note(node.slot(), figures)))
                 : nodes;
-    }
-
-    /** One from a recording has lost its code. */
-    private static Problem coded(Problem problem) {
-        return problem.code().equals("verbatim") ? StoredProblems.read(problem.toString()) : problem;
     }
 }

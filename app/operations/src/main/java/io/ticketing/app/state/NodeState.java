@@ -65,7 +65,7 @@ public record NodeState(Endpoint endpoint, int slot, boolean told, Link link, Se
 
     /** Whether this is a moment in the history of which the node has kept nothing. It may have been well then. */
     public boolean lacksHistory() {
-        return link instanceof Link.Lost lost && lost.reason().equals(Link.NO_PAST);
+        return link instanceof Link.Lost lost && lost.isHistoryGap();
     }
 
     /** Whether it has just welcomed the console, or the very first attempt to reach it is still under way. */

@@ -1,6 +1,5 @@
 package io.ticketing.app.state;
 
-import io.ticketing.app.words.StoredProblems;
 import io.ticketing.problem.Problem;
 import java.util.Arrays;
 import java.util.Optional;
@@ -37,9 +36,8 @@ public record Outage(Problem what, long wallMillis) {
         }
     }
 
-    /** Reads the English sentence that a file keeps of an outage; empty if this release has no such sentence. */
-    public static Optional<Outage> read(String sentence, long wallMillis) {
-        Problem what = StoredProblems.read(sentence);
+    /** Returns the outage that a problem describes, or empty if the problem is of another kind. */
+    public static Optional<Outage> of(Problem what, long wallMillis) {
         return Kind.of(what).map(_ -> new Outage(what, wallMillis));
     }
 

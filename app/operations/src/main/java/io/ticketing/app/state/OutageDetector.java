@@ -1,7 +1,7 @@
 package io.ticketing.app.state;
 
 import io.ticketing.app.words.AppProblem;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Mode;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
@@ -28,29 +28,29 @@ final class OutageDetector {
      *
      * @param node the node that sent the signal, as it was before
      */
-    List<Outage> find(Nodes before, Nodes after, NodeState node, ObserverSignal signal, long nowNanos) {
+    List<Outage> find(Nodes before, Nodes after, NodeState node, Signal signal, long nowNanos) {
         firstNanos = Math.min(firstNanos, nowNanos);
         List<Problem> found = new ArrayList<>();
         Problem name = after.isCluster()
                 ? Problem.verbatim(after.node(node.id()).orElse(node).name())
                 : AppProblem.of("outage.server");
         switch (signal) {
-            case ObserverSignal.Connected welcomed -> {
+            case Signal.Connected welcomed -> {
                 back(node, name).ifPresent(found::add);
                 restart(node, welcomed.welcome()).ifPresent(found::add);
             }
-            case ObserverSignal.Heard _ -> back(node, name).ifPresent(found::add);
-            case ObserverSignal.Silent _, ObserverSignal.Lost _, ObserverSignal.Refused _ ->
+            case Signal.Heard _ -> back(node, name).ifPresent(found::add);
+            case Signal.Silent _, Signal.Lost _, Signal.Refused _ ->
                 after.node(node.id())
                         .flatMap(now -> loss(now, name))
                         .filter(_ -> nowNanos != firstNanos)
                         .ifPresent(found::add);
-            case ObserverSignal.Connecting _,
-                    ObserverSignal.Snapshot _,
-                    ObserverSignal.Delta _,
-                    ObserverSignal.Events _,
-                    ObserverSignal.Figures _,
-                    ObserverSignal.RoundTrip _ -> {}
+            case Signal.Connecting _,
+                    Signal.Snapshot _,
+                    Signal.Delta _,
+                    Signal.Events _,
+                    Signal.Figures _,
+                    Signal.RoundTrip _ -> {}
         }
         leadership(before.leadership(), after).ifPresent(found::add);
         return found.stream()
@@ -124,8 +124,8 @@ final class OutageDetector {
     }
 
     /** By the server's clock, as the events around it are. */
-    private static long wallMillis(Nodes nodes, ObserverSignal signal, long nowNanos) {
-        if (signal instanceof ObserverSignal.Figures told) {
+    private static long wallMillis(Nodes nodes, Signal signal, long nowNanos) {
+        if (signal instanceof Signal.Figures told) {
             return told.figures().getClock().getWallMillis();
         }
         return nodes.all().stream()

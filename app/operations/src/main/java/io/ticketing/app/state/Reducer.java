@@ -1,7 +1,7 @@
 package io.ticketing.app.state;
 
 import io.ticketing.client.ConnectionState;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Welcome;
 import java.util.List;
 import java.util.Optional;
@@ -178,7 +178,7 @@ final class Reducer {
                 .orElseGet(() -> unchanged(state));
     }
 
-    private Step signal(ConsoleState state, NodeState node, ObserverSignal signal) {
+    private Step signal(ConsoleState state, NodeState node, Signal signal) {
         Nodes nodes = nodeReducer.after(state.nodes(), node, signal, nanoTime.getAsLong());
         Nodes settled = nodes.settled(nanoTime.getAsLong());
         Changes changes = nodes.isSource(node.id())
@@ -187,7 +187,7 @@ final class Reducer {
         ConsoleState after = state.withNodes(settled)
                 .withOutages(outages.find(state.nodes(), settled, node, signal, nanoTime.getAsLong()));
         return new Step(
-                signal instanceof ObserverSignal.Connected ? after.addressed() : after,
+                signal instanceof Signal.Connected ? after.addressed() : after,
                 changes.from(newSource(state.nodes(), settled)));
     }
 
@@ -197,11 +197,11 @@ final class Reducer {
     }
 
     /** What a signal of the source says of keys and events; changes count only to what was read. */
-    private Changes changes(Nodes nodes, ObserverSignal signal) {
-        if (signal instanceof ObserverSignal.Connected connected && !nodes.isCluster()) {
+    private Changes changes(Nodes nodes, Signal signal) {
+        if (signal instanceof Signal.Connected connected && !nodes.isCluster()) {
             return connected(connected.welcome());
         }
-        boolean isEarly = signal instanceof ObserverSignal.Delta && nodes.isCluster() && !nodes.isRead();
+        boolean isEarly = signal instanceof Signal.Delta && nodes.isCluster() && !nodes.isRead();
         return isEarly ? Changes.NONE : Changes.of(signal);
     }
 

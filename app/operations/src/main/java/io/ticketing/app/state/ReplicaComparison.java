@@ -1,8 +1,8 @@
 package io.ticketing.app.state;
 
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
@@ -67,17 +67,17 @@ final class ReplicaComparison {
     /** After a signal of any node; the report stays as it was unless there is news. */
     Optional<ReplicaState> after(ConsoleState state, Action.Observed observed, Changes changes, long now) {
         Nodes nodes = state.nodes();
-        ObserverSignal signal = observed.signal();
+        Signal signal = observed.signal();
         if (node.isEmpty() || nodes.source().equals(node)) {
             return node.isEmpty() ? Optional.empty() : choose(node);
         }
         compareChanged(changes);
         if (node.get().equals(observed.node())) {
             take(signal, now);
-        } else if (nodes.isSource(observed.node()) && signal instanceof ObserverSignal.Figures figures) {
+        } else if (nodes.isSource(observed.node()) && signal instanceof Signal.Figures figures) {
             differing.replaceAll((_, seen) -> seen.leaderAt(figures.figures().getAppliedIndex()));
         }
-        boolean news = signal instanceof ObserverSignal.Figures || signal instanceof ObserverSignal.Snapshot;
+        boolean news = signal instanceof Signal.Figures || signal instanceof Signal.Snapshot;
         return news && isRead && nodes.isRead() ? Optional.of(report(node.get(), now)) : state.replica();
     }
 
@@ -93,7 +93,7 @@ final class ReplicaComparison {
         }
     }
 
-    private void take(ObserverSignal signal, long now) {
+    private void take(Signal signal, long now) {
         Changes changes = Changes.of(signal);
         if (changes.replaceAll()) {
             here.clear();
@@ -102,12 +102,12 @@ final class ReplicaComparison {
         changes.keys().forEach(this::put);
         changes.gone().forEach(here::remove);
         compareChanged(changes);
-        if (signal instanceof ObserverSignal.Figures(NodeFigures figures, long _)) {
+        if (signal instanceof Signal.Figures(NodeFigures figures, long _)) {
             differing.replaceAll((_, seen) -> seen.followerAt(figures.getAppliedIndex(), now));
         }
     }
 
-    private void put(ObservedKey state) {
+    private void put(ReportedKey state) {
         ObservedHolder holder = state.holder();
         if (holder == null) {
             here.remove(state.key());
@@ -120,7 +120,7 @@ final class ReplicaComparison {
         List.copyOf(differing.keySet()).forEach(this::compare);
         here.keySet().forEach(this::compare);
         leader.all().values().stream()
-                .map(ObservedKey::key)
+                .map(ReportedKey::key)
                 .filter(key -> !here.containsKey(key))
                 .forEach(this::compare);
     }

@@ -1,8 +1,8 @@
 package io.ticketing.app.state;
 
 import io.ticketing.app.state.RequestStatus.After;
-import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import org.jspecify.annotations.Nullable;
@@ -79,14 +79,14 @@ final class RequestEvidence {
     }
 
     /** The entry in the light of an event. */
-    static RequestEntry byEvent(RequestEntry entry, ObservedEvent event, KeyMirror keys) {
+    static RequestEntry byEvent(RequestEntry entry, ReportedEvent event, KeyMirror keys) {
         if (!event.keys().contains(entry.key())) {
             return entry;
         }
         return entry.isAcquire() ? acquireEvent(entry, event) : releaseEvent(entry, event, keys);
     }
 
-    private static RequestEntry acquireEvent(RequestEntry entry, ObservedEvent event) {
+    private static RequestEntry acquireEvent(RequestEntry entry, ReportedEvent event) {
         boolean answer = event.owner() == entry.owner() && event.atNanos() - entry.startedNanos() >= 0;
         return switch (event.kind()) {
             case GRANTED -> answer ? granted(entry, event.fencingToken(), true) : entry;
@@ -107,7 +107,7 @@ final class RequestEvidence {
         return ours ? granted(entry, fencingToken, false) : entry;
     }
 
-    private static RequestEntry releaseEvent(RequestEntry entry, ObservedEvent event, KeyMirror keys) {
+    private static RequestEntry releaseEvent(RequestEntry entry, ReportedEvent event, KeyMirror keys) {
         long token = entry.fencingToken();
         return switch (event.kind()) {
             case RELEASED -> event.fencingToken() == token ? releasedBy(entry, event) : entry;
@@ -125,14 +125,14 @@ final class RequestEvidence {
     }
 
     /** Who gets the key after a hand-over comes with the grant that follows. */
-    private static RequestEntry releasedBy(RequestEntry entry, ObservedEvent event) {
+    private static RequestEntry releasedBy(RequestEntry entry, ReportedEvent event) {
         if (event.row() == MatrixRow.R2) {
             return gone(entry, new After.Nobody());
         }
         return isKnown(entry) ? entry : gone(entry, NOT_YET_KNOWN);
     }
 
-    private static After current(ObservedEvent event, @Nullable ObservedHolder holder) {
+    private static After current(ReportedEvent event, @Nullable ObservedHolder holder) {
         if (event.currentToken() == 0) {
             return new After.Nobody();
         }

@@ -1,6 +1,6 @@
 package io.ticketing.app.state;
 
-import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -83,7 +83,7 @@ final class RequestReducer {
     static List<RequestEntry> reconciled(List<RequestEntry> requests, Changes changes, KeyMirror keys) {
         Set<Key> asked = requests.stream().map(RequestEntry::key).collect(Collectors.toSet());
         Set<Key> told = changes.replaceAll() ? asked : touched(asked, changes);
-        List<ObservedEvent> events = changes.events().stream()
+        List<ReportedEvent> events = changes.events().stream()
                 .filter(event -> event.keys().stream().anyMatch(asked::contains))
                 .toList();
         return each(requests, entry -> {
@@ -91,7 +91,7 @@ final class RequestReducer {
                     ? RequestEvidence.byHolder(entry, keys.holder(entry.key()), true)
                     : entry;
             seen = changes.replaceAll() ? RequestEvidence.byReading(seen, keys.holder(entry.key())) : seen;
-            for (ObservedEvent event : events) {
+            for (ReportedEvent event : events) {
                 seen = RequestEvidence.byEvent(seen, event, keys);
             }
             return seen;

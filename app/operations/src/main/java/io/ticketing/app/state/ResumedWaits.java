@@ -1,8 +1,8 @@
 package io.ticketing.app.state;
 
-import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObservedWaiter;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -60,7 +60,7 @@ final class ResumedWaits {
             // Their outcomes may be among the missed events.
             open.values().removeIf(wait -> wait.queuedNanos() > interruptedNanos);
         }
-        for (ObservedEvent event : changes.events()) {
+        for (ReportedEvent event : changes.events()) {
             switch (event.kind()) {
                 case QUEUED -> queued(event, changed);
                 case GRANTED, TIMED_OUT, BUSY -> end(event, changed);
@@ -71,7 +71,7 @@ final class ResumedWaits {
         return changed;
     }
 
-    private void queued(ObservedEvent event, Set<Key> changed) {
+    private void queued(ReportedEvent event, Set<Key> changed) {
         Waiter waiter = waiterOf(event);
         long atNanos = event.atNanos();
         newestNanos = Math.max(newestNanos, atNanos);
@@ -94,7 +94,7 @@ final class ResumedWaits {
                 && earlier.droppedNanos() >= interruptedNanos - DROP_NANOS;
     }
 
-    private void dropped(ObservedEvent event, Set<Key> changed) {
+    private void dropped(ReportedEvent event, Set<Key> changed) {
         Wait wait = open.get(waiterOf(event));
         end(event, changed);
         if (wait != null) {
@@ -104,7 +104,7 @@ final class ResumedWaits {
         }
     }
 
-    private void end(ObservedEvent event, Set<Key> changed) {
+    private void end(ReportedEvent event, Set<Key> changed) {
         if (open.isEmpty() && resumed.isEmpty()) {
             return;
         }
@@ -118,7 +118,7 @@ final class ResumedWaits {
         }
     }
 
-    private static Waiter waiterOf(ObservedEvent event) {
+    private static Waiter waiterOf(ReportedEvent event) {
         return Waiter.of(event.keys(), event.owner(), event.address());
     }
 
@@ -140,7 +140,7 @@ final class ResumedWaits {
     }
 
     /** The same key, with its resumed waits counted from their first request. */
-    ObservedKey fromFirstRequests(ObservedKey key) {
+    ReportedKey fromFirstRequests(ReportedKey key) {
         Map<Waiter, Wait> waits = resumed.get(key.key());
         if (waits == null || key.waiters() == 0) {
             return key;
@@ -153,20 +153,7 @@ final class ResumedWaits {
         List<ObservedWaiter> queue = key.queue().stream()
                 .map(waiter -> fromFirstRequest(key.key(), waiter, waits))
                 .toList();
-        return withQueue(key, key.waiters(), oldestNanos, queue);
-    }
-
-    static ObservedKey withQueue(ObservedKey key, int waiters, long oldestNanos, List<ObservedWaiter> queue) {
-        return new ObservedKey(
-                key.key(),
-                key.holding(),
-                key.holder(),
-                waiters,
-                oldestNanos,
-                key.changedNanos(),
-                key.lastRow(),
-                queue,
-                key.setKeys());
+        return key.withWaiters(key.waiters(), oldestNanos, queue);
     }
 
     private static ObservedWaiter fromFirstRequest(Key key, ObservedWaiter waiter, Map<Waiter, Wait> waits) {

@@ -1,6 +1,6 @@
 package io.ticketing.app.state;
 
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyHash;
 import java.util.AbstractMap;
@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
  * A hash table in arrays, without an object for each entry: a console has several copies of the table, and the collector would spend
  * seconds on their millions of nodes. As a map it is read-only. One thread at a time.
  */
-final class StatesByKey extends AbstractMap<Key, ObservedKey> {
+final class StatesByKey extends AbstractMap<Key, ReportedKey> {
     private static final int NONE = -1;
     private static final int LEAST_BUCKETS = 16;
 
-    private final List<ObservedKey> states;
+    private final List<ReportedKey> states;
 
     /** By bucket, the place of its first state. */
     private int[] first;
@@ -46,7 +46,7 @@ final class StatesByKey extends AbstractMap<Key, ObservedKey> {
     }
 
     /** In place of its key's earlier state. */
-    void set(ObservedKey state) {
+    void set(ReportedKey state) {
         int place = placeOf(state.key());
         if (place != NONE) {
             states.set(place, state);
@@ -107,7 +107,7 @@ final class StatesByKey extends AbstractMap<Key, ObservedKey> {
     }
 
     @Override
-    public @Nullable ObservedKey get(Object wanted) {
+    public @Nullable ReportedKey get(Object wanted) {
         int place = wanted instanceof Key key ? placeOf(key) : NONE;
         return place == NONE ? null : states.get(place);
     }
@@ -118,15 +118,15 @@ final class StatesByKey extends AbstractMap<Key, ObservedKey> {
     }
 
     @Override
-    public Collection<ObservedKey> values() {
+    public Collection<ReportedKey> values() {
         return Collections.unmodifiableList(states);
     }
 
     @Override
-    public Set<Map.Entry<Key, ObservedKey>> entrySet() {
+    public Set<Map.Entry<Key, ReportedKey>> entrySet() {
         return new AbstractSet<>() {
             @Override
-            public Iterator<Map.Entry<Key, ObservedKey>> iterator() {
+            public Iterator<Map.Entry<Key, ReportedKey>> iterator() {
                 return states.stream()
                         .map(state -> Map.entry(state.key(), state))
                         .iterator();

@@ -1,7 +1,7 @@
 package io.ticketing.app.state;
 
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,7 +32,7 @@ public final class WaitContinuity {
     private final ResumedWaits waits = new ResumedWaits();
 
     /** The keys with waiters, as the server shows them. */
-    private final Map<Key, ObservedKey> contended = new HashMap<>();
+    private final Map<Key, ReportedKey> contended = new HashMap<>();
 
     /** The keys whose queue has just vanished although their holder stayed; oldest first. */
     private final Map<Key, Emptied> emptied = new LinkedHashMap<>();
@@ -48,7 +48,7 @@ public final class WaitContinuity {
     private long liveSinceNanos;
     private long sweptNanos;
 
-    private record Emptied(ObservedKey before, ObservedKey now, long atNanos) {}
+    private record Emptied(ReportedKey before, ReportedKey now, long atNanos) {}
 
     /** The same changes with corrected queues, and with the further keys whose correction has changed. */
     public Changes correct(ConsoleState state, Changes changes) {
@@ -98,13 +98,13 @@ public final class WaitContinuity {
                 .filter(key -> mayWaitLonger(key.key())
                         || known.getOrDefault(key.key(), Long.MAX_VALUE)
                                 > key.oldestWaiterSinceNanos() + ResumedWaits.TOLERANCE_NANOS)
-                .map(ObservedKey::key)
+                .map(ReportedKey::key)
                 .collect(Collectors.toSet());
     }
 
     private void apply(Changes changes, long nowNanos, Set<Key> corrected) {
-        for (ObservedKey key : changes.keys()) {
-            ObservedKey before = key.waiters() > 0 ? contended.put(key.key(), key) : contended.remove(key.key());
+        for (ReportedKey key : changes.keys()) {
+            ReportedKey before = key.waiters() > 0 ? contended.put(key.key(), key) : contended.remove(key.key());
             Emptied earlier = emptied.remove(key.key());
             if (key.waiters() == 0 && before != null && hasSameHolder(before, key)) {
                 emptied.put(key.key(), new Emptied(before, key, nowNanos));
@@ -119,7 +119,7 @@ public final class WaitContinuity {
         changes.gone().forEach(emptied::remove);
         if (changes.replaceAll()) {
             Set<Key> there = changes.keys().stream()
-                    .map(ObservedKey::key)
+                    .map(ReportedKey::key)
                     .filter(key -> contended.containsKey(key) || emptied.containsKey(key))
                     .collect(Collectors.toSet());
             contended.keySet().retainAll(there);
@@ -127,30 +127,29 @@ public final class WaitContinuity {
         }
     }
 
-    private static boolean hasSameHolder(ObservedKey one, ObservedKey other) {
+    private static boolean hasSameHolder(ReportedKey one, ReportedKey other) {
         ObservedHolder first = one.holder();
         ObservedHolder second = other.holder();
         return first != null && second != null && first.fencingToken() == second.fencingToken();
     }
 
-    private ObservedKey shown(ObservedKey key) {
+    private ReportedKey shown(ReportedKey key) {
         Emptied lost = keepsQueues ? emptied.get(key.key()) : null;
         return waits.fromFirstRequests(
                 lost == null
                         ? key
-                        : ResumedWaits.withQueue(
-                                key,
+                        : key.withWaiters(
                                 lost.before().waiters(),
                                 lost.before().oldestWaiterSinceNanos(),
                                 lost.before().queue()));
     }
 
     private Changes withCorrections(Changes changes, Set<Key> corrected) {
-        List<ObservedKey> keys = new ArrayList<>(changes.keys().size() + corrected.size());
+        List<ReportedKey> keys = new ArrayList<>(changes.keys().size() + corrected.size());
         changes.keys().forEach(key -> keys.add(corrected.remove(key.key()) ? shown(key) : key));
         for (Key key : corrected) {
             Emptied lost = emptied.get(key);
-            ObservedKey state = lost == null ? contended.get(key) : lost.now();
+            ReportedKey state = lost == null ? contended.get(key) : lost.now();
             if (state != null) {
                 keys.add(shown(state));
             }
@@ -181,7 +180,7 @@ public final class WaitContinuity {
      * the events do not tell who had waited before.
      */
     public boolean mayWaitLonger(Key key) {
-        ObservedKey state = contended.get(key);
+        ReportedKey state = contended.get(key);
         return state != null
                 && unidentified.contains(key)
                 && state.oldestWaiterSinceNanos() <= liveSinceNanos + RETURN_NANOS;

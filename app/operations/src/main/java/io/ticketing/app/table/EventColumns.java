@@ -9,7 +9,7 @@ import io.ticketing.app.names.NameTable;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.state.Outage;
 import io.ticketing.app.words.Formats;
-import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.MatrixRow;
 import java.util.Map;
 import java.util.function.Function;
@@ -60,6 +60,7 @@ public final class EventColumns extends Columns<EventLine> {
         field("sequence", event(event -> new Cell.Whole(event.sequence())));
         field("node", EventColumns::node);
         field("missed", line -> line instanceof EventLine.Gap gap ? new Cell.Whole(gap.missed()) : Cell.NOTHING);
+        field("requestId", event(event -> Cell.unsigned(event.requestId())));
         if (isArchived) {
             shown("node", 110, (line, _) -> line instanceof EventLine.Happened happened ? happened.node() : "");
         }
@@ -67,11 +68,11 @@ public final class EventColumns extends Columns<EventLine> {
     }
 
     /** An event that this node told, as commands print it in JSON. */
-    public static Map<String, Object> json(ObservedEvent event, String node, Names names) {
+    public static Map<String, Object> json(ReportedEvent event, String node, Names names) {
         return LIVE.json(new Instants(0, 0), names).apply(new EventLine.Happened(event, node));
     }
 
-    private static Column.Text<EventLine> text(Function<ObservedEvent, String> text) {
+    private static Column.Text<EventLine> text(Function<ReportedEvent, String> text) {
         return (line, _) -> line instanceof EventLine.Happened happened ? text.apply(happened.event()) : "";
     }
 
@@ -82,14 +83,14 @@ public final class EventColumns extends Columns<EventLine> {
     }
 
     private static String owner(EventLine line, LongFunction<String> words) {
-        return line instanceof EventLine.Happened(ObservedEvent event, var _) && event.owner() != 0
+        return line instanceof EventLine.Happened(ReportedEvent event, var _) && event.owner() != 0
                 ? words.apply(event.owner())
                 : "";
     }
 
-    private static Function<EventLine, Cell> event(Function<ObservedEvent, Cell> value) {
+    private static Function<EventLine, Cell> event(Function<ReportedEvent, Cell> value) {
         return line ->
-                line instanceof EventLine.Happened(ObservedEvent event, var _) ? value.apply(event) : Cell.NOTHING;
+                line instanceof EventLine.Happened(ReportedEvent event, var _) ? value.apply(event) : Cell.NOTHING;
     }
 
     private static Cell row(@Nullable MatrixRow row) {
@@ -98,7 +99,7 @@ public final class EventColumns extends Columns<EventLine> {
 
     private static String name(EventLine line) {
         return switch (line) {
-            case EventLine.Happened(ObservedEvent event, var _) -> event.kind().name();
+            case EventLine.Happened(ReportedEvent event, var _) -> event.kind().name();
             case EventLine.OfOutage(Outage outage) -> outage.kind().name();
             case EventLine.Gap _ -> "NOT_SEEN";
             case EventLine.Source _ -> "ANOTHER_NODE";

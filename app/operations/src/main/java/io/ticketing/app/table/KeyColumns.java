@@ -6,14 +6,14 @@ import io.ticketing.app.insight.client.Subjects;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.words.Formats;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import java.util.Comparator;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /** The columns of the table of keys, wherever it stands: in the console, an export, or the output of a command. */
-public final class KeyColumns extends Columns<ObservedKey> {
+public final class KeyColumns extends Columns<ReportedKey> {
     public static final KeyColumns ALL = new KeyColumns();
 
     private KeyColumns() {
@@ -21,14 +21,14 @@ public final class KeyColumns extends Columns<ObservedKey> {
                 .shown("KEY", 190)
                 .styled("key-cell")
                 .printed("KEY", -32)
-                .sorted(Comparator.comparing(ObservedKey::key));
+                .sorted(Comparator.comparing(ReportedKey::key));
         field(
                         "state",
                         (key, now) ->
                                 new Cell.Text(KeyStatus.of(key, now.nowNanos()).word()))
                 .shown("STATE", 96)
                 .printed("STATE", -9)
-                .sorted(Comparator.comparing(ObservedKey::holding));
+                .sorted(Comparator.comparing(ReportedKey::holding));
         held("fencingToken", (holder, _) -> new Cell.Unsigned(holder.fencingToken()))
                 .shown("TOKEN", 76)
                 .styled("mono", "figure", "token-cell")
@@ -75,27 +75,27 @@ public final class KeyColumns extends Columns<ObservedKey> {
                 .shown("CHANGED", 92, (key, now) -> key.lastRow() + "  " + Formats.seconds(now - key.changedNanos()))
                 .figure()
                 .printed("ROW", -3)
-                .sorted(Comparator.comparingLong(ObservedKey::changedNanos).reversed());
+                .sorted(Comparator.comparingLong(ReportedKey::changedNanos).reversed());
         field("setKeys", key -> key.setKeys().isEmpty() ? Cell.NOTHING : Cell.keys(key.setKeys()));
 
         screenOrder("KEY", "WAITERS", "ADDRESS", "SINCE", "STATE", "REMAINING", "TOKEN", "LONGEST_WAIT");
     }
 
     /** A field that only a key with a holder has. */
-    private Column<ObservedKey> held(String name, BiFunction<ObservedHolder, Instants, Cell> value) {
+    private Column<ReportedKey> held(String name, BiFunction<ObservedHolder, Instants, Cell> value) {
         return field(name, (key, now) -> key.holder() == null ? Cell.NOTHING : value.apply(key.holder(), now));
     }
 
-    private static String ofHolder(ObservedKey key, Function<ObservedHolder, String> text) {
+    private static String ofHolder(ReportedKey key, Function<ObservedHolder, String> text) {
         return key.holder() == null ? "" : text.apply(key.holder());
     }
 
     /** Keys without a holder come last. */
-    private static Comparator<ObservedKey> by(ToLongFunction<ObservedHolder> value) {
+    private static Comparator<ReportedKey> by(ToLongFunction<ObservedHolder> value) {
         return Comparator.comparingLong(key -> key.holder() == null ? Long.MAX_VALUE : value.applyAsLong(key.holder()));
     }
 
-    private static Comparator<ObservedKey> byUnsigned(ToLongFunction<ObservedHolder> value) {
+    private static Comparator<ReportedKey> byUnsigned(ToLongFunction<ObservedHolder> value) {
         return by(holder -> value.applyAsLong(holder) + Long.MIN_VALUE);
     }
 
@@ -119,7 +119,7 @@ public final class KeyColumns extends Columns<ObservedKey> {
         return texts().text("address.last", names.client(address));
     }
 
-    private static Cell longestWait(ObservedKey key, Instants now) {
+    private static Cell longestWait(ReportedKey key, Instants now) {
         return key.waiters() == 0 ? Cell.NOTHING : now.millisSince(key.oldestWaiterSinceNanos());
     }
 }

@@ -1,6 +1,6 @@
 package io.ticketing.app.table;
 
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import java.util.Locale;
 
 /** How a key stands, as far as the server has told. A countdown at 0 says so, and leaves the verdict to the server. */
@@ -15,7 +15,7 @@ public enum KeyStatus {
     RELEASED;
 
     /** Of a key that the server has; never {@link #RELEASED}. */
-    public static KeyStatus of(ObservedKey state, long nowNanos) {
+    public static KeyStatus of(ReportedKey state, long nowNanos) {
         if (state.holder() == null) {
             return RESERVED;
         }

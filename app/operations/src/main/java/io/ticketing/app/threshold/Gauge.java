@@ -2,7 +2,8 @@ package io.ticketing.app.threshold;
 
 import io.ticketing.app.insight.series.SlidingWindow;
 import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.HashMap;
@@ -37,7 +38,7 @@ final class Gauge {
     }
 
     /** Records the contended keys that changed, the new events, and the times of leader changes. */
-    void see(List<ObservedKey> keys, List<ObservedEvent> events, List<Long> leaderChanges) {
+    void see(List<ReportedKey> keys, List<ReportedEvent> events, List<Long> leaderChanges) {
         switch (threshold) {
             case Threshold.Waiters(int limit) -> keys.forEach(key -> note(key.key(), key.waiters(), limit));
             case Threshold.WaitTime(long limit) ->
@@ -89,12 +90,12 @@ final class Gauge {
      * alarm whose cause began before measuring did.
      */
     OptionalLong passedSince(AlarmSubject about, ThresholdInputs watched) {
-        Stream<ObservedKey> found =
+        Stream<ReportedKey> found =
                 about instanceof AlarmSubject.OfKey(Key key) ? watched.contended(key).stream() : Stream.empty();
         return switch (threshold) {
             case Threshold.Waiters _ ->
                 found.filter(_ -> measurements == 1)
-                        .mapToLong(ObservedKey::changedNanos)
+                        .mapToLong(ReportedKey::changedNanos)
                         .findAny();
             case Threshold.WaitTime(long limit) ->
                 found.mapToLong(key -> key.oldestWaiterSinceNanos() + limit).findAny();
@@ -118,7 +119,7 @@ final class Gauge {
     }
 
     private static void count(
-            SlidingWindow<AtomicLong> in, List<ObservedEvent> events, Predicate<ObservedEvent> which) {
+            SlidingWindow<AtomicLong> in, List<ReportedEvent> events, Predicate<ReportedEvent> which) {
         events.stream().filter(which).forEach(event -> in.at(event.atNanos()).incrementAndGet());
     }
 

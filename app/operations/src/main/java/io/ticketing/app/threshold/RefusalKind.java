@@ -1,6 +1,7 @@
 package io.ticketing.app.threshold;
 
 import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 
 /** The ways in which an acquire can be refused. */
 public enum RefusalKind {
@@ -21,12 +22,12 @@ public enum RefusalKind {
         return text;
     }
 
-    boolean is(ObservedEvent event) {
+    boolean is(ReportedEvent event) {
         return event.kind() == kind;
     }
 
     /** Returns whether an event is the reply to an acquire, whether it is a grant or a refusal. */
-    static boolean isAnswer(ObservedEvent event) {
+    static boolean isAnswer(ReportedEvent event) {
         return switch (event.kind()) {
             case GRANTED, TIMED_OUT, BUSY -> true;
             case ACQUIRE_REQUESTED,

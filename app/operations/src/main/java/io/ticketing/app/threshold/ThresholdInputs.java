@@ -4,7 +4,7 @@ import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.LeaderChange;
 import io.ticketing.app.state.WaitContinuity;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  */
 final class ThresholdInputs {
     private final Predicate<Key> passes;
-    private final Map<Key, ObservedKey> contended = new HashMap<>();
+    private final Map<Key, ReportedKey> contended = new HashMap<>();
     private final WaitContinuity waits = new WaitContinuity();
     private final UnseenNodes unseen = new UnseenNodes();
     private List<LeaderChange> leaderChanges = List.of();
@@ -42,7 +42,7 @@ final class ThresholdInputs {
         return changes;
     }
 
-    private void put(ObservedKey key) {
+    private void put(ReportedKey key) {
         if (key.waiters() > 0 && passes.test(key.key())) {
             contended.put(key.key(), key);
         } else {
@@ -50,7 +50,7 @@ final class ThresholdInputs {
         }
     }
 
-    Optional<ObservedKey> contended(Key key) {
+    Optional<ReportedKey> contended(Key key) {
         return Optional.ofNullable(contended.get(key));
     }
 
@@ -74,7 +74,7 @@ final class ThresholdInputs {
         return isLive;
     }
 
-    void forEachContended(Consumer<ObservedKey> visitor) {
+    void forEachContended(Consumer<ReportedKey> visitor) {
         contended.values().forEach(visitor);
     }
 

@@ -3,8 +3,8 @@ package io.ticketing.app.threshold;
 import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Target;
-import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -58,10 +58,10 @@ public final class ThresholdMonitor {
                 .filter(atNanos -> atNanos - sinceNanos >= 0)
                 .toList();
         countMissed(changes);
-        List<ObservedKey> keys = changes.keys().stream()
+        List<ReportedKey> keys = changes.keys().stream()
                 .filter(key -> key.waiters() > 0 && passes.test(key.key()))
                 .toList();
-        List<ObservedEvent> events =
+        List<ReportedEvent> events =
                 changes.events().stream().filter(this::counts).toList();
         gauges.values().forEach(gauge -> gauge.see(keys, events, leaderChanges));
     }
@@ -81,7 +81,7 @@ public final class ThresholdMonitor {
         hasSeenEvents = hasSeenEvents || !changes.events().isEmpty();
     }
 
-    private boolean counts(ObservedEvent event) {
+    private boolean counts(ReportedEvent event) {
         return event.atNanos() - sinceNanos >= 0 && event.keys().stream().anyMatch(passes);
     }
 

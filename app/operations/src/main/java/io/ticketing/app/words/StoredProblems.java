@@ -1,87 +1,47 @@
 package io.ticketing.app.words;
 
 import io.ticketing.problem.Problem;
-import java.util.Comparator;
+import io.ticketing.problem.ProblemDecoder;
+import io.ticketing.problem.SentenceParser;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.ResourceBundle;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Knows a problem again by its English sentence, which is all that recordings and the audit file keep of it. Any thread. */
-public final class StoredProblems {
-    private static final int MAX_CHARACTERS = 1_000;
-    private static final Pattern PLACE = Pattern.compile("\\{(\\d+)}");
-    private static final Pattern PLURAL = Pattern.compile("\\{\\d+\\|([^|{}]*)\\|([^|{}]*)}");
+/**
+ * Restores the problems of the library and of the app from recordings, audit files and drill results. Files store a problem's code
+ * and parts. Version 0.1.0 stored only the English sentence, which is looked up in a frozen table of that version's wording, so that
+ * today's wording has no effect on how a file is read.
+ */
+public final class StoredProblems implements ProblemDecoder {
+    public static final ProblemDecoder DECODER = new StoredProblems();
 
-    /** A template with fewer, such as "{0}: {1}", would fit anybody's text. */
-    private static final Pattern TWO_WORDS = Pattern.compile("\\p{L} \\p{L}");
-
-    /** The longest first, since one sentence may be the beginning of another. */
-    private static final List<Wording> WORDINGS = Stream.of("io.ticketing.problem.problems", AppProblem.BUNDLE)
-            .flatMap(StoredProblems::wordings)
-            .sorted(Comparator.comparingInt((Wording wording) ->
-                            -String.join("", wording.pieces()).length())
-                    .thenComparing(Wording::code))
-            .toList();
+    static final String FROZEN_SENTENCES = "io.ticketing.app.words.sentences-of-format-1";
 
     private StoredProblems() {}
 
-    /** Says exactly this in English; a sentence that this version does not have stays as it is in every language. */
-    public static Problem read(String sentence) {
-        return sentence.length() > MAX_CHARACTERS
-                ? Problem.verbatim(sentence)
-                : WORDINGS.stream()
-                        .flatMap(wording -> wording.read(sentence).stream())
-                        .findFirst()
-                        .orElseGet(() -> Problem.verbatim(sentence));
+    @Override
+    public Problem fromCode(String code, List<Object> parts, String english) {
+        return find(code, parts.toArray()).orElseGet(() -> Problem.verbatim(english));
     }
 
-    private static Stream<Wording> wordings(String bundle) {
-        ResourceBundle english = ResourceBundle.getBundle(bundle, Locale.ROOT);
-        return english.keySet().stream().flatMap(code -> Stream.of("$1", "$2")
-                .map(form -> PLURAL.matcher(english.getString(code)).replaceAll(form))
-                .distinct()
-                .filter(TWO_WORDS.asPredicate())
-                .map(template -> Wording.of(bundle, code, template)));
+    @Override
+    public Problem fromSentence(String sentence) {
+        return Lazy.PARSER.parse(sentence);
     }
 
-    /** A template taken apart: between each two pieces stands the part with that index. */
-    private record Wording(String bundle, String code, List<String> pieces, List<Integer> indexes) {
-        static Wording of(String bundle, String code, String template) {
-            List<Integer> indexes = PLACE.matcher(template)
-                    .results()
-                    .map(place -> Integer.valueOf(place.group(1)))
-                    .toList();
-            return new Wording(bundle, code, List.of(PLACE.split(template, -1)), indexes);
-        }
+    private static Optional<Problem> find(String code, Object[] parts) {
+        return Stream.of(AppProblem.BUNDLE, Problem.BUNDLE)
+                .filter(bundle -> ResourceBundle.getBundle(bundle, Locale.ROOT).containsKey(code))
+                .findFirst()
+                .map(bundle -> new Problem(bundle, code, parts));
+    }
 
-        Optional<Problem> read(String sentence) {
-            if (!sentence.startsWith(pieces.getFirst()) || !sentence.endsWith(pieces.getLast())) {
-                return Optional.empty();
-            }
-            SortedMap<Integer, String> parts = new TreeMap<>();
-            int from = pieces.getFirst().length();
-            for (int i = 0; i < indexes.size(); i++) {
-                String next = pieces.get(i + 1);
-                int until = i == indexes.size() - 1 ? sentence.length() - next.length() : sentence.indexOf(next, from);
-                if (until < from) {
-                    return Optional.empty();
-                }
-                parts.put(indexes.get(i), sentence.substring(from, until));
-                from = until + next.length();
-            }
-            return new Problem(bundle, code, parts.values().toArray())
-                            .toString()
-                            .equals(sentence)
-                    ? Optional.of(new Problem(
-                            bundle,
-                            code,
-                            parts.values().stream().map(StoredProblems::read).toArray()))
-                    : Optional.empty();
-        }
+    /** Delays building the parser until an old file is read. A test ensures that every code of the frozen table still exists. */
+    private static final class Lazy {
+        static final SentenceParser PARSER = new SentenceParser(
+                ResourceBundle.getBundle(FROZEN_SENTENCES, Locale.ROOT),
+                (code, parts) -> find(code, parts).orElseThrow());
     }
 }

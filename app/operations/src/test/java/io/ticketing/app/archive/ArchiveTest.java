@@ -7,8 +7,8 @@ import io.ticketing.app.Observed;
 import io.ticketing.app.recording.Recorder;
 import io.ticketing.app.state.Outage;
 import io.ticketing.app.words.AppProblem;
-import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.Signal;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
@@ -66,10 +66,10 @@ class ArchiveTest {
 
     /** Reports them a second after what was before, which is on the disk by then. */
     private void report(ArchiveWriter files, HostPort node, long... sequences) {
-        List<ObservedEvent> events = LongStream.of(sequences)
+        List<ReportedEvent> events = LongStream.of(sequences)
                 .mapToObj(sequence -> Observed.granted(sequence, "k" + sequence % 3, sequence))
                 .toList();
-        files.accept(node, new ObserverSignal.Events(events, 0));
+        files.accept(node, new Signal.Events(events, 0));
         nowNanos += SECOND;
         files.tick();
     }
@@ -94,7 +94,7 @@ class ArchiveTest {
     private List<String> told() {
         return find(_ -> true, 1_000).lines().stream()
                 .map(line -> switch (line) {
-                    case EventLine.Happened(ObservedEvent event, var _) -> Long.toString(event.sequence());
+                    case EventLine.Happened(ReportedEvent event, var _) -> Long.toString(event.sequence());
                     case EventLine.Gap gap -> "gap of " + gap.missed();
                     case EventLine.Source source -> "from " + source.node();
                     case EventLine.Began _ -> "began";
@@ -153,7 +153,7 @@ class ArchiveTest {
             report(files, NODE, i);
         }
         files.end();
-        Predicate<EventLine> ofAKey = line -> line instanceof EventLine.Happened(ObservedEvent event, var _)
+        Predicate<EventLine> ofAKey = line -> line instanceof EventLine.Happened(ReportedEvent event, var _)
                 && event.keys().getFirst().text().equals("k1");
 
         Archive.Found found = find(ofAKey, 2);

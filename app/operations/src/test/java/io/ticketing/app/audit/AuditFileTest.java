@@ -3,11 +3,13 @@ package io.ticketing.app.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,7 +40,8 @@ class AuditFileTest {
                 "",
                 reason,
                 "",
-                "");
+                "",
+                null);
     }
 
     @Test
@@ -49,6 +52,30 @@ class AuditFileTest {
         assertThat(file().read().lines()).containsExactly(line("a", "holder \"hangs\"\nfor good"), line("b", ""));
         assertThat(Files.readAllLines(path())).hasSize(2).allSatisfy(text -> assertThat(text)
                 .contains("\"tokenSeen\":\"18446744073709551614\""));
+    }
+
+    @Test
+    void aDetailIsStoredWithItsCodeAndInEnglish() throws IOException {
+        Problem detail = Problem.of("lost.reply", Problem.of("closed.server"));
+        assertThat(file().append(line("a", "").ended("now", AuditOutcome.unknown(detail))))
+                .isEmpty();
+        Files.writeString(path(), Files.readString(path()).replace(detail.toString(), "an older wording"));
+
+        AuditLine read = file().read().lines().getFirst();
+
+        assertThat(read.detail()).isEqualTo("an older wording");
+        assertThat(read.detailAsProblem().in(Locale.GERMAN)).isEqualTo(detail.in(Locale.GERMAN));
+    }
+
+    @Test
+    void aDetailThatTheFirstReleaseWroteGetsItsCode() throws IOException {
+        Files.createDirectories(path().getParent());
+        Files.writeString(path(), "{\"id\":\"a\",\"stage\":\"OUTCOME\",\"detail\":\"held by 10.0.3.7:4000\"}\n");
+
+        Problem read = file().read().lines().getFirst().detailAsProblem();
+
+        assertThat(read.code()).isEqualTo("audit.holder");
+        assertThat(read.parts()).containsExactly("10.0.3.7:4000");
     }
 
     @Test

@@ -70,7 +70,8 @@ class AuditTrailTest {
                         "",
                         "the holder hangs",
                         "",
-                        ""));
+                        "",
+                        null));
     }
 
     @Test

@@ -8,8 +8,8 @@ import io.ticketing.app.EventScript;
 import io.ticketing.app.Observed;
 import io.ticketing.app.insight.contention.Totals;
 import io.ticketing.app.recording.Recorder;
-import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
@@ -31,18 +31,17 @@ class ComparisonTest {
      * Writes a recording whose clock starts at {@code start}. Real recordings begin at arbitrary readings of their
      * clocks.
      */
-    private Path record(String name, long start, EventScript happened, ObservedKey... keysAfterASecond)
+    private Path record(String name, long start, EventScript happened, ReportedKey... keysAfterASecond)
             throws IOException {
         Path file = folder.resolve(name);
         long[] now = {start};
         try (Recorder recorder = Recorder.create(file, 1_000_000, () -> now[0], InstantSource.system())) {
-            recorder.accept(NODE, new ObserverSignal.Snapshot(List.of(), 0, start));
+            recorder.accept(NODE, new Signal.Snapshot(List.of(), 0, start));
             now[0] += SECOND;
-            recorder.accept(NODE, new ObserverSignal.Events(happened.take(), 0));
-            recorder.accept(
-                    NODE, new ObserverSignal.Snapshot(List.of(keysAfterASecond), keysAfterASecond.length, now[0]));
+            recorder.accept(NODE, new Signal.Events(happened.take(), 0));
+            recorder.accept(NODE, new Signal.Snapshot(List.of(keysAfterASecond), keysAfterASecond.length, now[0]));
             now[0] += 9 * SECOND;
-            recorder.accept(NODE, new ObserverSignal.Heard());
+            recorder.accept(NODE, new Signal.Heard());
         }
         return file;
     }
@@ -86,11 +85,10 @@ class ComparisonTest {
         EventScript happened = new EventScript(start - 50 * SECOND);
         try (Recorder recorder = Recorder.create(file, 1_000_000, () -> start, InstantSource.system())) {
             happened.granted(1, 1, "old").expired(1, 1, 30_000, "old");
-            recorder.accept(NODE, new ObserverSignal.Events(happened.take(), 70_000));
+            recorder.accept(NODE, new Signal.Events(happened.take(), 70_000));
             happened.granted(2, 2, "a").after(51 * SECOND).granted(3, 3, "b");
-            recorder.accept(NODE, new ObserverSignal.Events(happened.take(), 0));
-            recorder.accept(
-                    NODE, new ObserverSignal.Events(happened.busy(4, "b").take(), 5));
+            recorder.accept(NODE, new Signal.Events(happened.take(), 0));
+            recorder.accept(NODE, new Signal.Events(happened.busy(4, "b").take(), 5));
         }
         try (Comparison comparison = Comparison.open(file, file)) {
             RecordingTotals whole = comparison.first();
@@ -128,7 +126,7 @@ class ComparisonTest {
         }
     }
 
-    private static ObservedKey held(String key, long token) {
+    private static ReportedKey held(String key, long token) {
         return Observed.held(key, token, 0);
     }
 }

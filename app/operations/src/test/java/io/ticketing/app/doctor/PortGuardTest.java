@@ -10,7 +10,7 @@ import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.words.AppProblem;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Listener;
 import io.ticketing.observer.proto.NodeAddress;
 import io.ticketing.observer.proto.Welcome;
@@ -74,7 +74,7 @@ class PortGuardTest {
                 .addListeners(Listener.newBuilder().setAddress("127.0.0.1:5225"));
         store.dispatch(new Action.Observed(
                 target,
-                new ObserverSignal.Connected(
+                new Signal.Connected(
                         target.observer(),
                         Welcome.newBuilder().setServerId("s").addNodes(own).build())));
         store.dispatch(new Action.Observed(target, Observations.snapshot(Observed.held("k", 1, 5))));

@@ -9,6 +9,8 @@ import io.ticketing.app.table.KeyColumns;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;
@@ -29,8 +31,8 @@ class BlankFieldsTest {
     @Test
     void aHolderWithoutConnectionAndAddressHasBothInCommandsAndNeitherInExports() throws IOException {
         ObservedHolder holder = new ObservedHolder(5, 1, 0, "", 1, 1, 0, WireVersion.V0_3);
-        ObservedKey key =
-                new ObservedKey(KEY, ObservedKey.Holding.HELD, holder, 0, 0, 0, MatrixRow.A1, List.of(), List.of());
+        ReportedKey key =
+                new ReportedKey(KEY, ObservedKey.Holding.HELD, holder, 0, 0, 0, MatrixRow.A1, List.of(), List.of());
         assertThat(KeyColumns.ALL.json(NOW, NameTable.EMPTY).apply(key))
                 .containsEntry("connection", "0")
                 .containsEntry("address", "");
@@ -41,7 +43,7 @@ class BlankFieldsTest {
 
     @Test
     void anExpiryHasAnEmptyAddressInCommandsAndNoneInExports() throws IOException {
-        ObservedEvent expiry = new ObservedEvent(
+        ReportedEvent expiry = new ReportedEvent(
                 1,
                 ObservedEvent.Kind.EXPIRED,
                 MatrixRow.EXPIRY,

@@ -7,7 +7,7 @@ import io.ticketing.app.Observed;
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.table.EventColumns;
 import io.ticketing.app.table.KeyColumns;
-import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +30,7 @@ class KeyAndEventSheetTest {
 
     @Test
     void aGapIsARowWithItsSize() {
-        ObservedEvent event = Observed.granted(18, "k", 5);
+        ReportedEvent event = Observed.granted(18, "k", 5);
         assertThat(Written.csv(EventColumns.LIVE.sheet(Rows.of(List.of(
                         new EventLine.Gap(17, event.wallMillis()),
                         new EventLine.Source("n2", event.wallMillis()),

@@ -1,6 +1,6 @@
 package io.ticketing.app.insight;
 
-import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 
 /** Produces the events of a server whose wall clock has jumped. */
 final class ClockJump {
@@ -8,8 +8,8 @@ final class ClockJump {
 
     private ClockJump() {}
 
-    static ObservedEvent byAnHour(ObservedEvent event) {
-        return new ObservedEvent(
+    static ReportedEvent byAnHour(ReportedEvent event) {
+        return new ReportedEvent(
                 event.sequence(),
                 event.kind(),
                 event.row(),

@@ -8,7 +8,7 @@ import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.observer.ObservedWaiter;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.List;
@@ -28,7 +28,7 @@ final class FedInsight {
     FedInsight(Limits limits) {
         insight = new Insight(limits);
         store.dispatch(new Action.TargetChosen(SINGLE, false));
-        store.dispatch(new Action.Observed(SINGLE, new ObserverSignal.Snapshot(List.of(), 0, 0)));
+        store.dispatch(new Action.Observed(SINGLE, new Signal.Snapshot(List.of(), 0, 0)));
     }
 
     private long nowNanos() {
@@ -42,8 +42,7 @@ final class FedInsight {
 
     void link(boolean isHeard, long atNanos) {
         store.dispatch(new Action.Observed(
-                SINGLE,
-                isHeard ? new ObserverSignal.Snapshot(List.of(), 0, atNanos) : new ObserverSignal.Silent(atNanos)));
+                SINGLE, isHeard ? new Signal.Snapshot(List.of(), 0, atNanos) : new Signal.Silent(atNanos)));
         accept(Changes.NONE, atNanos);
     }
 
@@ -54,11 +53,11 @@ final class FedInsight {
         if (!store.state().nodes().isCluster()) {
             store.dispatch(new Action.TargetChosen(cluster, false));
         }
-        for (ObserverSignal signal : List.of(
+        for (Signal signal : List.of(
                 ClusterObservations.connected(slot),
                 ClusterObservations.says(
                         ClusterObservations.leads(slot, term, 1).setLeaderClaimMillis(0), atNanos),
-                new ObserverSignal.Snapshot(List.of(), 0, atNanos))) {
+                new Signal.Snapshot(List.of(), 0, atNanos))) {
             store.dispatch(new Action.Observed(cluster, ClusterObservations.observer(slot), signal));
         }
         accept(Changes.NONE, atNanos);

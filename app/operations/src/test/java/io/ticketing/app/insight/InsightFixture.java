@@ -3,8 +3,8 @@ package io.ticketing.app.insight;
 import io.ticketing.app.EventScript;
 import io.ticketing.app.ScriptedLocks;
 import io.ticketing.app.insight.locks.Limits;
-import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
 import java.util.List;
 
 /** Builds insight snapshots from a few events and keys, for tests of the views. */
@@ -25,7 +25,7 @@ public final class InsightFixture {
     }
 
     /** Applies these keys as a snapshot from the server. */
-    public InsightFixture keys(long nowNanos, ObservedKey... keys) {
+    public InsightFixture keys(long nowNanos, ReportedKey... keys) {
         insight.accept(TestChanges.snapshot(keys), nowNanos);
         return this;
     }
@@ -37,7 +37,7 @@ public final class InsightFixture {
     }
 
     /** Applies these events at the given time. */
-    public InsightFixture see(List<ObservedEvent> happened, long nowNanos) {
+    public InsightFixture see(List<ReportedEvent> happened, long nowNanos) {
         insight.accept(TestChanges.events(happened), nowNanos);
         return this;
     }

@@ -1,8 +1,8 @@
 package io.ticketing.app.insight;
 
 import io.ticketing.app.state.Changes;
-import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.Arrays;
 import java.util.List;
@@ -11,19 +11,19 @@ import java.util.List;
 final class TestChanges {
     private TestChanges() {}
 
-    static Changes events(List<ObservedEvent> events) {
+    static Changes events(List<ReportedEvent> events) {
         return new Changes(false, false, List.of(), List.of(), events, 0, "");
     }
 
-    static Changes events(long missed, List<ObservedEvent> events) {
+    static Changes events(long missed, List<ReportedEvent> events) {
         return new Changes(false, false, List.of(), List.of(), events, missed, "");
     }
 
-    static Changes snapshot(ObservedKey... keys) {
+    static Changes snapshot(ReportedKey... keys) {
         return new Changes(true, false, List.of(keys), List.of(), List.of(), 0, "");
     }
 
-    static Changes delta(ObservedKey... keys) {
+    static Changes delta(ReportedKey... keys) {
         return new Changes(false, false, List.of(keys), List.of(), List.of(), 0, "");
     }
 

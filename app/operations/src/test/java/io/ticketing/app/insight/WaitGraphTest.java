@@ -11,6 +11,7 @@ import io.ticketing.app.insight.blocking.WaitLink;
 import io.ticketing.app.insight.locks.Limits;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;
@@ -242,7 +243,7 @@ class WaitGraphTest {
                 script.now,
                 WireVersion.V0_3);
         insight.accept(
-                TestChanges.delta(new ObservedKey(
+                TestChanges.delta(new ReportedKey(
                         Key.of(key),
                         ObservedKey.Holding.HELD,
                         holder,

@@ -10,7 +10,7 @@ import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.threshold.AlarmFeed;
 import io.ticketing.app.threshold.Threshold;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
@@ -86,7 +86,7 @@ class BackfillTest {
                 .setKeepsHistory(keepsHistory)
                 .build();
         store.dispatch(new Action.TargetChosen(target, false));
-        store.dispatch(new Action.Observed(target, new ObserverSignal.Connected(address, welcome)));
+        store.dispatch(new Action.Observed(target, new Signal.Connected(address, welcome)));
         store.dispatch(new Action.Observed(
                 target,
                 Observations.snapshot(Observations.held(Key.of("k"), 1, 1, "a:1", Observations.waiter(2, "b:1")))));

@@ -7,8 +7,8 @@ import io.ticketing.app.state.Action;
 import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.Steps;
 import io.ticketing.app.state.Target;
-import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
 import java.util.ArrayList;
@@ -36,14 +36,14 @@ class JoinedStepsTest {
     private void welcome(String id) {
         steps.reduce(new Action.Observed(
                 TARGET,
-                new ObserverSignal.Connected(
+                new Signal.Connected(
                         TARGET.observer(), Welcome.newBuilder().setServerId(id).build())));
     }
 
     private JoinedSteps.Step events(long first, long last, long missed) {
         steps.reduce(new Action.Observed(
                 TARGET,
-                new ObserverSignal.Events(
+                new Signal.Events(
                         LongStream.rangeClosed(first, last)
                                 .mapToObj(i -> Observed.granted(i, "k", i))
                                 .toList(),
@@ -57,7 +57,7 @@ class JoinedStepsTest {
         joined.addLive(events(firstLive, 9, 0));
 
         assertThat(told.getLast().events())
-                .extracting(ObservedEvent::sequence)
+                .extracting(ReportedEvent::sequence)
                 .isEqualTo(LongStream.rangeClosed(firstNew, 9).boxed().toList());
         assertThat(told.getLast().missedEvents()).isEqualTo(missed);
     }
@@ -76,7 +76,7 @@ class JoinedStepsTest {
 
         Changes late = events(4, 7, 3).changes();
 
-        assertThat(late.events()).extracting(ObservedEvent::sequence).containsExactly(6L, 7L);
+        assertThat(late.events()).extracting(ReportedEvent::sequence).containsExactly(6L, 7L);
         assertThat(late.missedEvents()).isZero();
     }
 

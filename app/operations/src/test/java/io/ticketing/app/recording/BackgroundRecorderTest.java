@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.Observed;
 import io.ticketing.app.replay.StoreSeeker;
 import io.ticketing.app.state.Target;
-import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.Signal;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
@@ -46,7 +46,7 @@ class BackgroundRecorderTest {
         nowNanos += 60 * SECOND;
         recorder.begin(file, LIMIT);
         nowNanos += SECOND;
-        hear(new ObserverSignal.Heard());
+        hear(new Signal.Heard());
         recorder.end(new RecordingStatus.Reason.Stopped());
 
         assertThat(keysAtTheBeginning()).containsExactly("before");
@@ -70,7 +70,7 @@ class BackgroundRecorderTest {
         assertThat(running().problem()).isEmpty();
         assertThat(running().missedEvents()).isZero();
         recorder.end(new RecordingStatus.Reason.Stopped());
-        assertThat(events()).extracting(ObservedEvent::sequence).containsExactly(1L, 2L, 3L, 4L, 5L, 6L, 7L);
+        assertThat(events()).extracting(ReportedEvent::sequence).containsExactly(1L, 2L, 3L, 4L, 5L, 6L, 7L);
     }
 
     /** A thread that died would leave a recording that seems to go on. */
@@ -81,7 +81,7 @@ class BackgroundRecorderTest {
         disk.fullFor = _ -> {
             throw new IllegalStateException("a bug");
         };
-        hear(new ObserverSignal.Heard());
+        hear(new Signal.Heard());
         recorder.stepOrEnd();
         nowNanos += 2 * SECOND;
         recorder.stepOrEnd();
@@ -97,7 +97,7 @@ class BackgroundRecorderTest {
     void whatNobodyExpectedWhileItIsStoppedIsToldToo() {
         look(SERVER);
         recorder.begin(file, LIMIT);
-        hear(new ObserverSignal.Heard());
+        hear(new Signal.Heard());
         disk.fullFor = _ -> {
             throw new IllegalStateException("a bug");
         };
@@ -197,13 +197,13 @@ class BackgroundRecorderTest {
         recorder.tap().opened(target, target.observer());
     }
 
-    private void hear(ObserverSignal signal) {
+    private void hear(Signal signal) {
         recorder.tap().heard(SERVER, SERVER.observer(), signal);
     }
 
     private void emitEverySecond(int first, int count) {
         for (int i = first; i < first + count; i++) {
-            hear(new ObserverSignal.Events(List.of(Observed.granted(i, "k", i)), 0));
+            hear(new Signal.Events(List.of(Observed.granted(i, "k", i)), 0));
             nowNanos += SECOND + 1;
             recorder.step();
         }
@@ -213,8 +213,8 @@ class BackgroundRecorderTest {
         return (RecordingStatus.Running) recorder.status();
     }
 
-    private static ObserverSignal snapshot(String key) {
-        return new ObserverSignal.Snapshot(List.of(Observed.held(key, 1, SECOND)), 1, 1);
+    private static Signal snapshot(String key) {
+        return new Signal.Snapshot(List.of(Observed.held(key, 1, SECOND)), 1, 1);
     }
 
     private List<String> keysAtTheBeginning() throws IOException {
@@ -226,11 +226,11 @@ class BackgroundRecorderTest {
         }
     }
 
-    private List<ObservedEvent> events() throws IOException {
-        List<ObservedEvent> events = new ArrayList<>();
+    private List<ReportedEvent> events() throws IOException {
+        List<ReportedEvent> events = new ArrayList<>();
         try (Recording recording = Recording.open(file)) {
             recording.forEach(entry -> {
-                if (entry.signal() instanceof ObserverSignal.Events batch) {
+                if (entry.signal() instanceof Signal.Events batch) {
                     events.addAll(batch.events());
                 }
             });

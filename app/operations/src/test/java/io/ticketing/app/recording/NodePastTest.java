@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.Observed;
 import io.ticketing.app.state.Link;
-import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.PastDownload;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
-import io.ticketing.recording.Block;
-import io.ticketing.recording.RecordedSignal;
+import io.ticketing.recording.RecordingFormat;
 import io.ticketing.recording.RecordingHeader;
+import io.ticketing.recording.SignalBlock;
+import io.ticketing.recording.SignalEntry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,9 +28,9 @@ class NodePastTest {
     @TempDir
     private Path folder;
 
-    private static ObservedKey key(long atNanos) {
-        ObservedKey held = Observed.held("k", 1, atNanos + 5, List.of(Observed.waiter(2, atNanos)));
-        return new ObservedKey(
+    private static ReportedKey key(long atNanos) {
+        ReportedKey held = Observed.held("k", 1, atNanos + 5, List.of(Observed.waiter(2, atNanos)));
+        return new ReportedKey(
                 held.key(),
                 held.holding(),
                 held.holder(),
@@ -41,42 +42,41 @@ class NodePastTest {
                 List.of());
     }
 
-    private static ObserverSignal all(long atNanos) {
-        return new ObserverSignal.Snapshot(List.of(key(atNanos)), 1, atNanos);
+    private static Signal all(long atNanos) {
+        return new Signal.Snapshot(List.of(key(atNanos)), 1, atNanos);
     }
 
-    private static ObserverSignal delta(long atNanos) {
-        return new ObserverSignal.Delta(List.of(key(atNanos)), List.of(), 1, 7, atNanos);
+    private static Signal delta(long atNanos) {
+        return new Signal.Delta(List.of(key(atNanos)), List.of(), 1, 7, atNanos);
     }
 
-    private static ObserverSignal gap(long atNanos) {
-        return new ObserverSignal.Lost(NODE, Link.NO_PAST, atNanos);
+    private static Signal gap(long atNanos) {
+        return new Signal.Lost(NODE, Link.NO_PAST, atNanos);
     }
 
     /** All keys at its start, and a delta at each of the two instants after it. */
     private PastDownload.Segment segment(long start, boolean isDamaged) throws IOException {
-        Path file = Files.write(folder.resolve(start + ".rec"), new RecordingHeader(start, 0).bytes());
+        Path file = Files.write(
+                folder.resolve(start + ".rec"), RecordingFormat.CURRENT.encode(new RecordingHeader(start, 0)));
         for (long at = start; at <= start + 2; at++) {
-            byte[] block = Block.of(
-                            at == start,
-                            0,
-                            List.of(new RecordedSignal(
-                                    at, new HostPort("0.0.0.0", 1), at == start ? all(at) : delta(at))))
-                    .bytes();
+            byte[] block = RecordingFormat.CURRENT.encode(SignalBlock.of(
+                    at == start,
+                    0,
+                    List.of(new SignalEntry(at, new HostPort("0.0.0.0", 1), at == start ? all(at) : delta(at)))));
             Files.write(file, isDamaged && at == start + 1 ? new byte[block.length] : block, StandardOpenOption.APPEND);
         }
         return new PastDownload.Segment(file, start + SHIFT);
     }
 
-    private static List<ObserverSignal> read(PastDownload.Segment... segments) throws IOException {
-        List<RecordedSignal> entries = new ArrayList<>();
+    private static List<Signal> read(PastDownload.Segment... segments) throws IOException {
+        List<SignalEntry> entries = new ArrayList<>();
         try (NodePast history = new NodePast(NODE, List.of(segments), 0)) {
             while (history.nextNanos() != Long.MAX_VALUE) {
                 entries.add(history.take());
             }
         }
-        assertThat(entries).extracting(RecordedSignal::node).containsOnly(NODE);
-        return entries.stream().map(RecordedSignal::signal).toList();
+        assertThat(entries).extracting(SignalEntry::node).containsOnly(NODE);
+        return entries.stream().map(SignalEntry::signal).toList();
     }
 
     @Test

@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ticketing.app.Observed;
 import io.ticketing.app.replay.StoreSeeker;
-import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.recording.RecordingHeader;
@@ -45,22 +46,21 @@ class RecordingTest {
 
     @Test
     void everySignalIsReadAsItWasWritten() throws IOException {
-        ObservedKey queued = Observed.held("b", 2, 9 * SECOND, List.of(Observed.waiter(-1, SECOND)));
-        List<ObserverSignal> signals = List.of(
-                new ObserverSignal.Connecting(NODE, 3),
-                new ObserverSignal.Connected(
-                        NODE, Welcome.newBuilder().setServerId("s").build()),
-                new ObserverSignal.Snapshot(List.of(Observed.held("a", -5, SECOND), queued), 2, 4),
-                new ObserverSignal.Delta(List.of(Observed.expired(queued)), List.of(Key.of("a")), 1, 9, 5),
-                new ObserverSignal.Events(List.of(Observed.granted(1, "a", 8)), 3),
-                new ObserverSignal.Figures(NodeFigures.newBuilder().setTerm(4).build(), 6),
-                new ObserverSignal.RoundTrip(11, -12),
-                new ObserverSignal.Silent(13),
-                new ObserverSignal.Heard(),
-                new ObserverSignal.Lost(NODE, "gone", 14),
-                new ObserverSignal.Refused(NODE, "token"));
+        ReportedKey queued = Observed.held("b", 2, 9 * SECOND, List.of(Observed.waiter(-1, SECOND)));
+        List<Signal> signals = List.of(
+                new Signal.Connecting(NODE, 3),
+                new Signal.Connected(NODE, Welcome.newBuilder().setServerId("s").build()),
+                new Signal.Snapshot(List.of(Observed.held("a", -5, SECOND), queued), 2, 4),
+                new Signal.Delta(List.of(Observed.expired(queued)), List.of(Key.of("a")), 1, 9, 5),
+                new Signal.Events(List.of(Observed.granted(1, "a", 8)), 3),
+                new Signal.Figures(NodeFigures.newBuilder().setTerm(4).build(), 6),
+                new Signal.RoundTrip(11, -12),
+                new Signal.Silent(13),
+                new Signal.Heard(),
+                new Signal.Lost(NODE, Problem.verbatim("gone"), 14),
+                new Signal.Refused(NODE, Problem.verbatim("token")));
         try (Recorder recorder = recorder(LIMIT)) {
-            for (ObserverSignal signal : signals) {
+            for (Signal signal : signals) {
                 recorder.accept(NODE, signal);
             }
         }
@@ -159,9 +159,9 @@ class RecordingTest {
             emitEverySecond(recorder, 20);
             needed = recorder.neededBytes().orElseThrow();
         }
-        List<ObserverSignal> kept = new ArrayList<>(signals(folder.resolve("a.rec.1")));
+        List<Signal> kept = new ArrayList<>(signals(folder.resolve("a.rec.1")));
         kept.addAll(signals());
-        assertThat(kept).filteredOn(ObserverSignal.Events.class::isInstance).hasSize(20);
+        assertThat(kept).filteredOn(Signal.Events.class::isInstance).hasSize(20);
 
         file = folder.resolve("b.rec");
         try (Recorder recorder = recorder(needed)) {
@@ -185,18 +185,18 @@ class RecordingTest {
     }
 
     /** With names that hardly compress. */
-    private static ObserverSignal keys(int count) {
+    private static Signal keys(int count) {
         Random random = new Random(1);
-        List<ObservedKey> keys = IntStream.range(0, count)
+        List<ReportedKey> keys = IntStream.range(0, count)
                 .mapToObj(i -> Observed.held(Long.toHexString(random.nextLong()), i, i * SECOND))
                 .toList();
-        return new ObserverSignal.Snapshot(keys, keys.size(), 1);
+        return new Signal.Snapshot(keys, keys.size(), 1);
     }
 
     private void emitEverySecond(Recorder recorder, int seconds) throws IOException {
         for (int i = 0; i < seconds; i++) {
             nowNanos += SECOND;
-            recorder.accept(NODE, new ObserverSignal.Events(List.of(Observed.granted(i, "k", i)), 0));
+            recorder.accept(NODE, new Signal.Events(List.of(Observed.granted(i, "k", i)), 0));
         }
     }
 
@@ -206,7 +206,7 @@ class RecordingTest {
             recorder.accept(NODE, snapshot("first"));
             for (int i = 0; i < 100; i++) {
                 nowNanos += SECOND;
-                recorder.accept(NODE, new ObserverSignal.Heard());
+                recorder.accept(NODE, new Signal.Heard());
             }
             recorder.accept(NODE, snapshot("second"));
         }
@@ -281,7 +281,7 @@ class RecordingTest {
         byte[] damaged = Files.readAllBytes(file);
         damaged[ends.get(5).intValue() - 1] ^= 1;
         Files.write(file, damaged);
-        List<ObserverSignal> signals = signals();
+        List<Signal> signals = signals();
 
         assertThat(signals).hasSize(40);
         assertThat(signals.get(29)).isEqualTo(signals.get(28));
@@ -290,7 +290,7 @@ class RecordingTest {
     @Test
     void aClockThatJumpsByAnHourIsToldAndMovesNoTime() throws IOException {
         try (Recorder recorder = recorder(LIMIT)) {
-            recorder.accept(NODE, new ObserverSignal.Heard());
+            recorder.accept(NODE, new Signal.Heard());
             nowNanos += SECOND;
             wallMillis += 3_601_000;
             recorder.tick();
@@ -306,7 +306,7 @@ class RecordingTest {
     @Test
     void whatIsWrittenLateIsNoClockThatWasSet() throws IOException {
         try (Recorder recorder = recorder(LIMIT)) {
-            recorder.accept(NODE, new ObserverSignal.Heard());
+            recorder.accept(NODE, new Signal.Heard());
             nowNanos += 30 * SECOND;
             wallMillis += 30_000;
             recorder.tick();
@@ -315,8 +315,8 @@ class RecordingTest {
         assertThat(warnings()).isEmpty();
     }
 
-    private static ObserverSignal snapshot(String key) {
-        return new ObserverSignal.Snapshot(List.of(Observed.held(key, 1, SECOND)), 1, 1);
+    private static Signal snapshot(String key) {
+        return new Signal.Snapshot(List.of(Observed.held(key, 1, SECOND)), 1, 1);
     }
 
     private static List<String> keysAt(Recording recording, long nanos) {
@@ -343,12 +343,12 @@ class RecordingTest {
         return Recorder.create(file, limitBytes, () -> nowNanos, () -> Instant.ofEpochMilli(wallMillis));
     }
 
-    private List<ObserverSignal> signals() throws IOException {
+    private List<Signal> signals() throws IOException {
         return signals(file);
     }
 
-    private static List<ObserverSignal> signals(Path of) throws IOException {
-        List<ObserverSignal> signals = new ArrayList<>();
+    private static List<Signal> signals(Path of) throws IOException {
+        List<Signal> signals = new ArrayList<>();
         try (Recording recording = Recording.open(of)) {
             recording.forEach(entry -> signals.add(entry.signal()));
         }

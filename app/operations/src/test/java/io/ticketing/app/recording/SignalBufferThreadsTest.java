@@ -6,7 +6,7 @@ import static io.ticketing.testing.Interleavings.together;
 import io.ticketing.app.Observed;
 import io.ticketing.app.state.ClusterObservations;
 import io.ticketing.app.state.Target;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.testing.Interleavings;
 import java.util.List;
@@ -20,7 +20,7 @@ class SignalBufferThreadsTest {
     void eachEventIsRecordedOnceOrAsMissed() {
         Target target = ClusterObservations.cluster();
         HostPort node = ClusterObservations.observer(0);
-        ObserverSignal event = new ObserverSignal.Events(List.of(Observed.granted(1, "k", 1)), 0);
+        Signal event = new Signal.Events(List.of(Observed.granted(1, "k", 1)), 0);
         Interleavings.check(() -> {
             SignalBuffer buffer = new SignalBuffer(() -> 0, 2);
             buffer.opened(target, node);
@@ -35,7 +35,7 @@ class SignalBufferThreadsTest {
     private static long takeAll(SignalBuffer buffer) {
         long count = 0;
         for (var next = buffer.take(); next.isPresent(); next = buffer.take()) {
-            if (next.get().signal() instanceof ObserverSignal.Events batch) {
+            if (next.get().signal() instanceof Signal.Events batch) {
                 count += batch.events().size() + batch.missed();
             }
         }

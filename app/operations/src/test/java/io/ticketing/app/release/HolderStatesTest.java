@@ -6,24 +6,24 @@ import static io.ticketing.protocol.WireVersion.V0_4;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class HolderStatesTest {
     private static final long BASE = 0xCAFE_0001_0000_0000L;
-    private static final ObservedKey CLOSED = heldBy("a", 1, "10.0.0.1:4000", BASE + 1, 0, V0_3);
+    private static final ReportedKey CLOSED = heldBy("a", 1, "10.0.0.1:4000", BASE + 1, 0, V0_3);
 
-    private static ObservedHolder holder(ObservedKey key) {
+    private static ObservedHolder holder(ReportedKey key) {
         return Objects.requireNonNull(key.holder());
     }
 
-    private static boolean areOneClient(ObservedKey one, ObservedKey other) {
+    private static boolean areOneClient(ReportedKey one, ReportedKey other) {
         return HolderClient.of(holder(one)).holds(other);
     }
 
-    private static HolderState stateOf(ObservedKey key, ObservedKey other) {
+    private static HolderState stateOf(ReportedKey key, ReportedKey other) {
         return HolderStates.among(() -> Stream.of(key, other)).of(holder(key));
     }
 
@@ -39,7 +39,7 @@ class HolderStatesTest {
 
     @Test
     void onWire04AClientIsOneConnection() {
-        ObservedKey first = heldBy("a", 1, "10.0.0.1:4000", 5, 5, V0_4);
+        ReportedKey first = heldBy("a", 1, "10.0.0.1:4000", 5, 5, V0_4);
 
         assertThat(areOneClient(first, heldBy("b", 2, "10.0.0.1:4000", 5, 5, V0_4)))
                 .isTrue();
@@ -49,8 +49,8 @@ class HolderStatesTest {
 
     @Test
     void holdersThatANewLeaderHasNotSeenAreNeitherGoneNorOneClient() {
-        ObservedKey unseen = heldBy("a", 1, "", BASE + 1, 0, V0_3);
-        ObservedKey other = heldBy("b", 2, "", BASE + 2, 0, V0_3);
+        ReportedKey unseen = heldBy("a", 1, "", BASE + 1, 0, V0_3);
+        ReportedKey other = heldBy("b", 2, "", BASE + 2, 0, V0_3);
 
         assertThat(stateOf(unseen, other)).isEqualTo(HolderState.NOT_SEEN);
         assertThat(areOneClient(unseen, other)).isFalse();

@@ -15,7 +15,7 @@ import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.client.TicketingClient;
 import io.ticketing.client.WireTap;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
@@ -163,7 +163,7 @@ class ReleaserTest {
 
     @Test
     void theKeysOfASetAreOneLock() {
-        Stream<ObservedKey> set = Stream.of("a", "b").map(key -> Observed.inSet(Observed.held(key, 7, 0), "a", "b"));
+        Stream<ReportedKey> set = Stream.of("a", "b").map(key -> Observed.inSet(Observed.held(key, 7, 0), "a", "b"));
 
         assertThat(SeenLock.allOf(set))
                 .containsExactly(new SeenLock(Key.of("a"), KeySet.of(Key.of("a"), Key.of("b")), 7));

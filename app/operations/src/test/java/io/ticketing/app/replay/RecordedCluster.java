@@ -16,9 +16,9 @@ import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
 import io.ticketing.client.ConnectionState;
-import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
@@ -50,7 +50,7 @@ final class RecordedCluster implements AutoCloseable {
             Tokens.NONE);
     private final Watched watched;
     private final EventScript script;
-    private final Map<String, ObservedKey> held = new HashMap<>();
+    private final Map<String, ReportedKey> held = new HashMap<>();
     private long token;
     private long term = 1;
     private int leader;
@@ -62,7 +62,7 @@ final class RecordedCluster implements AutoCloseable {
         private final ReplayQueries queries = new ReplayQueries();
         private final ReplayInsights insights = new ReplayInsights(queries, _ -> 0);
         private final KeyMirror keys = new KeyMirror();
-        private final List<ObservedEvent> events = new ArrayList<>();
+        private final List<ReportedEvent> events = new ArrayList<>();
 
         /** Looks from now on, and at the time line of one key. */
         Watched(Store store, LongSupplier nanoTime) {
@@ -91,8 +91,8 @@ final class RecordedCluster implements AutoCloseable {
     record Seen(
             long atNanos,
             Nodes nodes,
-            Map<Key, ObservedKey> keys,
-            List<ObservedEvent> events,
+            Map<Key, ReportedKey> keys,
+            List<ReportedEvent> events,
             InsightSnapshot insight) {}
 
     /** Records into this new file. */
@@ -119,7 +119,7 @@ final class RecordedCluster implements AutoCloseable {
         leader = slot;
         hear(slot, ClusterObservations.says(ClusterObservations.leads(slot, term, token), nowNanos));
         nowNanos += STEP_NANOS;
-        hear(slot, new ObserverSignal.Snapshot(List.copyOf(held.values()), held.size(), nowNanos));
+        hear(slot, new Signal.Snapshot(List.copyOf(held.values()), held.size(), nowNanos));
     }
 
     /** Something happens. */
@@ -137,22 +137,22 @@ final class RecordedCluster implements AutoCloseable {
     }
 
     private void changeKey(String key) throws IOException {
-        ObservedKey before = held.remove(key);
+        ReportedKey before = held.remove(key);
         if (before != null && before.holder() != null) {
             long ended = before.holder().fencingToken();
             script.released(MatrixRow.R2, 1 + ended % 9, ended, 5, key);
-            hear(leader, new ObserverSignal.Events(script.take(), random.nextInt(40) == 0 ? 3 : 0));
-            hear(leader, new ObserverSignal.Delta(List.of(), List.of(Key.of(key)), held.size(), token, nowNanos));
+            hear(leader, new Signal.Events(script.take(), random.nextInt(40) == 0 ? 3 : 0));
+            hear(leader, new Signal.Delta(List.of(), List.of(Key.of(key)), held.size(), token, nowNanos));
         } else {
             token++;
-            ObservedKey now = Observed.held(key, token, nowNanos + 30 * Observed.SECOND);
+            ReportedKey now = Observed.held(key, token, nowNanos + 30 * Observed.SECOND);
             held.put(key, now);
             script.granted(1 + token % 9, token, key);
             if (random.nextBoolean()) {
                 script.queued(10 + token % 80, key);
             }
-            hear(leader, new ObserverSignal.Events(script.take(), 0));
-            hear(leader, new ObserverSignal.Delta(List.of(now), List.of(), held.size(), token, nowNanos));
+            hear(leader, new Signal.Events(script.take(), 0));
+            hear(leader, new Signal.Delta(List.of(now), List.of(), held.size(), token, nowNanos));
         }
     }
 
@@ -173,11 +173,11 @@ final class RecordedCluster implements AutoCloseable {
         term++;
         lead((old + 1) % 3);
         nowNanos += STEP_NANOS;
-        hear(old, new ObserverSignal.Connecting(ClusterObservations.observer(old), 1));
+        hear(old, new Signal.Connecting(ClusterObservations.observer(old), 1));
         hear(old, ClusterObservations.connected(old));
     }
 
-    private void hear(int slot, ObserverSignal signal) throws IOException {
+    private void hear(int slot, Signal signal) throws IOException {
         HostPort node = ClusterObservations.observer(slot);
         recorder.accept(node, signal);
         watched.store.dispatch(new Action.Observed(target, node, signal));

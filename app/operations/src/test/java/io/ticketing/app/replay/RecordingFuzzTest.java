@@ -9,15 +9,17 @@ import io.ticketing.app.recording.NoRecording;
 import io.ticketing.app.recording.NodePast;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.state.ClusterObservations;
-import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.PastDownload;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.recording.Block;
-import io.ticketing.recording.RecordedSignal;
+import io.ticketing.recording.RecordingFormat;
 import io.ticketing.recording.RecordingHeader;
+import io.ticketing.recording.SignalBlock;
+import io.ticketing.recording.SignalEntry;
 import io.ticketing.testing.FuzzTarget;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -39,27 +41,38 @@ import java.util.zip.InflaterInputStream;
 /**
  * A recording is played, counted and read as a server's history, or refused with a problem. An input is a file as it is if it begins
  * like one. Otherwise it is the plain bodies of blocks with {@link #BETWEEN} between them, which are compressed and get their checksums here.
+ * The blocks are in format 1, unless the input begins with {@link #FORMAT_2}.
  */
 class RecordingFuzzTest extends FuzzTarget {
     private static final String BETWEEN = "<block>";
+    private static final String FORMAT_2 = "<format 2>";
     private static final long SECOND = Observed.SECOND;
     private static final HostPort NODE = ClusterObservations.observer(0);
 
     @Override
     protected List<byte[]> examples() throws IOException {
-        ObservedKey key = Observed.held("k1", 1, 30 * SECOND, List.of(Observed.waiter(2, 0)));
+        List<byte[]> examples = new ArrayList<>(examples(RecordingFormat.V1, ""));
+        examples.addAll(examples(RecordingFormat.V2, FORMAT_2));
+        return examples;
+    }
+
+    private static List<byte[]> examples(RecordingFormat format, String prefix) throws IOException {
+        ReportedKey key = Observed.held("k1", 1, 30 * SECOND, List.of(Observed.waiter(2, 0)));
         EventScript script = new EventScript(2 * SECOND);
         script.granted(1, 1, "k1").queued(2, "k1").released(MatrixRow.R1, 1, 1, 5, "k1");
-        String first = plainBody(
-                1,
-                ClusterObservations.connected(0),
-                ClusterObservations.says(ClusterObservations.leads(0, 1, 1), SECOND),
-                new ObserverSignal.Snapshot(List.of(key), 1, SECOND));
-        String events = plainBody(2, new ObserverSignal.Events(script.take(), 1));
+        String first = prefix
+                + plainBody(
+                        format,
+                        1,
+                        ClusterObservations.connected(0),
+                        ClusterObservations.says(ClusterObservations.leads(0, 1, 1), SECOND),
+                        new Signal.Snapshot(List.of(key), 1, SECOND));
+        String events = plainBody(format, 2, new Signal.Events(script.take(), 1));
         String rest = plainBody(
+                format,
                 3,
-                new ObserverSignal.Delta(List.of(), List.of(key.key()), 0, 2, 3 * SECOND),
-                new ObserverSignal.RoundTrip(5, 6),
+                new Signal.Delta(List.of(), List.of(key.key()), 0, 2, 3 * SECOND),
+                new Signal.RoundTrip(5, 6),
                 ClusterObservations.says(ClusterObservations.follows(1, 2, 2), 3 * SECOND),
                 ClusterObservations.lost(0, 3 * SECOND));
         return List.of(
@@ -103,12 +116,12 @@ class RecordingFuzzTest extends FuzzTarget {
                 .isEqualTo(watched.at(recording.endNanos()).keys());
     }
 
-    private static String plainBody(int second, ObserverSignal... signals) throws IOException {
-        List<RecordedSignal> entries = Stream.of(signals)
-                .map(signal -> new RecordedSignal(second * SECOND, NODE, signal))
+    private static String plainBody(RecordingFormat format, int second, Signal... signals) throws IOException {
+        List<SignalEntry> entries = Stream.of(signals)
+                .map(signal -> new SignalEntry(second * SECOND, NODE, signal))
                 .toList();
-        InputStream block = new ByteArrayInputStream(
-                Block.of(second == 1, second * 1_000L, entries).bytes());
+        InputStream block =
+                new ByteArrayInputStream(format.encode(SignalBlock.of(second == 1, second * 1_000L, entries)));
         block.skipNBytes(Block.HEAD_BYTES);
         try (InputStream inflated = new InflaterInputStream(block)) {
             return text(block.readNBytes(Block.BODY_HEAD_BYTES)) + text(inflated.readAllBytes());
@@ -118,8 +131,10 @@ class RecordingFuzzTest extends FuzzTarget {
     private static byte[] file(String plainBodies) throws IOException {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(file);
-        out.write(new RecordingHeader(0, 0).bytes());
-        for (String plain : plainBodies.split(BETWEEN, -1)) {
+        boolean isFormat2 = plainBodies.startsWith(FORMAT_2);
+        out.write((isFormat2 ? RecordingFormat.V2 : RecordingFormat.V1).encode(new RecordingHeader(0, 0)));
+        for (String plain :
+                plainBodies.substring(isFormat2 ? FORMAT_2.length() : 0).split(BETWEEN, -1)) {
             int head = Math.min(plain.length(), Block.BODY_HEAD_BYTES);
             ByteArrayOutputStream body = new ByteArrayOutputStream();
             body.write(bytes(plain.substring(0, head)));

@@ -12,8 +12,9 @@ import io.ticketing.app.state.Action;
 import io.ticketing.app.state.Link;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.List;
@@ -38,14 +39,14 @@ class ReplayInsightsTest {
     /** As the console said when it was live: what ended meanwhile is told once the server is heard again. */
     @Test
     void whileTheServerWasNotHeardNothingIsSaidToHaveEnded() {
-        hear(new ObserverSignal.Events(new EventScript(now).granted(1, 5, "k").take(), 0));
-        hear(new ObserverSignal.Snapshot(List.of(), 0, now));
+        hear(new Signal.Events(new EventScript(now).granted(1, 5, "k").take(), 0));
+        hear(new Signal.Snapshot(List.of(), 0, now));
         pass(1);
-        hear(new ObserverSignal.Lost(SERVER.observer(), "gone", now));
+        hear(new Signal.Lost(SERVER.observer(), Problem.verbatim("gone"), now));
         pass(20);
         assertThat(outcomes()).containsExactly(Bar.Ending.LASTS);
 
-        hear(new ObserverSignal.Snapshot(List.of(), 0, now));
+        hear(new Signal.Snapshot(List.of(), 0, now));
         pass(5);
         assertThat(outcomes()).containsExactly(Bar.Ending.NOT_SEEN);
     }
@@ -53,12 +54,12 @@ class ReplayInsightsTest {
     @Test
     void aTimeWithoutHistoryIsUnknownInTheChartsAndNoHoldLastsThroughIt() {
         long stopped = now;
-        hear(new ObserverSignal.Snapshot(List.of(), 0, now));
-        hear(new ObserverSignal.Events(new EventScript(now).granted(1, 5, "k").take(), 0));
+        hear(new Signal.Snapshot(List.of(), 0, now));
+        hear(new Signal.Events(new EventScript(now).granted(1, 5, "k").take(), 0));
         now += SECOND;
-        hear(new ObserverSignal.Lost(SERVER.observer(), Link.NO_PAST, now));
+        hear(new Signal.Lost(SERVER.observer(), Link.NO_PAST, now));
         now += 90 * SECOND;
-        hear(new ObserverSignal.Snapshot(List.of(), 0, now));
+        hear(new Signal.Snapshot(List.of(), 0, now));
         pass(1);
 
         Series held = insights.insight().activity().held();
@@ -69,16 +70,16 @@ class ReplayInsightsTest {
 
     @Test
     void aPastOfOnlyContendedKeysChartsTheServersCountAlsoForTheTimeBefore() {
-        hear(new ObserverSignal.Snapshot(List.of(Observed.held("k", 5, now + 60 * SECOND)), 1, now));
+        hear(new Signal.Snapshot(List.of(Observed.held("k", 5, now + 60 * SECOND)), 1, now));
         reportHeld(1, 5);
         assertThat(insights.insight().leftOut().keys()).isZero();
 
-        hear(new ObserverSignal.Delta(List.of(), List.of(Key.of("k")), 200_000, 1, now));
+        hear(new Signal.Delta(List.of(), List.of(Key.of("k")), 200_000, 1, now));
         reportHeld(200_000, 5);
         reportHeld(150_000, 5);
         assertThat(insights.insight().leftOut().keys()).isEqualTo(200_000);
 
-        hear(new ObserverSignal.Delta(List.of(), List.of(), 0, 2, now));
+        hear(new Signal.Delta(List.of(), List.of(), 0, 2, now));
         reportHeld(0, 5);
         assertThat(insights.insight().leftOut().keys()).isZero();
         assertThat(insights.insight().activity().held().values()).endsWith(Double.NaN, 1.0, 200_000.0, 150_000.0, 0.0);
@@ -86,8 +87,8 @@ class ReplayInsightsTest {
 
     @Test
     void aHoldDoesNotEndBecauseThePastLeavesItsKeyOut() {
-        hear(new ObserverSignal.Events(new EventScript(now).granted(1, 5, "k").take(), 0));
-        hear(new ObserverSignal.Snapshot(List.of(), 200_000, now));
+        hear(new Signal.Events(new EventScript(now).granted(1, 5, "k").take(), 0));
+        hear(new Signal.Snapshot(List.of(), 200_000, now));
         pass(20);
 
         assertThat(outcomes()).containsExactly(Bar.Ending.LASTS);
@@ -95,13 +96,12 @@ class ReplayInsightsTest {
 
     private void reportHeld(int keys, int seconds) {
         for (int i = 0; i < seconds; i++) {
-            hear(new ObserverSignal.Figures(
-                    NodeFigures.newBuilder().setHeld(keys).build(), now));
+            hear(new Signal.Figures(NodeFigures.newBuilder().setHeld(keys).build(), now));
             pass(1);
         }
     }
 
-    private void hear(ObserverSignal signal) {
+    private void hear(Signal signal) {
         store.dispatch(new Action.Observed(SERVER, SERVER.observer(), signal));
     }
 

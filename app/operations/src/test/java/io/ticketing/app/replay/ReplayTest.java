@@ -9,7 +9,7 @@ import io.ticketing.app.Observed;
 import io.ticketing.app.recording.Recorder;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.state.KeyMirror;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,10 +44,9 @@ class ReplayTest {
         try (Recorder recorder = Recorder.create(file, 100_000_000, () -> now[0], InstantSource.system())) {
             for (int i = 0; i <= SECONDS; i++) {
                 now[0] = i * SECOND;
-                recorder.accept(NODE, new ObserverSignal.Events(List.of(Observed.granted(i, "k" + i, i)), 0));
+                recorder.accept(NODE, new Signal.Events(List.of(Observed.granted(i, "k" + i, i)), 0));
                 now[0] += SECOND / 20;
-                recorder.accept(
-                        NODE, new ObserverSignal.Snapshot(List.of(Observed.held("k" + i, i, now[0])), 1, now[0]));
+                recorder.accept(NODE, new Signal.Snapshot(List.of(Observed.held("k" + i, i, now[0])), 1, now[0]));
             }
         }
         replay = new Replay(Recording.open(file), real::get);

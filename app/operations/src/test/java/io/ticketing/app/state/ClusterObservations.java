@@ -1,6 +1,6 @@
 package io.ticketing.app.state;
 
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.FollowerLag;
 import io.ticketing.observer.proto.Listener;
@@ -11,6 +11,7 @@ import io.ticketing.observer.proto.Role;
 import io.ticketing.observer.proto.Row;
 import io.ticketing.observer.proto.RowCount;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -77,13 +78,12 @@ public final class ClusterObservations {
                 .build();
     }
 
-    public static ObserverSignal connected(int slot) {
-        return new ObserverSignal.Connected(observer(slot), welcome(slot));
+    public static Signal connected(int slot) {
+        return new Signal.Connected(observer(slot), welcome(slot));
     }
 
-    public static ObserverSignal lost(int slot, long nowNanos) {
-        return new ObserverSignal.Lost(
-                observer(slot), "Nothing listens on " + observer(slot) + ".", nowNanos + 400_000_000L);
+    public static Signal lost(int slot, long nowNanos) {
+        return new Signal.Lost(observer(slot), Problem.of("nobody.listens", observer(slot)), nowNanos + 400_000_000L);
     }
 
     /** Figures of a node that has applied everything. */
@@ -123,7 +123,7 @@ public final class ClusterObservations {
                 .setClock(figures.getClock().toBuilder().setMonotonicNanos(serverNanos));
     }
 
-    public static ObserverSignal says(NodeFigures.Builder figures, long nowNanos) {
-        return new ObserverSignal.Figures(figures.build(), nowNanos);
+    public static Signal says(NodeFigures.Builder figures, long nowNanos) {
+        return new Signal.Figures(figures.build(), nowNanos);
     }
 }

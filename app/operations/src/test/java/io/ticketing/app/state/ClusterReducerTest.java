@@ -15,8 +15,8 @@ import static io.ticketing.app.state.ClusterObservations.welcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.client.ConnectionState;
-import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
@@ -66,7 +66,7 @@ class ClusterReducerTest {
         assertThat(state.nodes().reading()).isGreaterThan(reading);
         assertThat(changes.newSource()).isEqualTo("n1");
 
-        observe(1, new ObserverSignal.Delta(List.of(held("b", 7, SECOND)), List.of(), 1, 1, now));
+        observe(1, new Signal.Delta(List.of(held("b", 7, SECOND)), List.of(), 1, 1, now));
         assertThat(changes.keys()).as("before the snapshot").isEmpty();
         observe(1, snapshot(held("c", 8, SECOND)));
         assertThat(changes.replaceAll()).isTrue();
@@ -97,7 +97,7 @@ class ClusterReducerTest {
         Problem noMemory = Problem.of(code, "No room.");
         clusterLedBy(0);
 
-        observe(0, new ObserverSignal.Refused(observer(0), noMemory));
+        observe(0, new Signal.Refused(observer(0), noMemory));
 
         assertThat(state.link()).isEqualTo(new Link.Refused(noMemory));
     }
@@ -106,10 +106,10 @@ class ClusterReducerTest {
     void aLeaderWhoseLinkIsSilentLeadsNoMoreHereAndIsSaidToByTheOthers() {
         clusterLedBy(0);
         observe(0, snapshot(held("a", 5, SECOND)));
-        observe(0, new ObserverSignal.Silent(now));
+        observe(0, new Signal.Silent(now));
         assertThat(state.link()).isEqualTo(new Link.NoLeader(now, "n0"));
 
-        observe(0, new ObserverSignal.Heard());
+        observe(0, new Signal.Heard());
         assertThat(state.link().isLive()).isTrue();
     }
 
@@ -119,7 +119,7 @@ class ClusterReducerTest {
         observe(0, snapshot(held("a", 5, SECOND)));
         observe(0, lost(0, now));
         observe(0, connected(0));
-        observe(0, new ObserverSignal.Snapshot(List.of(), 0, now));
+        observe(0, new Signal.Snapshot(List.of(), 0, now));
         assertThat(state.link().isLive()).as("before it says that it leads").isFalse();
         figures(0, leads(0, 5, 10));
         assertThat(state.link().isLive()).isTrue();
@@ -137,9 +137,9 @@ class ClusterReducerTest {
     @Test
     void eventsOfFollowersAreNotShown() {
         clusterLedBy(0);
-        observe(1, new ObserverSignal.Events(List.of(granted(1, "a", 5)), 0));
+        observe(1, new Signal.Events(List.of(granted(1, "a", 5)), 0));
         assertThat(changes.events()).isEmpty();
-        observe(0, new ObserverSignal.Events(List.of(granted(1, "a", 5)), 0));
+        observe(0, new Signal.Events(List.of(granted(1, "a", 5)), 0));
         assertThat(changes.events()).hasSize(1);
     }
 
@@ -168,7 +168,7 @@ class ClusterReducerTest {
         HostPort name = new HostPort("node.example", 5225);
         choose(Target.at(name));
         reduce(new Action.ClientChanged(target(), new ConnectionState.Connected(name, WireVersion.V0_3, 0)));
-        reduce(new Action.Observed(target(), new ObserverSignal.Connected(target().observer(), welcome(1))));
+        reduce(new Action.Observed(target(), new Signal.Connected(target().observer(), welcome(1))));
         assertThat(state.clientAddresses())
                 .containsExactly(
                         client(0).withPort(5_235),
@@ -180,7 +180,7 @@ class ClusterReducerTest {
     void whatTheWireHasDecidedStaysWhileTheClientConnectsAnew() {
         HostPort tunnel = new HostPort("localhost", 7001);
         choose(Target.at(tunnel));
-        reduce(new Action.Observed(target(), new ObserverSignal.Connected(target().observer(), welcome(1))));
+        reduce(new Action.Observed(target(), new Signal.Connected(target().observer(), welcome(1))));
         reduce(new Action.ClientChanged(target(), new ConnectionState.Connected(tunnel, WireVersion.V0_4, 0)));
         reduce(new Action.ClientChanged(target(), new ConnectionState.Closed()));
 
@@ -198,7 +198,7 @@ class ClusterReducerTest {
                 Tokens.NONE);
         choose(behindTunnels);
         reduce(new Action.Observed(
-                behindTunnels, new HostPort("127.0.0.1", 7103), new ObserverSignal.Connected(observer(2), welcome(2))));
+                behindTunnels, new HostPort("127.0.0.1", 7103), new Signal.Connected(observer(2), welcome(2))));
         assertThat(state.clientAddresses()).isEqualTo(behindTunnels.clients());
         assertThat(state.nodes().all())
                 .as("as many as there are, so in slot order")
@@ -219,7 +219,7 @@ class ClusterReducerTest {
     @Test
     void aNodeThatCannotBeReachedIsShownWithItsReasonAndTheOthersGoOn() {
         clusterLedBy(0);
-        observe(2, new ObserverSignal.Refused(observer(2), "Another observer token."));
+        observe(2, new Signal.Refused(observer(2), Problem.verbatim("Another observer token.")));
         observe(0, snapshot(held("a", 5, SECOND)));
         assertThat(node(2).link()).isEqualTo(new Link.Refused(Problem.verbatim("Another observer token.")));
         assertThat(state.link().isLive()).isTrue();
@@ -233,7 +233,7 @@ class ClusterReducerTest {
                 .clearNodes()
                 .addNodes(io.ticketing.observer.proto.NodeAddress.newBuilder().setObserverAddress("x:1"))
                 .build();
-        observe(1, new ObserverSignal.Connected(observer(1), other));
+        observe(1, new Signal.Connected(observer(1), other));
         assertThat(node(1).link())
                 .isEqualTo(new Link.Refused(Problem.verbatim("10.0.3.2:5325 is a node of another cluster than"
                         + " 10.0.3.1:5325: it names other nodes. Check the addresses.")));
@@ -246,7 +246,7 @@ class ClusterReducerTest {
         choose(cluster());
         observe(
                 0,
-                new ObserverSignal.Connected(
+                new Signal.Connected(
                         observer(0), Welcome.newBuilder().setServerId("x").build()));
         assertThat(node(0).link()).isInstanceOf(Link.Refused.class);
     }
@@ -257,7 +257,7 @@ class ClusterReducerTest {
                 "twice", List.of(Endpoint.at(client(0)), Endpoint.at(new HostPort("localhost", 5225))), Tokens.NONE));
         observe(0, connected(0));
         HostPort again = new HostPort("localhost", 5325);
-        reduce(new Action.Observed(target(), again, new ObserverSignal.Connected(again, welcome(0))));
+        reduce(new Action.Observed(target(), again, new Signal.Connected(again, welcome(0))));
         assertThat(state.nodes().node(again).orElseThrow().link())
                 .isEqualTo(
                         new Link.Refused(Problem.verbatim("localhost:5325 leads to the same node as 10.0.3.1:5325.")));
@@ -269,7 +269,7 @@ class ClusterReducerTest {
         choose(new Target(
                 "two", List.of(Endpoint.at(client(0)), Endpoint.at(new HostPort("node2.example", 5225))), Tokens.NONE));
         observe(0, connected(0));
-        reduce(new Action.Observed(target(), name, new ObserverSignal.Connected(name, welcome(2))));
+        reduce(new Action.Observed(target(), name, new Signal.Connected(name, welcome(2))));
         assertThat(state.nodes().all()).extracting(NodeState::id).containsExactly(observer(0), observer(1), name);
     }
 
@@ -362,7 +362,7 @@ class ClusterReducerTest {
         reduce(new Action.RequestEnded(1, new RequestStatus.Granted(9, true), now));
         observe(0, snapshot(held("k", 9, now + 60 * SECOND)));
         observe(0, lost(0, now));
-        observe(0, new ObserverSignal.Connected(observer(0), welcome(0, "started anew")));
+        observe(0, new Signal.Connected(observer(0), welcome(0, "started anew")));
         assertThat(status()).isEqualTo(new RequestStatus.Granted(9, true));
     }
 
@@ -451,8 +451,8 @@ class ClusterReducerTest {
         observe(slot, says(figures, now));
     }
 
-    private ObserverSignal snapshot(ObservedKey... keys) {
-        return new ObserverSignal.Snapshot(List.of(keys), keys.length, now);
+    private Signal snapshot(ReportedKey... keys) {
+        return new Signal.Snapshot(List.of(keys), keys.length, now);
     }
 
     private void startAcquire() {
@@ -463,7 +463,7 @@ class ClusterReducerTest {
         return state.requests().getFirst().status();
     }
 
-    private void observe(int slot, ObserverSignal signal) {
+    private void observe(int slot, Signal signal) {
         reduce(new Action.Observed(target(), observer(slot), signal));
     }
 
@@ -480,7 +480,7 @@ class ClusterReducerTest {
             Welcome.Builder own = welcome(slot).toBuilder();
             own.getNodesBuilder((slot + 1) % 3).setObserverAddress("guessed:" + (6_000 + (slot + 1) % 3));
             own.getNodesBuilder((slot + 2) % 3).setObserverAddress("guessed:" + (6_000 + (slot + 2) % 3));
-            observe(slot, new ObserverSignal.Connected(observer(slot), own.build()));
+            observe(slot, new Signal.Connected(observer(slot), own.build()));
         }
         assertThat(state.nodes().all()).hasSize(3).noneMatch(NodeState::isRefused);
     }

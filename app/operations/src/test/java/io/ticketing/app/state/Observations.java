@@ -4,7 +4,9 @@ import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObservedWaiter;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;
@@ -19,7 +21,7 @@ public final class Observations {
         return new ObservedHolder(token, owner, 1, address, 30_000, 30_000_000_000L, 0, WireVersion.V0_3);
     }
 
-    public static ObservedKey held(Key key, long token, long owner, String address, ObservedWaiter... queue) {
+    public static ReportedKey held(Key key, long token, long owner, String address, ObservedWaiter... queue) {
         return state(key, holder(token, owner, address), List.of(queue));
     }
 
@@ -27,8 +29,8 @@ public final class Observations {
         return new ObservedWaiter(owner, 2, address, 0, 10_000_000_000L, 30_000, List.of(), WireVersion.V0_3);
     }
 
-    public static ObservedKey state(Key key, @Nullable ObservedHolder holder, List<ObservedWaiter> queue) {
-        return new ObservedKey(
+    public static ReportedKey state(Key key, @Nullable ObservedHolder holder, List<ObservedWaiter> queue) {
+        return new ReportedKey(
                 key,
                 holder == null ? ObservedKey.Holding.FREE : ObservedKey.Holding.HELD,
                 holder,
@@ -40,39 +42,39 @@ public final class Observations {
                 List.of());
     }
 
-    public static ObserverSignal shows(ObservedKey... keys) {
-        return new ObserverSignal.Delta(List.of(keys), List.of(), keys.length, 1, 0);
+    public static Signal shows(ReportedKey... keys) {
+        return new Signal.Delta(List.of(keys), List.of(), keys.length, 1, 0);
     }
 
-    public static ObserverSignal gone(Key key) {
-        return new ObserverSignal.Delta(List.of(), List.of(key), 0, 1, 0);
+    public static Signal gone(Key key) {
+        return new Signal.Delta(List.of(), List.of(key), 0, 1, 0);
     }
 
-    public static ObserverSignal snapshot(ObservedKey... keys) {
-        return new ObserverSignal.Snapshot(List.of(keys), keys.length, 0);
+    public static Signal snapshot(ReportedKey... keys) {
+        return new Signal.Snapshot(List.of(keys), keys.length, 0);
     }
 
-    public static ObserverSignal tells(ObservedEvent... events) {
-        return new ObserverSignal.Events(List.of(events), 0);
+    public static Signal tells(ReportedEvent... events) {
+        return new Signal.Events(List.of(events), 0);
     }
 
-    public static ObservedEvent granted(Key key, long token, long previousToken, long owner, long atNanos) {
+    public static ReportedEvent granted(Key key, long token, long previousToken, long owner, long atNanos) {
         return event(ObservedEvent.Kind.GRANTED, MatrixRow.A1, key, owner, token, previousToken, 0, atNanos);
     }
 
-    public static ObservedEvent releasedEvent(Key key, long token, MatrixRow row) {
+    public static ReportedEvent releasedEvent(Key key, long token, MatrixRow row) {
         return event(ObservedEvent.Kind.RELEASED, row, key, 0, token, 0, 0, 0);
     }
 
-    public static ObservedEvent notCurrent(Key key, long token, long currentToken) {
+    public static ReportedEvent notCurrent(Key key, long token, long currentToken) {
         return event(ObservedEvent.Kind.NOT_CURRENT, MatrixRow.R3, key, 0, token, 0, currentToken, 0);
     }
 
-    public static ObservedEvent ended(ObservedEvent.Kind kind, Key key, long token, long owner, long atNanos) {
+    public static ReportedEvent ended(ObservedEvent.Kind kind, Key key, long token, long owner, long atNanos) {
         return event(kind, MatrixRow.A4, key, owner, token, 0, 0, atNanos);
     }
 
-    private static ObservedEvent event(
+    private static ReportedEvent event(
             ObservedEvent.Kind kind,
             MatrixRow row,
             Key key,
@@ -81,7 +83,7 @@ public final class Observations {
             long previousToken,
             long currentToken,
             long atNanos) {
-        return new ObservedEvent(
+        return new ReportedEvent(
                 1,
                 kind,
                 row,

@@ -12,10 +12,11 @@ import static io.ticketing.app.state.ClusterObservations.says;
 import static io.ticketing.app.state.ClusterObservations.welcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.List;
@@ -34,9 +35,9 @@ class OutagesTest {
     @Test
     void aRestartIsToldOnceHoweverOftenConnectingFailed() {
         single("first", false);
-        single(new ObserverSignal.Lost(SINGLE.observer(), "Closed.", now));
-        single(new ObserverSignal.Connecting(SINGLE.observer(), 1));
-        single(new ObserverSignal.Lost(SINGLE.observer(), "Nothing listens.", now));
+        single(new Signal.Lost(SINGLE.observer(), Problem.verbatim("Closed."), now));
+        single(new Signal.Connecting(SINGLE.observer(), 1));
+        single(new Signal.Lost(SINGLE.observer(), Problem.verbatim("Nothing listens."), now));
         single("second", false);
 
         assertThat(lines())
@@ -57,7 +58,7 @@ class OutagesTest {
     @Test
     void aGapInTheHistoryIsNoLostConnection() {
         single("first", false);
-        single(new ObserverSignal.Lost(SINGLE.observer(), Link.NO_PAST, now));
+        single(new Signal.Lost(SINGLE.observer(), Link.NO_PAST, now));
         single("first", false);
 
         assertThat(lines()).containsExactly("The history of the server has a gap here.");
@@ -81,7 +82,7 @@ class OutagesTest {
         node(2, lost(2, now));
         node(1, says(figures(Role.ROLE_CANDIDATE, -1, 7, 10), now));
         assertThat(store.state().nodes().missingLeader()).contains(new MissingLeader.NoMajority(1, 3));
-        node(2, new ObserverSignal.Connected(observer(2), welcome(2, "again")));
+        node(2, new Signal.Connected(observer(2), welcome(2, "again")));
         node(1, says(leads(1, 8, 10), now));
 
         assertThat(lines())
@@ -94,7 +95,7 @@ class OutagesTest {
                         "The node n2 restarted.",
                         "n1 is the leader now, in term 8.");
         assertThat(store.state().outages().newest())
-                .allSatisfy(outage -> assertThat(Outage.read(outage.what().toString(), outage.wallMillis()))
+                .allSatisfy(outage -> assertThat(Outage.of(outage.what(), outage.wallMillis()))
                         .contains(outage));
     }
 
@@ -144,7 +145,7 @@ class OutagesTest {
         assertThat(lastAddress()).isEmpty();
     }
 
-    private static ObservedKey heldFrom(long token, String address) {
+    private static ReportedKey heldFrom(long token, String address) {
         return Observations.held(KEY, token, 77, address);
     }
 
@@ -164,7 +165,7 @@ class OutagesTest {
         if (store.state().target().isEmpty()) {
             store.dispatch(new Action.TargetChosen(SINGLE, false));
         }
-        single(new ObserverSignal.Connected(
+        single(new Signal.Connected(
                 SINGLE.observer(),
                 Welcome.newBuilder()
                         .setServerId(serverId)
@@ -172,7 +173,7 @@ class OutagesTest {
                         .build()));
     }
 
-    private void single(ObserverSignal signal) {
+    private void single(Signal signal) {
         now += SECOND;
         store.dispatch(new Action.Observed(SINGLE, signal));
     }
@@ -185,7 +186,7 @@ class OutagesTest {
         }
     }
 
-    private void node(int slot, ObserverSignal signal) {
+    private void node(int slot, Signal signal) {
         now += SECOND;
         store.dispatch(new Action.Observed(cluster(), observer(slot), signal));
     }

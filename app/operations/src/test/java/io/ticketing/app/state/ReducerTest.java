@@ -5,8 +5,8 @@ import static io.ticketing.app.Observed.held;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.state.RequestStatus.After;
-import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
@@ -24,7 +24,7 @@ class ReducerTest {
     void signalsOfAServerThatWasLeftAreIgnored() {
         reduce(new Action.TargetChosen(TARGET, false));
         reduce(new Action.TargetLeft());
-        observe(new ObserverSignal.Snapshot(List.of(held("a", 1, SECOND)), 1, 0));
+        observe(new Signal.Snapshot(List.of(held("a", 1, SECOND)), 1, 0));
 
         assertThat(state.link()).isEqualTo(new Link.None());
         assertThat(changes.keys()).isEmpty();
@@ -33,10 +33,10 @@ class ReducerTest {
     @Test
     void aLostLinkIsToldWithReasonAndNextTryAndComesBackWithASnapshot() {
         connect();
-        observe(new ObserverSignal.Lost(TARGET.observer(), "cable cut", 99));
+        observe(new Signal.Lost(TARGET.observer(), Problem.verbatim("cable cut"), 99));
         assertThat(state.link()).isEqualTo(new Link.Lost(Problem.verbatim("cable cut"), 99));
 
-        observe(new ObserverSignal.Snapshot(List.of(held("a", 1, SECOND)), 1, 5));
+        observe(new Signal.Snapshot(List.of(held("a", 1, SECOND)), 1, 5));
         assertThat(state.link()).isEqualTo(new Link.Live());
         assertThat(changes.replaceAll()).isTrue();
     }
@@ -44,9 +44,9 @@ class ReducerTest {
     @Test
     void aSilentLinkIsNotLiveUntilSomethingIsHeard() {
         connect();
-        observe(new ObserverSignal.Silent(7));
+        observe(new Signal.Silent(7));
         assertThat(state.link().isLive()).isFalse();
-        observe(new ObserverSignal.Heard());
+        observe(new Signal.Heard());
         assertThat(state.link().isLive()).isTrue();
     }
 
@@ -97,9 +97,9 @@ class ReducerTest {
         assertThat(state.ourTokens()).isEmpty();
     }
 
-    private void connect(ObservedKey... keys) {
+    private void connect(ReportedKey... keys) {
         reduce(new Action.TargetChosen(TARGET, false));
-        observe(new ObserverSignal.Snapshot(List.of(keys), keys.length, 0));
+        observe(new Signal.Snapshot(List.of(keys), keys.length, 0));
     }
 
     private void start(RequestEntry.Kind kind, long token) {
@@ -117,15 +117,15 @@ class ReducerTest {
         return state.requests().getFirst().status();
     }
 
-    private void delta(ObservedKey key) {
-        observe(new ObserverSignal.Delta(List.of(key), List.of(), 1, 1, 0));
+    private void delta(ReportedKey key) {
+        observe(new Signal.Delta(List.of(key), List.of(), 1, 1, 0));
     }
 
     private void gone(String key) {
-        observe(new ObserverSignal.Delta(List.of(), List.of(Key.of(key)), 0, 1, 0));
+        observe(new Signal.Delta(List.of(), List.of(Key.of(key)), 0, 1, 0));
     }
 
-    private void observe(ObserverSignal signal) {
+    private void observe(Signal signal) {
         reduce(new Action.Observed(TARGET, signal));
     }
 

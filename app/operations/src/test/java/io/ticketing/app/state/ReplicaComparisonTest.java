@@ -12,8 +12,8 @@ import static io.ticketing.app.state.ClusterObservations.says;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.state.ReplicaRow.Difference;
-import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,7 +87,7 @@ class ReplicaComparisonTest {
     @Test
     void whatCatchesUpIsNoDifference() {
         observe(1, snapshot(key("a", 1)));
-        observe(1, new ObserverSignal.Delta(List.of(key("b", 2)), List.of(), 2, 1, now));
+        observe(1, new Signal.Delta(List.of(key("b", 2)), List.of(), 2, 1, now));
         settle();
         assertThat(replica().differing()).isZero();
         assertThat(replica().alike()).isEqualTo(2);
@@ -97,7 +97,7 @@ class ReplicaComparisonTest {
     void aBusyKeyThatDiffersInEveryPictureIsOnlyLag() {
         observe(1, snapshot(key("a", 1), key("b", 2)));
         for (int token = 10; token < 40; token++) {
-            observe(0, new ObserverSignal.Delta(List.of(key("b", token)), List.of(), 2, 1, now));
+            observe(0, new Signal.Delta(List.of(key("b", token)), List.of(), 2, 1, now));
             now += SECOND / 4;
             figures(token, token);
         }
@@ -109,7 +109,7 @@ class ReplicaComparisonTest {
     void aKeyThatNobodyHoldsIsNoneOfTheReplica() {
         observe(
                 0,
-                new ObserverSignal.Delta(
+                new Signal.Delta(
                         List.of(Observations.state(Key.of("reserved"), null, List.of())), List.of(), 3, 1, now));
         observe(1, snapshot(key("a", 1), key("b", 2)));
         settle();
@@ -126,11 +126,11 @@ class ReplicaComparisonTest {
 
     @Test
     void ofManyKeysABoundedNumberIsTold() {
-        List<ObservedKey> many = new ArrayList<>();
+        List<ReportedKey> many = new ArrayList<>();
         for (int i = 0; i < 3 * ReplicaState.SHOWN; i++) {
             many.add(key("k" + i, i + 1));
         }
-        observe(1, snapshot(many.toArray(ObservedKey[]::new)));
+        observe(1, snapshot(many.toArray(ReportedKey[]::new)));
         assertThat(replica().rows()).hasSize(ReplicaState.SHOWN);
         assertThat(replica().leftOut()).isEqualTo(2 * ReplicaState.SHOWN + 2);
         assertThat(replica().keys()).isEqualTo(3 * ReplicaState.SHOWN);
@@ -154,7 +154,7 @@ class ReplicaComparisonTest {
         return state.replica().orElseThrow();
     }
 
-    private static ObservedKey key(String name, long token) {
+    private static ReportedKey key(String name, long token) {
         return held(name, token, 200 * SECOND);
     }
 
@@ -163,11 +163,11 @@ class ReplicaComparisonTest {
         observe(1, says(follows(0, 5, followerIndex), now));
     }
 
-    private ObserverSignal snapshot(ObservedKey... keys) {
-        return new ObserverSignal.Snapshot(List.of(keys), keys.length, now);
+    private Signal snapshot(ReportedKey... keys) {
+        return new Signal.Snapshot(List.of(keys), keys.length, now);
     }
 
-    private void observe(int slot, ObserverSignal signal) {
+    private void observe(int slot, Signal signal) {
         reduce(new Action.Observed(cluster(), observer(slot), signal));
     }
 

@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.state.RequestEntry.Kind;
 import io.ticketing.app.state.RequestStatus.After;
 import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
@@ -47,7 +47,7 @@ class RequestOutcomesTest {
         state = reducer.reduce(state, action).state();
     }
 
-    private void observe(ObserverSignal signal) {
+    private void observe(Signal signal) {
         act(new Action.Observed(TARGET, signal));
     }
 
@@ -324,7 +324,7 @@ class RequestOutcomesTest {
         acquire();
         reply(1, new RequestStatus.Granted(5, true));
 
-        observe(new ObserverSignal.Connected(
+        observe(new Signal.Connected(
                 TARGET.observer(),
                 Welcome.newBuilder().setServerId("second").setKeepsLocks(true).build()));
         assertThat(statusOf(1)).isEqualTo(new RequestStatus.Granted(5, true));
@@ -342,8 +342,8 @@ class RequestOutcomesTest {
         assertThat(statusOf(1)).isEqualTo(new RequestStatus.Granted(5, true));
     }
 
-    private static ObserverSignal welcome(String serverId) {
-        return new ObserverSignal.Connected(
+    private static Signal welcome(String serverId) {
+        return new Signal.Connected(
                 TARGET.observer(), Welcome.newBuilder().setServerId(serverId).build());
     }
 

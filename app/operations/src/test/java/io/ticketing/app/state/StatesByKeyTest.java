@@ -2,7 +2,7 @@ package io.ticketing.app.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,7 +14,7 @@ class StatesByKeyTest {
     void itHasWhatAHashMapHasWhileKeysComeChangeAndGo() {
         Random random = new Random(1);
         StatesByKey states = new StatesByKey(0);
-        Map<Key, ObservedKey> expected = new HashMap<>();
+        Map<Key, ReportedKey> expected = new HashMap<>();
         for (int token = 1; token < 20_000; token++) {
             Key key = Key.of("k" + random.nextInt(300));
             assertThat(states.get(key)).isSameAs(expected.get(key));
@@ -22,7 +22,7 @@ class StatesByKeyTest {
                 states.delete(key);
                 expected.remove(key);
             } else {
-                ObservedKey state = Observations.held(key, token, 1, "a:1");
+                ReportedKey state = Observations.held(key, token, 1, "a:1");
                 states.set(state);
                 expected.put(key, state);
             }

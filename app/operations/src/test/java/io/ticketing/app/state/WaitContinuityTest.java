@@ -11,9 +11,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.EventScript;
 import io.ticketing.app.Observed;
-import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObservedWaiter;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.protocol.Key;
 import java.util.List;
@@ -40,7 +40,7 @@ class WaitContinuityTest {
         store.dispatch(new Action.TargetChosen(cluster(), false));
         tell(connected(0));
         lead(5);
-        tell(new ObserverSignal.Snapshot(List.of(), 0, now));
+        tell(new Signal.Snapshot(List.of(), 0, now));
         now = FIRST_ASKED;
         queue(7, ADDRESS);
         now += 60 * SECOND;
@@ -108,7 +108,7 @@ class WaitContinuityTest {
         lead(6);
         queue(7, ADDRESS);
         script.now = now;
-        tell(new ObserverSignal.Events(script.from(ADDRESS).timedOut(7, 1, KEY).take(), 0));
+        tell(new Signal.Events(script.from(ADDRESS).timedOut(7, 1, KEY).take(), 0));
         show(Observed.waiter(8, now));
 
         assertThat(key().oldestWaiterSinceNanos()).isEqualTo(now);
@@ -128,19 +128,18 @@ class WaitContinuityTest {
     private void queue(long owner, String address) {
         script.now = now;
         show(Observed.waiter(owner, now));
-        tell(new ObserverSignal.Events(script.from(address).queued(owner, KEY).take(), 0));
+        tell(new Signal.Events(script.from(address).queued(owner, KEY).take(), 0));
     }
 
     private void show(ObservedWaiter... queue) {
-        tell(new ObserverSignal.Delta(
-                List.of(Observed.held(KEY, 5, 900 * SECOND, List.of(queue))), List.of(), 1, 1, now));
+        tell(new Signal.Delta(List.of(Observed.held(KEY, 5, 900 * SECOND, List.of(queue))), List.of(), 1, 1, now));
     }
 
-    private void tell(ObserverSignal signal) {
+    private void tell(Signal signal) {
         store.dispatch(new Action.Observed(cluster(), observer(0), signal));
     }
 
-    private ObservedKey key() {
+    private ReportedKey key() {
         return Objects.requireNonNull(shown.all().get(Key.of(KEY)));
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.state.ClusterObservations;
 import io.ticketing.app.state.Link;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
 import java.util.List;
@@ -32,7 +32,7 @@ class AlarmsAcrossOutagesTest {
         queue(1);
         assertThat(server.looks(25)).isEmpty();
 
-        server.node(1, new ObserverSignal.Snapshot(List.of(), 0, server.now));
+        server.node(1, new Signal.Snapshot(List.of(), 0, server.now));
         assertThat(server.looks(11)).singleElement().satisfies(ended -> {
             assertThat(ended.stands()).isFalse();
             assertThat(ended.worstInSeconds()).isEqualTo(isSeen ? 67 : 40);
@@ -42,7 +42,7 @@ class AlarmsAcrossOutagesTest {
     @Test
     void inTheHistoryANodeStaysDownWhenTheLeaderThatMissedItStepsDown() {
         server.watch("node-down");
-        server.node(2, new ObserverSignal.Lost(ClusterObservations.observer(2), Link.NO_PAST, server.now));
+        server.node(2, new Signal.Lost(ClusterObservations.observer(2), Link.NO_PAST, server.now));
         server.figures(0, leaderThatLastHeardTheThirdNode(5_000));
         assertThat(server.evaluate()).singleElement().matches(Alarm::stands);
 
@@ -79,12 +79,11 @@ class AlarmsAcrossOutagesTest {
         return figures;
     }
 
-    private ObserverSignal showing(String key) {
-        return new ObserverSignal.Snapshot(List.of(server.waitedFor(key, 1)), 1, server.now);
+    private Signal showing(String key) {
+        return new Signal.Snapshot(List.of(server.waitedFor(key, 1)), 1, server.now);
     }
 
     private void queue(int slot) {
-        server.node(
-                slot, new ObserverSignal.Events(server.script().queued(7, "k").take(), 0));
+        server.node(slot, new Signal.Events(server.script().queued(7, "k").take(), 0));
     }
 }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.state.ClusterObservations;
 import io.ticketing.app.state.Link;
-import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
@@ -111,7 +111,7 @@ class ThresholdMonitorTest {
         server.watch("waiters>0");
         server.single(IntStream.range(0, 1_000)
                 .mapToObj(i -> server.waitedFor("k" + i, 1))
-                .toArray(ObservedKey[]::new));
+                .toArray(ReportedKey[]::new));
 
         assertThat(server.evaluate()).hasSize(AlarmTracker.MAX_CURRENT);
         assertThat(server.monitor.snapshot().standing()).isEqualTo(1_000);
@@ -122,12 +122,10 @@ class ThresholdMonitorTest {
     void aNodeThatGoesDownIsToldHoweverManyKeysAre() {
         server.watch("waiters>0", "node-down");
         server.cluster();
-        List<ObservedKey> keys = IntStream.range(0, AlarmTracker.MAX_CURRENT)
+        List<ReportedKey> keys = IntStream.range(0, AlarmTracker.MAX_CURRENT)
                 .mapToObj(i -> server.waitedFor("k" + i, 1))
                 .toList();
-        server.node(
-                0,
-                new ObserverSignal.Snapshot(keys, keys.size(), server.moment().nanos()));
+        server.node(0, new Signal.Snapshot(keys, keys.size(), server.moment().nanos()));
         assertThat(server.evaluate()).hasSize(AlarmTracker.MAX_CURRENT);
 
         server.loseNode(2);
@@ -284,10 +282,10 @@ class ThresholdMonitorTest {
         server.watch("node-down");
         assertThat(server.chosen().welcomes().looks(20)).isEmpty();
 
-        server.say(new ObserverSignal.Silent(server.now));
+        server.say(new Signal.Silent(server.now));
         assertThat(server.looks(4)).hasSize(1);
 
-        server.say(new ObserverSignal.Heard());
+        server.say(new Signal.Heard());
         assertThat(server.state().link().isReading())
                 .as("its keys are still unknown")
                 .isTrue();
@@ -356,7 +354,7 @@ class ThresholdMonitorTest {
     @Test
     void aWaitThatWasTooLongBeforeAnybodyLookedIsAnAlarmSinceThen() {
         server.watch("wait>5s");
-        ObservedKey key = server.waitedFor("k", 1);
+        ReportedKey key = server.waitedFor("k", 1);
         Moment tooLong = server.pass(5).moment();
         server.pass(95).single(key);
 
@@ -377,7 +375,7 @@ class ThresholdMonitorTest {
     @Test
     void aQueueThatWasTooLongBeforeAnybodyLookedIsAnAlarmSinceItsLastChange() {
         server.watch("waiters>1");
-        ObservedKey key = server.waitedFor("k", 2);
+        ReportedKey key = server.waitedFor("k", 2);
         server.pass(100).single(key);
 
         assertThat(server.evaluate().getFirst().start().nanos()).isEqualTo(key.changedNanos());
@@ -398,7 +396,7 @@ class ThresholdMonitorTest {
     @Test
     void aNodeThatOnlyLacksHistoryIsNotDown() {
         server.watch("node-down");
-        server.cluster().node(2, new ObserverSignal.Lost(ClusterObservations.observer(2), Link.NO_PAST, 0));
+        server.cluster().node(2, new Signal.Lost(ClusterObservations.observer(2), Link.NO_PAST, 0));
         server.pass(60).leads(0, 5);
 
         assertThat(server.evaluate()).isEmpty();

@@ -9,10 +9,11 @@ import io.ticketing.app.state.ClusterObservations;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Steps;
 import io.ticketing.app.state.Target;
-import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
@@ -50,7 +51,7 @@ public final class WatchedServer {
     }
 
     /** Selects a single server that has these keys. */
-    public WatchedServer single(ObservedKey... keys) {
+    public WatchedServer single(ReportedKey... keys) {
         reduce(new Action.TargetChosen(SINGLE, false));
         return back(keys);
     }
@@ -69,40 +70,40 @@ public final class WatchedServer {
 
     /** Lets the server accept a connection without sending its keys yet. */
     public WatchedServer welcomes() {
-        say(new ObserverSignal.Connecting(SINGLE.observer(), 1));
-        say(new ObserverSignal.Connected(
+        say(new Signal.Connecting(SINGLE.observer(), 1));
+        say(new Signal.Connected(
                 SINGLE.observer(), Welcome.newBuilder().setServerId("s").build()));
         return this;
     }
 
     /** Lets the server reconnect and send these keys. */
-    public WatchedServer back(ObservedKey... keys) {
-        say(new ObserverSignal.Connected(
+    public WatchedServer back(ReportedKey... keys) {
+        say(new Signal.Connected(
                 SINGLE.observer(), Welcome.newBuilder().setServerId("s").build()));
-        say(new ObserverSignal.Snapshot(List.of(keys), keys.length, now));
+        say(new Signal.Snapshot(List.of(keys), keys.length, now));
         return this;
     }
 
     public WatchedServer lose() {
-        say(new ObserverSignal.Lost(SINGLE.observer(), "Nothing listens.", now + SECOND));
+        say(new Signal.Lost(SINGLE.observer(), Problem.verbatim("Nothing listens."), now + SECOND));
         return this;
     }
 
     public void refuse() {
         reduce(new Action.TargetChosen(SINGLE, false));
-        say(new ObserverSignal.Refused(SINGLE.observer(), "The token is wrong."));
+        say(new Signal.Refused(SINGLE.observer(), Problem.verbatim("The token is wrong.")));
     }
 
     public void leave() {
         reduce(new Action.TargetLeft());
     }
 
-    public void change(ObservedKey... keys) {
-        say(new ObserverSignal.Delta(List.of(keys), List.of(), keys.length, 1, now));
+    public void change(ReportedKey... keys) {
+        say(new Signal.Delta(List.of(keys), List.of(), keys.length, 1, now));
     }
 
     public void gone(String key) {
-        say(new ObserverSignal.Delta(List.of(), List.of(Key.of(key)), 0, 1, now));
+        say(new Signal.Delta(List.of(), List.of(Key.of(key)), 0, 1, now));
     }
 
     /** Returns the script for further events, set to the current time. */
@@ -113,10 +114,10 @@ public final class WatchedServer {
 
     /** Delivers the script's new events, preceded by this many missed events. */
     public void seen(long missed) {
-        say(new ObserverSignal.Events(script.take(), missed));
+        say(new Signal.Events(script.take(), missed));
     }
 
-    void say(ObserverSignal signal) {
+    void say(Signal signal) {
         reduce(new Action.Observed(SINGLE, signal));
     }
 
@@ -129,7 +130,7 @@ public final class WatchedServer {
         leads(0, 5);
         follows(1, 0, 5);
         follows(2, 0, 5);
-        node(0, new ObserverSignal.Snapshot(List.of(), 0, now));
+        node(0, new Signal.Snapshot(List.of(), 0, now));
         return this;
     }
 
@@ -149,7 +150,7 @@ public final class WatchedServer {
         node(slot, ClusterObservations.lost(slot, now));
     }
 
-    void node(int slot, ObserverSignal signal) {
+    void node(int slot, Signal signal) {
         reduce(new Action.Observed(ClusterObservations.cluster(), ClusterObservations.observer(slot), signal));
     }
 
@@ -175,7 +176,7 @@ public final class WatchedServer {
     }
 
     /** Returns a key with this many waiters, which started to wait now. */
-    public ObservedKey waitedFor(String key, int waiters) {
+    public ReportedKey waitedFor(String key, int waiters) {
         return Observed.held(
                 key,
                 5,

@@ -4,7 +4,6 @@ import io.ticketing.app.audit.AuditLine;
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.table.Columns;
 import io.ticketing.app.words.Formats;
-import io.ticketing.app.words.StoredProblems;
 import io.ticketing.app.words.Texts;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -38,10 +37,7 @@ public final class AuditColumns extends Columns<AuditRow> {
         field("outcome", row -> Cell.text(row.isOpen() ? "unknown" : row.last().outcome()))
                 .shown("outcome", 120, (row, _) -> outcome(row));
         field("detail", row -> Cell.text(row.last().detail()))
-                .shown(
-                        "detail",
-                        220,
-                        (row, _) -> Texts.said(StoredProblems.read(row.last().detail())));
+                .shown("detail", 220, (row, _) -> Texts.said(row.last().detailAsProblem()));
         screenOrder("time", "operator", "profile", "node", "action", "key", "seen", "after", "outcome");
     }
 

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.blocking;
 
 import io.ticketing.app.insight.client.Subject;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -22,5 +22,5 @@ public record BlockingRoutes(
         Consumer<Subject> open,
         ObjLongConsumer<Key> openAt,
         Optional<ObjLongConsumer<Key>> forceRelease,
-        Optional<Consumer<ObservedKey>> forceReleaseClient,
+        Optional<Consumer<ReportedKey>> forceReleaseClient,
         Runnable connect) {}

@@ -8,6 +8,7 @@ import io.ticketing.app.state.NodeState;
 import io.ticketing.app.state.Nodes;
 import io.ticketing.app.state.ObservedLeadership;
 import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.HostPort;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -69,7 +70,7 @@ final class ClusterTimeline {
         if (missed || (loadedSince.isEmpty() && isBlind())) {
             lastGrant = OptionalLong.empty();
         }
-        for (ObservedEvent event : frame.events()) {
+        for (ReportedEvent event : frame.events()) {
             if (event.kind() == ObservedEvent.Kind.GRANTED) {
                 granted(event.atNanos());
             }

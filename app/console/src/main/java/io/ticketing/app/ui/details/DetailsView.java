@@ -11,7 +11,7 @@ import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.ui.names.ContactPane;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.KeyText;
 import java.util.List;
 import java.util.Optional;
@@ -105,7 +105,7 @@ public final class DetailsView extends StackPane {
     }
 
     private void show(KeyDetails details, Instants now) {
-        ObservedKey state = details.state();
+        ReportedKey state = details.state();
         ObservedHolder holder = state == null ? null : state.holder();
         if (!details.equals(shown)) {
             shown = details;
@@ -123,7 +123,7 @@ public final class DetailsView extends StackPane {
         queue.show(state == null ? List.of() : state.queue(), waiters, now);
     }
 
-    private void showHolder(@Nullable ObservedKey state, @Nullable ObservedHolder holder) {
+    private void showHolder(@Nullable ReportedKey state, @Nullable ObservedHolder holder) {
         withoutHolder.setVisible(holder == null);
         withoutHolder.setText(texts.text(state == null ? "gone" : "free"));
         facts.setVisible(holder != null);

@@ -10,7 +10,7 @@ import io.ticketing.app.ui.kit.LeaseBar;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.KeyText;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -69,7 +69,7 @@ final class HolderFacts extends GridPane {
         addRow(getRowCount(), Labels.of(texts.text(name), "fact-name"), value);
     }
 
-    void show(ObservedKey state, ObservedHolder holder) {
+    void show(ReportedKey state, ObservedHolder holder) {
         owner.show(Formats.unsigned(holder.owner()), Formats.unsigned(holder.owner()));
         token.show(Formats.unsigned(holder.fencingToken()), Formats.unsigned(holder.fencingToken()));
 

@@ -2,7 +2,7 @@ package io.ticketing.app.ui.details;
 
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.table.KeyStatus;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,4 +13,4 @@ import org.jspecify.annotations.Nullable;
  * @param state the last observed state, or null if the server has dropped the key
  * @param lastEvents the key's latest events, newest first
  */
-public record KeyDetails(Key key, @Nullable ObservedKey state, KeyStatus status, List<EventLine> lastEvents) {}
+public record KeyDetails(Key key, @Nullable ReportedKey state, KeyStatus status, List<EventLine> lastEvents) {}

@@ -6,7 +6,7 @@ import io.ticketing.app.names.Names;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
-import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 import java.util.List;
 import java.util.stream.Stream;
 import javafx.scene.Node;
@@ -47,7 +47,7 @@ final class LastEvents extends VBox {
         return Labels.wrapped(when + words.line(line, names), "muted");
     }
 
-    private Node eventRow(ObservedEvent event) {
+    private Node eventRow(ReportedEvent event) {
         Label time = Labels.of(Formats.timeOfDay(event.wallMillis()), "event-time");
         Label what = new Label(words.what(event));
         what.setMinWidth(0);

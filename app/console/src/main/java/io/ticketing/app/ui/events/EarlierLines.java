@@ -3,7 +3,7 @@ package io.ticketing.app.ui.events;
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.EarlierEvents;
-import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -65,7 +65,7 @@ final class EarlierLines {
         boolean isBeforeRestart = false;
         for (EventLine line : live.reversed()) {
             isBeforeRestart |= line.isRestart();
-            boolean isEarlier = line instanceof EventLine.Happened(ObservedEvent event, String node)
+            boolean isEarlier = line instanceof EventLine.Happened(ReportedEvent event, String node)
                     && (isBeforeRestart
                             ? event.wallMillis() <= lastMillis
                             : event.sequence() <= lastSequences.getOrDefault(node, 0L));

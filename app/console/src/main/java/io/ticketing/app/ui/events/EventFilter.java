@@ -7,6 +7,7 @@ import io.ticketing.app.insight.client.Subjects;
 import io.ticketing.app.names.Names;
 import io.ticketing.app.names.Service;
 import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.KeyText;
 import io.ticketing.protocol.MatrixRow;
 import java.util.Arrays;
@@ -64,14 +65,14 @@ record EventFilter(
         return times.contain(line.wallMillis())
                 && switch (line) {
                     case EventLine.Gap _, EventLine.Source _, EventLine.Began _, EventLine.OfOutage _ -> true;
-                    case EventLine.Happened(ObservedEvent event, String teller) ->
+                    case EventLine.Happened(ReportedEvent event, String teller) ->
                         passes(event)
                                 && within(node, teller)
                                 && words.stream().allMatch(word -> has(event, word) || within(word, teller));
                 };
     }
 
-    private boolean passes(ObservedEvent event) {
+    private boolean passes(ReportedEvent event) {
         return (row.isEmpty() || row.get() == event.row())
                 && (outcome.isEmpty() || outcome.get() == event.kind())
                 && (owner.isEmpty() || owner.getAsLong() == event.owner())
@@ -79,11 +80,11 @@ record EventFilter(
                 && hasKey(event, key);
     }
 
-    private static boolean has(ObservedEvent event, long token) {
+    private static boolean has(ReportedEvent event, long token) {
         return event.fencingToken() == token || event.previousToken() == token || event.currentToken() == token;
     }
 
-    private static boolean hasKey(ObservedEvent event, String wanted) {
+    private static boolean hasKey(ReportedEvent event, String wanted) {
         return wanted.isEmpty() || event.keys().stream().anyMatch(key -> within(wanted, KeyText.escaped(key)));
     }
 
@@ -91,14 +92,14 @@ record EventFilter(
      * Searches the names of services and teams. It skips host names, because that would cause a reverse DNS lookup for
      * every client ever seen.
      */
-    private boolean hasService(ObservedEvent event, String word) {
+    private boolean hasService(ReportedEvent event, String word) {
         Predicate<Service> fits = service -> within(word, service.name()) || within(word, service.team());
         return names.ofAddress(event.address()).filter(fits).isPresent()
                 || event.keys().stream()
                         .anyMatch(one -> names.ofKey(one.text()).filter(fits).isPresent());
     }
 
-    private boolean has(ObservedEvent event, String word) {
+    private boolean has(ReportedEvent event, String word) {
         return hasKey(event, word)
                 || (!names.isEmpty() && hasService(event, word))
                 || within(word, event.address())

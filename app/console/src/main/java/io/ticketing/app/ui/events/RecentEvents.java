@@ -3,7 +3,7 @@ package io.ticketing.app.ui.events;
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.state.ConsoleState;
-import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -76,7 +76,7 @@ final class RecentEvents {
     }
 
     private List<EventLine> linesOf(Frame frame) {
-        List<ObservedEvent> events = frame.events();
+        List<ReportedEvent> events = frame.events();
         List<EventLine> fresh = new ArrayList<>(events.size() + frame.outages().size() + 2);
         Deque<Frame.PlacedOutage> outages = new ArrayDeque<>(frame.outages());
         int sourceFrom = frame.newSource().map(Frame.NewSource::eventsBefore).orElse(0);
@@ -103,7 +103,7 @@ final class RecentEvents {
     }
 
     /** Returns the time of the event at the given index or, if there is none, the time of the last event or line. */
-    private long timeAt(List<ObservedEvent> events, int place) {
+    private long timeAt(List<ReportedEvent> events, int place) {
         if (place < events.size()) {
             return events.get(place).wallMillis();
         }

@@ -2,8 +2,8 @@ package io.ticketing.app.ui.forcerelease;
 
 import io.ticketing.app.release.SeenLock;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObservedWaiter;
+import io.ticketing.observer.ReportedKey;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -16,15 +16,15 @@ import org.jspecify.annotations.Nullable;
  * @param now the key's current state, or null if the key is gone
  * @param isLive whether {@code now} is up to date, and not just the last state received
  */
-record ForceRelease(SeenLock lock, ObservedHolder seen, @Nullable ObservedKey now, boolean isLive) {
+record ForceRelease(SeenLock lock, ObservedHolder seen, @Nullable ReportedKey now, boolean isLive) {
     /** Creates the model for a key's current state. Returns empty if the key has no holder. */
-    static Optional<ForceRelease> of(ObservedKey state) {
+    static Optional<ForceRelease> of(ReportedKey state) {
         return Optional.ofNullable(state.holder())
                 .map(holder -> new ForceRelease(SeenLock.of(state).orElseThrow(), holder, state, true));
     }
 
     /** Returns a copy with the key's current state, or its last known state if the link is not live. */
-    ForceRelease with(@Nullable ObservedKey state, boolean isStateLive) {
+    ForceRelease with(@Nullable ReportedKey state, boolean isStateLive) {
         return new ForceRelease(lock, seen, state, isStateLive);
     }
 

@@ -14,7 +14,7 @@ import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
@@ -59,7 +59,7 @@ public final class ForceReleases {
     }
 
     /** Opens the dialog for one key, with the token in the given state. */
-    public void askAbout(ObservedKey seen) {
+    public void askAbout(ReportedKey seen) {
         context().ifPresent(context -> ForceRelease.of(keys.liveKeys().corrected(seen))
                 .ifPresent(model -> open(new ForceReleaseDialog(model, context, () -> askAboutClientOf(seen)))));
     }
@@ -68,12 +68,12 @@ public final class ForceReleases {
      * Opens the dialog for several keys, each with the token in its given state. The stream is consumed on the worker
      * thread.
      */
-    public void askAboutAll(Stream<ObservedKey> seen) {
+    public void askAboutAll(Stream<ReportedKey> seen) {
         prepare(_ -> SeenLock.allOf(seen), ReleaseListDialog.Origin.SEEN);
     }
 
     /** Opens the dialog for all keys of the client that holds the given key. */
-    public void askAboutClientOf(ObservedKey seen) {
+    public void askAboutClientOf(ReportedKey seen) {
         ObservedHolder then = seen.holder();
         if (then == null) {
             return;
@@ -85,7 +85,7 @@ public final class ForceReleases {
                             .flatMap(lock -> lock.holderIn(now.state(lock.key())))
                             .orElse(then);
                     return SeenLock.allOf(now.heldBy(now.clientOf(seen.key(), holder))
-                            .sorted(Comparator.comparing(ObservedKey::key)));
+                            .sorted(Comparator.comparing(ReportedKey::key)));
                 },
                 ReleaseListDialog.Origin.SEEN);
     }
@@ -98,7 +98,7 @@ public final class ForceReleases {
     /** Opens the dialog for a key and a token that the operator typed. */
     public void askAboutTyped(Key key, long fencingToken) {
         SeenLock typed = new SeenLock(key, fencingToken);
-        Optional<ObservedKey> seen = keys.row(key).map(KeyRow::state);
+        Optional<ReportedKey> seen = keys.row(key).map(KeyRow::state);
         if (state.get().link().isLive() && typed.holderIn(seen).isPresent()) {
             askAbout(seen.orElseThrow());
         } else {

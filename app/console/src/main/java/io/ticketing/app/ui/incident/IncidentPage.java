@@ -28,8 +28,8 @@ import io.ticketing.app.ui.overview.Verdict;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
-import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import java.io.IOException;
@@ -244,7 +244,7 @@ final class IncidentPage {
         Set<Key> keys = Set.copyOf(incident.keys());
         Set<Map.Entry<String, List<Key>>> refused = new HashSet<>();
         return incident.events().reversed().stream()
-                .filter(line -> !(line instanceof EventLine.Happened(ObservedEvent event, var _))
+                .filter(line -> !(line instanceof EventLine.Happened(ReportedEvent event, var _))
                         || ((keys.isEmpty() || !Collections.disjoint(keys, event.keys()))
                                 && isWorthARow(event, refused)))
                 .toList();
@@ -254,7 +254,7 @@ final class IncidentPage {
      * Filters out requests, which add nothing to their outcomes, and repeated refusals of one client, which would crowd
      * out all other events.
      */
-    private static boolean isWorthARow(ObservedEvent event, Set<Map.Entry<String, List<Key>>> refused) {
+    private static boolean isWorthARow(ReportedEvent event, Set<Map.Entry<String, List<Key>>> refused) {
         return switch (event.kind()) {
             case ACQUIRE_REQUESTED, RELEASE_REQUESTED -> false;
             case TIMED_OUT, BUSY -> refused.add(Map.entry(event.address(), event.keys()));

@@ -5,7 +5,7 @@ import io.ticketing.app.names.Service;
 import io.ticketing.app.release.HolderStates;
 import io.ticketing.app.table.KeyStatus;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.KeyText;
 import java.util.Locale;
 import java.util.function.Predicate;
@@ -60,7 +60,7 @@ public record KeyFilter(String text, boolean contendedOnly, boolean expiredOnly,
                 && (matches(row, matcher) || (!names.isEmpty() && matchesService(row.state(), names, matcher)));
     }
 
-    private static boolean matchesService(ObservedKey state, Names names, Predicate<String> matcher) {
+    private static boolean matchesService(ReportedKey state, Names names, Predicate<String> matcher) {
         Predicate<Service> fits = service -> matcher.test(service.name()) || matcher.test(service.team());
         ObservedHolder holder = state.holder();
         return names.ofKey(state.key().text()).filter(fits).isPresent()
@@ -90,7 +90,7 @@ public record KeyFilter(String text, boolean contendedOnly, boolean expiredOnly,
                 || matchesHolder(row.state(), matcher);
     }
 
-    private static boolean matchesHolder(ObservedKey state, Predicate<String> matcher) {
+    private static boolean matchesHolder(ReportedKey state, Predicate<String> matcher) {
         ObservedHolder holder = state.holder();
         return holder != null
                 && (matcher.test(holder.address())

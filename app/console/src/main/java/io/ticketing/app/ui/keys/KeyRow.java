@@ -2,7 +2,7 @@ package io.ticketing.app.ui.keys;
 
 import io.ticketing.app.table.KeyStatus;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 public final class KeyRow {
 
     private final LongPredicate isOurToken;
-    private volatile ObservedKey state;
+    private volatile ReportedKey state;
     private volatile boolean gone;
 
     // The fields below belong to other classes. Keeping them on the row spares those classes sets of a million rows.
 
     /** Used by {@link RowOrder}: the state that the row was sorted by, or null if it has not been sorted. */
     @Nullable
-    ObservedKey sortedBy;
+    ReportedKey sortedBy;
 
     /** Used by {@link KeyRows} to find the rows that a snapshot does not contain. */
     boolean isMissing;
@@ -35,7 +35,7 @@ public final class KeyRow {
     /** Used by {@link MarkedRows} to mark the rows of a multiple selection. */
     boolean isMarked;
 
-    KeyRow(ObservedKey state, LongPredicate isOurToken) {
+    KeyRow(ReportedKey state, LongPredicate isOurToken) {
         this.isOurToken = isOurToken;
 
         this.state = state;
@@ -46,7 +46,7 @@ public final class KeyRow {
     }
 
     /** Returns the last observed state of the key. */
-    public ObservedKey state() {
+    public ReportedKey state() {
         return state;
     }
 
@@ -65,7 +65,7 @@ public final class KeyRow {
         return gone;
     }
 
-    void update(ObservedKey next) {
+    void update(ReportedKey next) {
         state = next;
         gone = false;
     }

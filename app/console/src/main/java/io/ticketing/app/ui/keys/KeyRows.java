@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.keys;
 
 import io.ticketing.app.fx.Frame;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -63,7 +63,7 @@ final class KeyRows {
         return cameOrWent;
     }
 
-    private void put(ObservedKey state) {
+    private void put(ReportedKey state) {
         KeyRow row = rows.get(state.key());
         if (row == null) {
             // A key that disappears and reappears between two sorts keeps its row, and so its position.

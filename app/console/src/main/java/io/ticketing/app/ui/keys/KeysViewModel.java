@@ -5,7 +5,7 @@ import io.ticketing.app.names.Names;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.ui.kit.WindowClocks;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
 import java.util.Comparator;
@@ -405,7 +405,7 @@ public final class KeysViewModel {
         long now = clocks.shownNanos();
         boolean isAfresh = startsAfresh;
         startsAfresh = false;
-        Comparator<ObservedKey> byColumn = sortColumn.equals(CONTENDED_FIRST)
+        Comparator<ReportedKey> byColumn = sortColumn.equals(CONTENDED_FIRST)
                 ? (one, other) -> Boolean.compare(one.waiters() == 0, other.waiters() == 0)
                 : KeyColumns.ALL.get(sortColumn).order(ascending, now);
         worker.execute(() -> {

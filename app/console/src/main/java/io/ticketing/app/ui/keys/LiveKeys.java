@@ -3,7 +3,7 @@ package io.ticketing.app.ui.keys;
 import io.ticketing.app.release.HolderClient;
 import io.ticketing.app.state.InheritedHolders;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,17 +24,17 @@ public final class LiveKeys {
     }
 
     /** Returns the key's state, or empty if the server has no such key. */
-    public Optional<ObservedKey> state(Key key) {
+    public Optional<ReportedKey> state(Key key) {
         return rows.find(key).map(row -> corrected(row.state()));
     }
 
     /** Returns all keys in no particular order. */
-    public Stream<ObservedKey> states() {
+    public Stream<ReportedKey> states() {
         return rows.all().stream().map(row -> corrected(row.state()));
     }
 
     /** Returns the key without any connection and address that the server has wrongly attributed to its holder. */
-    public ObservedKey corrected(ObservedKey key) {
+    public ReportedKey corrected(ReportedKey key) {
         ObservedHolder holder = key.holder();
         if (holder == null
                 || holder.address().isEmpty()
@@ -50,16 +50,7 @@ public final class LiveKeys {
                 holder.leaseEndsNanos(),
                 holder.grantedNanos(),
                 holder.wire());
-        return new ObservedKey(
-                key.key(),
-                key.holding(),
-                unseen,
-                key.waiters(),
-                key.oldestWaiterSinceNanos(),
-                key.changedNanos(),
-                key.lastRow(),
-                key.queue(),
-                key.setKeys());
+        return key.withHolder(unseen);
     }
 
     /** Returns the holder's current or last known address, or an empty string if neither is known. */
@@ -73,7 +64,7 @@ public final class LiveKeys {
     }
 
     /** Returns the keys that the client holds, in no particular order. */
-    public Stream<ObservedKey> heldBy(HolderClient client) {
+    public Stream<ReportedKey> heldBy(HolderClient client) {
         return states().filter(key -> {
             ObservedHolder holder = key.holder();
             return holder != null && clientOf(key.key(), holder).equals(client);

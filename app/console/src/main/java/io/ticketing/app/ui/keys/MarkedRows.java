@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.keys;
 
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +22,7 @@ public final class MarkedRows {
     }
 
     /** Returns the states of the marked keys that still exist. The stream may be consumed on another thread. */
-    public Stream<ObservedKey> states() {
+    public Stream<ReportedKey> states() {
         return new ArrayList<>(rows).stream().filter(row -> !row.isGone()).map(KeyRow::state);
     }
 

@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.keys;
 
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,10 +25,10 @@ final class RowOrder {
      *
      * @param isNewColumn whether {@code byColumn} orders differently than in the last call
      */
-    List<KeyRow> update(List<KeyRow> changed, Comparator<ObservedKey> byColumn, boolean isNewColumn) {
+    List<KeyRow> update(List<KeyRow> changed, Comparator<ReportedKey> byColumn, boolean isNewColumn) {
         Comparator<KeyRow> order = (one, other) -> {
-            ObservedKey first = Objects.requireNonNull(one.sortedBy);
-            ObservedKey second = Objects.requireNonNull(other.sortedBy);
+            ReportedKey first = Objects.requireNonNull(one.sortedBy);
+            ReportedKey second = Objects.requireNonNull(other.sortedBy);
             int result = byColumn.compare(first, second);
             return result != 0 ? result : first.key().compareTo(second.key());
         };

@@ -7,6 +7,7 @@ import io.ticketing.app.scenario.WireBytes;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.MatrixRow;
 import java.util.LinkedHashMap;
@@ -26,14 +27,14 @@ final class LiveExchanges {
 
     private final Texts texts = Texts.beside(LiveExchanges.class);
     private final MatrixWords words = new MatrixWords();
-    private final Map<Identity, ObservedEvent> requests = new LinkedHashMap<>();
+    private final Map<Identity, ReportedEvent> requests = new LinkedHashMap<>();
 
     void clear() {
         requests.clear();
     }
 
     /** Keeps a request until its outcome arrives. */
-    void remember(ObservedEvent request) {
+    void remember(ReportedEvent request) {
         boolean release = request.kind() == ObservedEvent.Kind.RELEASE_REQUESTED;
         requests.put(identity(request, release), request);
         if (requests.size() > MOST_REQUESTS) {
@@ -41,21 +42,21 @@ final class LiveExchanges {
         }
     }
 
-    private static Identity identity(ObservedEvent event, boolean release) {
+    private static Identity identity(ReportedEvent event, boolean release) {
         return new Identity(
                 event.connection(), new KeySet(event.keys()), release ? event.fencingToken() : event.owner());
     }
 
     /** Returns the request that an outcome belongs to, or null if it has no request or the request was not observed. */
     @Nullable
-    ObservedEvent requestOf(ObservedEvent outcome) {
+    ReportedEvent requestOf(ReportedEvent outcome) {
         boolean release =
                 outcome.kind() == ObservedEvent.Kind.RELEASED || outcome.kind() == ObservedEvent.Kind.NOT_CURRENT;
         Identity identity = identity(outcome, release);
         return outcome.kind() == ObservedEvent.Kind.QUEUED ? requests.get(identity) : requests.remove(identity);
     }
 
-    Exchange explain(ObservedEvent event, MatrixRow row, @Nullable ObservedEvent request) {
+    Exchange explain(ReportedEvent event, MatrixRow row, @Nullable ReportedEvent request) {
         KeySet keys = new KeySet(event.keys());
         Optional<SentRequest> asked = Optional.ofNullable(request).map(seen -> asked(seen, keys));
         Optional<StepEffect> answered = outcomeOf(event).map(outcome -> effect(event, row, outcome, keys));
@@ -70,18 +71,18 @@ final class LiveExchanges {
                 false);
     }
 
-    private static SentRequest asked(ObservedEvent request, KeySet keys) {
+    private static SentRequest asked(ReportedEvent request, KeySet keys) {
         return request.kind() == ObservedEvent.Kind.RELEASE_REQUESTED
                 ? new SentRequest.Release(request.address(), 0, keys, request.fencingToken())
                 : new SentRequest.Acquire(
                         request.address(), 0, keys, request.owner(), request.waitSeconds(), request.leaseSeconds());
     }
 
-    private static StepEffect effect(ObservedEvent event, MatrixRow row, StepOutcome outcome, KeySet keys) {
+    private static StepEffect effect(ReportedEvent event, MatrixRow row, StepOutcome outcome, KeySet keys) {
         return new StepEffect(row, outcome, event.address(), null, keys, event.owner(), event.fencingToken());
     }
 
-    private static Optional<StepOutcome> outcomeOf(ObservedEvent event) {
+    private static Optional<StepOutcome> outcomeOf(ReportedEvent event) {
         return switch (event.kind()) {
             case QUEUED -> Optional.of(StepOutcome.QUEUED);
             case GRANTED -> Optional.of(StepOutcome.GRANTED);
@@ -95,7 +96,7 @@ final class LiveExchanges {
         };
     }
 
-    private String state(String when, ObservedEvent event) {
+    private String state(String when, ReportedEvent event) {
         return texts.text(
                 when + caseOf(event),
                 Formats.unsigned(event.fencingToken()),
@@ -107,7 +108,7 @@ final class LiveExchanges {
                 String.valueOf(event.cause()));
     }
 
-    private static String caseOf(ObservedEvent event) {
+    private static String caseOf(ReportedEvent event) {
         String row = String.valueOf(event.row());
         boolean several = event.row() == MatrixRow.A4 || event.row() == MatrixRow.DISCONNECT;
         return several ? row + "." + event.kind() : row;

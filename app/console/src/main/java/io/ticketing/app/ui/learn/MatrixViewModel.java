@@ -2,7 +2,7 @@ package io.ticketing.app.ui.learn;
 
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.state.Outage;
-import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.MatrixRow;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * last. Use it only on the JavaFX thread.
  */
 final class MatrixViewModel {
-    private record Seen(ObservedEvent event, @Nullable ObservedEvent request) {}
+    private record Seen(ReportedEvent event, @Nullable ReportedEvent request) {}
 
     private final LiveExchanges exchanges = new LiveExchanges();
     private final Map<MatrixRow, Long> counts = new EnumMap<>(MatrixRow.class);
@@ -47,7 +47,7 @@ final class MatrixViewModel {
         missed = 0;
     }
 
-    private void take(ObservedEvent event) {
+    private void take(ReportedEvent event) {
         MatrixRow row = event.row();
         if (row == null) {
             exchanges.remember(event);

@@ -5,7 +5,7 @@ import io.ticketing.app.export.Cell;
 import io.ticketing.app.table.Column;
 import io.ticketing.app.table.Columns;
 import io.ticketing.app.table.KeyColumns;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Function;
@@ -21,22 +21,22 @@ final class KeyPairColumns extends Columns<KeyPair> {
         shown("differs", 240, (pair, _) -> differences(pair));
     }
 
-    private void side(String group, Function<KeyPair, Optional<ObservedKey>> side) {
+    private void side(String group, Function<KeyPair, Optional<ReportedKey>> side) {
         shown("state", 80, (pair, _) -> state(side.apply(pair))).under(group);
         like(KeyColumns.ALL.get("TOKEN"), "token", 110, side).under(group).neverCut();
         like(KeyColumns.ALL.get("WAITERS"), "waiters", 70, side).under(group);
     }
 
     private Column<KeyPair> like(
-            Column<ObservedKey> column, String id, double width, Function<KeyPair, Optional<ObservedKey>> side) {
+            Column<ReportedKey> column, String id, double width, Function<KeyPair, Optional<ReportedKey>> side) {
         Column.Text<KeyPair> text = (pair, now) ->
                 side.apply(pair).map(key -> column.text(key, now)).orElse("");
-        Comparator<ObservedKey> order = Comparator.nullsFirst(column.order(true, 0));
+        Comparator<ReportedKey> order = Comparator.nullsFirst(column.order(true, 0));
         return shown(id, width, text)
                 .sorted(Comparator.comparing(pair -> side.apply(pair).orElse(null), order));
     }
 
-    private String state(Optional<ObservedKey> key) {
+    private String state(Optional<ReportedKey> key) {
         return texts().text(key.map(there -> "state." + there.holding()).orElse("state.none"));
     }
 

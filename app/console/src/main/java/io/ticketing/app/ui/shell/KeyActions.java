@@ -12,7 +12,7 @@ import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.palette.PaletteCommand;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Optional;
@@ -171,14 +171,14 @@ final class KeyActions {
     }
 
     /** Asks whether to release exactly these keys, each with the token in its given state. */
-    void forceReleaseAll(List<ObservedKey> seen) {
+    void forceReleaseAll(List<ReportedKey> seen) {
         if (!isPast) {
             dialogs.askAboutAll(List.copyOf(seen).stream());
         }
     }
 
     /** Asks whether to release all keys that the holder of this key holds. */
-    void forceReleaseClientOf(ObservedKey key) {
+    void forceReleaseClientOf(ReportedKey key) {
         if (!isPast) {
             dialogs.askAboutClientOf(key);
         }

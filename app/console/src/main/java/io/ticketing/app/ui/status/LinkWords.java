@@ -37,7 +37,7 @@ public final class LinkWords {
             case Link.Connecting connecting -> texts.text("link.connecting", connecting.attempt());
             case Link.Live _ -> texts.text("link.live");
             case Link.Silent silent -> texts.text("link.silent", Formats.seconds(nowNanos - silent.lastFrameNanos()));
-            case Link.Lost lost when lost.reason().equals(Link.NO_PAST) -> Texts.said(lost.reason());
+            case Link.Lost lost when lost.isHistoryGap() -> Texts.said(lost.reason());
             case Link.Lost lost ->
                 texts.text("link.lost", lost.reason(), Formats.seconds(lost.nextTryNanos() - nowNanos));
             case Link.Refused refused -> texts.text("link.refused", refused.problem());

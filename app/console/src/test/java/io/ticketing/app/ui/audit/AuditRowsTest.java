@@ -12,7 +12,21 @@ import org.junit.jupiter.api.Test;
 class AuditRowsTest {
     private static AuditLine line(String id, AuditLine.Stage stage, String key, String outcome) {
         return new AuditLine(
-                id, stage, "t", "ada", "prod", "n", "release", key, List.of(), "1", "", "it, \"hangs\"", outcome, "");
+                id,
+                stage,
+                "t",
+                "ada",
+                "prod",
+                "n",
+                "release",
+                key,
+                List.of(),
+                "1",
+                "",
+                "it, \"hangs\"",
+                outcome,
+                "",
+                null);
     }
 
     private static final List<AuditRow> ROWS = AuditRow.of(List.of(
@@ -40,8 +54,8 @@ class AuditRowsTest {
     @Test
     void aTimeBeyondAnyClockIsShownAsItStands() {
         String time = "+999999999-01-01T00:00:00Z";
-        AuditLine line =
-                new AuditLine("a", AuditLine.Stage.INTENT, time, "", "", "", "", "k", List.of(), "", "", "", "", "");
+        AuditLine line = new AuditLine(
+                "a", AuditLine.Stage.INTENT, time, "", "", "", "", "k", List.of(), "", "", "", "", "", null);
 
         assertThat(new AuditColumns()
                         .get("time")
@@ -65,7 +79,8 @@ class AuditRowsTest {
                 "",
                 "",
                 "released",
-                "held by db7:4000");
+                "held by db7:4000",
+                null);
         AuditRow row = new AuditRow(line, line);
         Locale before = Locale.getDefault();
         Locale.setDefault(Locale.GERMAN);

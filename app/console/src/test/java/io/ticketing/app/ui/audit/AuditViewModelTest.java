@@ -62,6 +62,20 @@ class AuditViewModelTest {
 
     private static AuditLine asked(String id) {
         return new AuditLine(
-                id, AuditLine.Stage.INTENT, "", "", "", "", "release", "order:1", List.of(), "12", "", "", "", "");
+                id,
+                AuditLine.Stage.INTENT,
+                "",
+                "",
+                "",
+                "",
+                "release",
+                "order:1",
+                List.of(),
+                "12",
+                "",
+                "",
+                "",
+                "",
+                null);
     }
 }

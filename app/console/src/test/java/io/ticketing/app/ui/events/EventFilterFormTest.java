@@ -10,6 +10,7 @@ import io.ticketing.app.time.TimeText;
 import io.ticketing.app.ui.events.EventFilterForm.Field;
 import io.ticketing.app.ui.events.EventFilterForm.Mistake;
 import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.MatrixRow;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -23,7 +24,7 @@ class EventFilterFormTest {
     /** This is 12:30 in Berlin. */
     private static final Instant NOW = Instant.parse("2026-03-02T11:30:00Z");
     /** An event with token 5 and owner 5000. The tests attribute it to node n2. */
-    private static final ObservedEvent EVENT = Observed.granted(1, "order:5", 5);
+    private static final ReportedEvent EVENT = Observed.granted(1, "order:5", 5);
 
     private final EventFilterForm form = new EventFilterForm(() -> NOW, BERLIN, NameTable.EMPTY);
 
@@ -48,7 +49,7 @@ class EventFilterFormTest {
 
     @Test
     void aClientIsFoundByTheNameThatItsWaitsAreCountedUnder() {
-        ObservedEvent ofClient = new EventScript(0)
+        ReportedEvent ofClient = new EventScript(0)
                 .granted(0xC3C2_5506_0000_0007L, 5, "k")
                 .take()
                 .getFirst();

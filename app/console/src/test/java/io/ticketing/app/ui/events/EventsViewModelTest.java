@@ -8,7 +8,7 @@ import io.ticketing.app.export.Written;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.names.NameTable;
 import io.ticketing.app.state.ConsoleState;
-import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.time.InstantSource;
@@ -24,7 +24,7 @@ class EventsViewModelTest {
     private final EventsViewModel model =
             new EventsViewModel(InstantSource.system(), NameTable.EMPTY, Runnable::run, Runnable::run);
 
-    private static EventLine happened(ObservedEvent event) {
+    private static EventLine happened(ReportedEvent event) {
         return new EventLine.Happened(event, "");
     }
 
@@ -52,7 +52,7 @@ class EventsViewModelTest {
 
     @Test
     void missedEventsAreShownAsAGapOfTheirSize() {
-        ObservedEvent next = Observed.granted(30, "a", 1);
+        ReportedEvent next = Observed.granted(30, "a", 1);
         script(17, next);
 
         assertThat(model.shown().getFirst()).isEqualTo(new EventLine.Gap(17, next.wallMillis()));
@@ -88,7 +88,7 @@ class EventsViewModelTest {
                 0,
                 LongStream.rangeClosed(1, 50_000)
                         .mapToObj(i -> Observed.granted(i, "a", i))
-                        .toArray(ObservedEvent[]::new));
+                        .toArray(ReportedEvent[]::new));
 
         assertThat(model.shown()).hasSizeLessThanOrEqualTo(EventsViewModel.SHOWN);
         assertThat(model.shown().getLast()).isEqualTo(happened(Observed.granted(50_000, "a", 50_000)));
@@ -142,8 +142,8 @@ class EventsViewModelTest {
     @Test
     void whereTheLeaderChangesTheNextOneIsNamed() {
         script(0, Observed.granted(1, "a", 1));
-        ObservedEvent before = Observed.granted(2, "a", 2);
-        ObservedEvent after = Observed.granted(1, "a", 3);
+        ReportedEvent before = Observed.granted(2, "a", 2);
+        ReportedEvent after = Observed.granted(1, "a", 3);
         model.accept(new Frame(
                 ConsoleState.EMPTY,
                 false,
@@ -162,11 +162,11 @@ class EventsViewModelTest {
                         new EventLine.Happened(after, "n2"));
     }
 
-    private void script(long missed, ObservedEvent... events) {
+    private void script(long missed, ReportedEvent... events) {
         model.accept(frame(missed, events));
     }
 
-    private static Frame frame(long missed, ObservedEvent... events) {
+    private static Frame frame(long missed, ReportedEvent... events) {
         return new Frame(ConsoleState.EMPTY, false, false, Map.of(), List.of(events), missed);
     }
 }

@@ -9,8 +9,8 @@ import io.ticketing.app.Observed;
 import io.ticketing.app.release.SeenLock;
 import io.ticketing.app.state.Observations;
 import io.ticketing.app.ui.forcerelease.ForceRelease.Standing;
-import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObservedWaiter;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import java.util.List;
@@ -76,7 +76,7 @@ class ForceReleaseTest {
 
     @Test
     void nothingIsReleasedByWhatASilentLinkToldLast() {
-        ObservedKey last = held(KEY, 5012, 1, "10.0.3.7:1");
+        ReportedKey last = held(KEY, 5012, 1, "10.0.3.7:1");
         assertThat(opened.with(last, false).standing()).isEqualTo(new Standing.Unseen());
         assertThat(opened.with(last, false).isAllowed()).isFalse();
         assertThat(opened.with(last, false).with(last, true).isAllowed()).isTrue();

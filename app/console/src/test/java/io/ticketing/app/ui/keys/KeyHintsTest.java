@@ -14,7 +14,7 @@ import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Observations;
 import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.app.ui.shell.UiRobot;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,7 @@ import org.testfx.framework.junit5.Start;
 /** Checks that a reused cell does not keep the tooltip of its previous content. */
 @ExtendWith(UiRobot.class)
 class KeyHintsTest {
-    private static final ObservedKey HELD = held("a", 12, 30 * SECOND);
+    private static final ReportedKey HELD = held("a", 12, 30 * SECOND);
 
     private long now = SECOND;
     private final KeysViewModel model =
@@ -56,8 +56,8 @@ class KeyHintsTest {
     }
 
     /** Shows the given key as the only row, and returns the tooltip of its cell in the given column. */
-    private Optional<String> hint(ObservedKey only, String column) throws Exception {
-        Map<Key, Optional<ObservedKey>> keys = Map.of(only.key(), Optional.of(only));
+    private Optional<String> hint(ReportedKey only, String column) throws Exception {
+        Map<Key, Optional<ReportedKey>> keys = Map.of(only.key(), Optional.of(only));
         onFx(() -> {
             now += SECOND;
             model.accept(new Frame(ConsoleState.EMPTY, true, false, keys, List.of(), 0));

@@ -11,7 +11,7 @@ import io.ticketing.app.names.NameTable;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.table.KeyStatus;
 import io.ticketing.app.ui.kit.WindowClocks;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.ArrayDeque;
 import java.util.Comparator;
@@ -281,7 +281,7 @@ class KeysViewModelTest {
         Queue<Runnable> worker = new ArrayDeque<>();
         KeysViewModel large =
                 new KeysViewModel(WindowClocks.ofPresent(() -> now), NameTable.EMPTY, worker::add, Runnable::run);
-        List<ObservedKey> all = IntStream.rangeClosed(0, KeysViewModel.MOST_ROWS_AT_ONCE)
+        List<ReportedKey> all = IntStream.rangeClosed(0, KeysViewModel.MOST_ROWS_AT_ONCE)
                 .mapToObj(i -> held("k" + i, 1, now))
                 .toList();
 
@@ -302,9 +302,9 @@ class KeysViewModelTest {
         return model.shown().stream().map(row -> row.key().text()).toList();
     }
 
-    private void accept(boolean all, ObservedKey... keys) {
-        Map<Key, Optional<ObservedKey>> changed = new LinkedHashMap<>();
-        for (ObservedKey key : keys) {
+    private void accept(boolean all, ReportedKey... keys) {
+        Map<Key, Optional<ReportedKey>> changed = new LinkedHashMap<>();
+        for (ReportedKey key : keys) {
             changed.put(key.key(), Optional.of(key));
         }
         model.accept(new Frame(ConsoleState.EMPTY, all, false, changed, List.of(), 0));

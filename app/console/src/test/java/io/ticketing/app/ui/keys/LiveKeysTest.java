@@ -10,8 +10,8 @@ import io.ticketing.app.state.Action;
 import io.ticketing.app.state.Steps;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.kit.WindowClocks;
-import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
 import java.util.Objects;
@@ -28,13 +28,13 @@ class LiveKeysTest {
     private final KeysViewModel model =
             new KeysViewModel(WindowClocks.ofPresent(() -> 0), NameTable.EMPTY, Runnable::run, Runnable::run);
 
-    private void observe(ObservedKey... keys) {
-        steps.reduce(new Action.Observed(SERVER, new ObserverSignal.Snapshot(List.of(keys), keys.length, 0)));
+    private void observe(ReportedKey... keys) {
+        steps.reduce(new Action.Observed(SERVER, new Signal.Snapshot(List.of(keys), keys.length, 0)));
         model.accept(new Frame(
                 steps.state(),
                 true,
                 false,
-                Stream.of(keys).collect(Collectors.toMap(ObservedKey::key, Optional::of)),
+                Stream.of(keys).collect(Collectors.toMap(ReportedKey::key, Optional::of)),
                 List.of(),
                 0));
     }
@@ -46,7 +46,7 @@ class LiveKeysTest {
                 heldBy("a", 1, "10.0.0.1:4000", BASE + 1, 5, V0_3),
                 heldBy("b1", 2, "10.0.0.2:4000", BASE + 2, 6, V0_3),
                 heldBy("b2", 3, "10.0.0.2:4001", BASE + 3, 7, V0_3));
-        ObservedKey b1 = heldBy("b1", 2, "10.0.0.1:4100", BASE + 2, 0, V0_3);
+        ReportedKey b1 = heldBy("b1", 2, "10.0.0.1:4100", BASE + 2, 0, V0_3);
         observe(heldBy("a", 1, "10.0.0.1:4100", BASE + 1, 0, V0_3), b1, heldBy("b2", 3, "", BASE + 3, 0, V0_3));
         LiveKeys keys = model.liveKeys();
 

@@ -2,8 +2,8 @@ package io.ticketing.app.ui.learn;
 
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.state.ConsoleState;
-import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedEvent.Kind;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;
@@ -17,8 +17,8 @@ final class Happened {
 
     private Happened() {}
 
-    static ObservedEvent event(Kind kind, @Nullable MatrixRow row, long token) {
-        return new ObservedEvent(
+    static ReportedEvent event(Kind kind, @Nullable MatrixRow row, long token) {
+        return new ReportedEvent(
                 1,
                 kind,
                 row,
@@ -41,7 +41,7 @@ final class Happened {
                 WireVersion.V0_3);
     }
 
-    static Frame frame(boolean newServer, long missed, ObservedEvent... events) {
+    static Frame frame(boolean newServer, long missed, ReportedEvent... events) {
         return new Frame(ConsoleState.EMPTY, false, newServer, Map.of(), List.of(events), missed);
     }
 }

@@ -2,8 +2,8 @@ package io.ticketing.app.ui.learn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedEvent.Kind;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;
 import java.util.HexFormat;
@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MatrixViewModelTest {
     private final MatrixViewModel model = new MatrixViewModel();
 
-    private void script(ObservedEvent... events) {
+    private void script(ReportedEvent... events) {
         model.accept(Happened.frame(false, 0, events));
     }
 

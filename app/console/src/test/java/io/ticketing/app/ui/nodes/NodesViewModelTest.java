@@ -20,7 +20,7 @@ import io.ticketing.app.state.Action;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Steps;
 import io.ticketing.app.ui.kit.LiveRow;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.protocol.HostPort;
@@ -146,8 +146,8 @@ class NodesViewModelTest {
 
     @Test
     void aClockThatIsFarOffIsMarked() {
-        observe(1, new ObserverSignal.RoundTrip(420_000, 12));
-        observe(2, new ObserverSignal.RoundTrip(420_000, -61_000));
+        observe(1, new Signal.RoundTrip(420_000, 12));
+        observe(2, new Signal.RoundTrip(420_000, -61_000));
         show();
         assertThat(words(1, "NETWORK")).isEqualTo(NodeCellText.of("0.42 ms", "offset 12 ms"));
         assertThat(words(2, "NETWORK").mark()).isEqualTo(NodeCellText.Mark.WARNING);
@@ -204,7 +204,7 @@ class NodesViewModelTest {
         observe(slot, says(figures, now));
     }
 
-    private void observe(int slot, ObserverSignal signal) {
+    private void observe(int slot, Signal signal) {
         steps.reduce(new Action.Observed(cluster(), observer(slot), signal));
     }
 

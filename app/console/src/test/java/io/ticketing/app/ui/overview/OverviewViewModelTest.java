@@ -32,7 +32,7 @@ import io.ticketing.app.ui.FakeInsights;
 import io.ticketing.app.ui.alarms.FakeAlarms;
 import io.ticketing.app.ui.drill.OwnFaults;
 import io.ticketing.app.words.Formats;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
@@ -68,12 +68,12 @@ class OverviewViewModelTest {
     void connect() {
         store.listen((state, changes) -> insight.accept(state, changes, script.now));
         store.dispatch(new Action.TargetChosen(TARGET, false));
-        say(new ObserverSignal.Connected(
+        say(new Signal.Connected(
                 TARGET.observer(), Welcome.newBuilder().setServerId("one").build()));
-        say(new ObserverSignal.Snapshot(List.of(), 0, START));
+        say(new Signal.Snapshot(List.of(), 0, START));
     }
 
-    private void say(ObserverSignal signal) {
+    private void say(Signal signal) {
         store.dispatch(new Action.Observed(TARGET, signal));
     }
 
@@ -166,7 +166,7 @@ class OverviewViewModelTest {
 
     @Test
     void aServerThatWasJustLostIsNotCalmAlthoughTheDiagnosisHasNotHeardOfIt() {
-        say(new ObserverSignal.Lost(TARGET.observer(), Problem.verbatim("reset"), START));
+        say(new Signal.Lost(TARGET.observer(), Problem.verbatim("reset"), START));
 
         Verdict verdict = Verdict.of(situation(diagnosis(Scope.Sight.LIVE, false)));
 
@@ -231,8 +231,7 @@ class OverviewViewModelTest {
 
     @Test
     void chartsWidenToAnHourAndMarkFindingsWhichLeadToTheirKey() {
-        say(new ObserverSignal.Snapshot(
-                List.of(held("seat", 12, START + 20 * SECOND, List.of(waiter(8, START)))), 0, START));
+        say(new Signal.Snapshot(List.of(held("seat", 12, START + 20 * SECOND, List.of(waiter(8, START)))), 0, START));
         alarms.say(List.of(FakeAlarms.of(1, "stock", START + 50 * SECOND)));
         verdictAt(100);
         assertThat(new ActivityCharts(model.situation()).legend()).startsWith("The last 2 minutes");

@@ -10,7 +10,7 @@ import io.ticketing.app.recording.RecordingStatus;
 import io.ticketing.app.replay.Replay;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.app.words.Texts;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
@@ -139,7 +139,7 @@ class RecordingsViewModelTest {
     void aRecordingCutWithinItsFirstSecondIsRefusedInWords() throws IOException {
         Path file = folder.resolve("a.rec");
         try (Recorder recorder = Recorder.create(file, 1_000_000, () -> 0, InstantSource.system())) {
-            recorder.accept(new HostPort("db7", 5325), new ObserverSignal.Heard());
+            recorder.accept(new HostPort("db7", 5325), new Signal.Heard());
         }
         byte[] whole = Files.readAllBytes(file);
         model.open(Files.write(file, Arrays.copyOf(whole, whole.length - 1)));
@@ -153,7 +153,7 @@ class RecordingsViewModelTest {
         try (Recorder recorder =
                 Recorder.create(file, 1_000_000, () -> now[0], () -> Instant.ofEpochSecond(1_764_590_400L, now[0]))) {
             for (int i = 0; i < 3; i++) {
-                recorder.accept(new HostPort("db7", 5325), new ObserverSignal.Heard());
+                recorder.accept(new HostPort("db7", 5325), new Signal.Heard());
                 now[0] += Observed.SECOND;
                 recorder.tick();
             }

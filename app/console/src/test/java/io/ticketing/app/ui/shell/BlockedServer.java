@@ -8,7 +8,7 @@ import io.ticketing.app.ScriptedLocks;
 import io.ticketing.app.names.NameRow;
 import io.ticketing.app.names.NameTable;
 import io.ticketing.app.names.Service;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
 import java.util.List;
 import javafx.scene.Node;
@@ -54,16 +54,16 @@ final class BlockedServer {
                         new Service("settlement", "Payments", "payments@example.org", "https://example.org/settle")),
                 new NameRow("", "10.0.3.20-10.0.3.59", new Service("checkout", "Shop", "", "")))));
         console.network.snapshot(locks.keys());
-        console.network.say(new ObserverSignal.Figures(
+        console.network.say(new Signal.Figures(
                 NodeFigures.newBuilder()
                         .setKeys(5)
                         .setWaiters(213)
                         .setConnections(57)
                         .build(),
                 System.nanoTime()));
-        console.network.say(new ObserverSignal.Events(locks.script.take(), 0));
+        console.network.say(new Signal.Events(locks.script.take(), 0));
         // Send a current event, because cycles are not searched for while events are lagging.
-        console.network.say(new ObserverSignal.Events(
+        console.network.say(new Signal.Events(
                 new EventScript(System.nanoTime()).busy(6, "user:1").take(), 0));
     }
 

@@ -7,7 +7,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.settings.Settings;
 import io.ticketing.client.ReleaseRequest;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import java.nio.file.Path;
@@ -107,7 +108,8 @@ class BlockingUiTest {
         console.network.snapshot();
         await().until(() -> isShown(robot, "Nobody is known to be blocked"));
 
-        console.network.say(new ObserverSignal.Lost(ConsoleFixture.TARGET.observer(), "Gone.", System.nanoTime()));
+        console.network.say(
+                new Signal.Lost(ConsoleFixture.TARGET.observer(), Problem.verbatim("Gone."), System.nanoTime()));
 
         await().until(() -> isShown(robot, "It is not known who waits"));
     }

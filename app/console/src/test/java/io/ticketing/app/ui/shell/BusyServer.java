@@ -5,7 +5,8 @@ import static io.ticketing.app.Observed.SECOND;
 import io.ticketing.app.EventScript;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;
@@ -49,7 +50,7 @@ final class BusyServer {
     }
 
     private void tellOf(long missed) {
-        network.say(new ObserverSignal.Events(script.take(), missed));
+        network.say(new Signal.Events(script.take(), missed));
     }
 
     /** Hands a key from holder to holder until the last minute, with the given number of waiters in its queue. */
@@ -105,7 +106,7 @@ final class BusyServer {
         script.after(2 * SECOND).queued(72, "stock:A").after(SECOND).queued(73, "stock:A");
     }
 
-    private ObservedKey held(String key, long fencingToken, long owner, long leaseSeconds, int waiters) {
+    private ReportedKey held(String key, long fencingToken, long owner, long leaseSeconds, int waiters) {
         long connection = EventScript.connectionOf(owner);
         ObservedHolder holder = new ObservedHolder(
                 fencingToken,
@@ -116,7 +117,7 @@ final class BusyServer {
                 endNanos + leaseSeconds * SECOND,
                 endNanos - 20 * SECOND,
                 WireVersion.V0_3);
-        return new ObservedKey(
+        return new ReportedKey(
                 Key.of(key),
                 ObservedKey.Holding.HELD,
                 holder,

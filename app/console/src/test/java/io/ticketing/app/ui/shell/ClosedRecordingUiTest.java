@@ -8,7 +8,7 @@ import io.ticketing.app.recording.Recorder;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.replay.Replay;
 import io.ticketing.app.settings.Settings.Theme;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.HostPort;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
@@ -55,8 +55,7 @@ class ClosedRecordingUiTest {
     private Path recorded() throws IOException {
         Path file = folder.resolve("a.rec");
         try (Recorder recorder = Recorder.create(file, 1_000_000, System::nanoTime, InstantSource.system())) {
-            recorder.accept(
-                    new HostPort("db7", 5325), new ObserverSignal.Events(List.of(Observed.granted(1, "k", 1)), 0));
+            recorder.accept(new HostPort("db7", 5325), new Signal.Events(List.of(Observed.granted(1, "k", 1)), 0));
         }
         return file;
     }

@@ -14,8 +14,8 @@ import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.settings.Settings.Theme;
-import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.protocol.Key;
@@ -104,7 +104,7 @@ class ClusterScreenshotsTest {
                             .setLeaderClaimMillis(611_000));
         }
         for (int slot = 0; slot < 3; slot++) {
-            console.network.say(observer(slot), new ObserverSignal.RoundTrip(420_000 + slot * 90_000, 12 - slot));
+            console.network.say(observer(slot), new Signal.RoundTrip(420_000 + slot * 90_000, 12 - slot));
         }
         await().until(() -> console.network.asked(observer(0)).keys());
         // Repeat the snapshot, because a node answers each subscription and only the console knows which one is the
@@ -116,14 +116,14 @@ class ClusterScreenshotsTest {
         WaitForAsyncUtils.waitForFxEvents(20);
     }
 
-    private static ObserverSignal keys(long... tokens) {
+    private static Signal keys(long... tokens) {
         long ends = System.nanoTime() + 25 * SECOND;
         List<String> names = List.of("order:2026-1042", "stock:A", "job:nightly", "payment:77");
-        List<ObservedKey> keys = new ArrayList<>();
+        List<ReportedKey> keys = new ArrayList<>();
         for (int i = 0; i < tokens.length; i++) {
             keys.add(held(names.get(i), tokens[i], ends));
         }
-        return new ObserverSignal.Snapshot(List.copyOf(keys), keys.size(), System.nanoTime());
+        return new Signal.Snapshot(List.copyOf(keys), keys.size(), System.nanoTime());
     }
 
     private static void compare(ConsoleFixture console, FxRobot robot) {
@@ -136,8 +136,7 @@ class ClusterScreenshotsTest {
             return isShown(robot, "another token");
         });
         console.network.say(
-                observer(1),
-                new ObserverSignal.Delta(List.of(), List.of(Key.of("job:nightly")), 2, 2, System.nanoTime()));
+                observer(1), new Signal.Delta(List.of(), List.of(Key.of("job:nightly")), 2, 2, System.nanoTime()));
         say(console, 0, leads(0, 13, 18_212).setConnections(13).setLeaderClaimMillis(613_000));
         await().until(() -> isShown(robot, "lag: missing here"));
     }

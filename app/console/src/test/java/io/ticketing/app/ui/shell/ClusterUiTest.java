@@ -15,8 +15,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.state.Observations;
-import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.protocol.Key;
 import java.nio.file.Path;
@@ -177,8 +177,8 @@ class ClusterUiTest {
         network.say(observer(slot), says(figures, System.nanoTime()));
     }
 
-    private static ObserverSignal snapshot(ObservedKey... keys) {
-        return new ObserverSignal.Snapshot(List.of(keys), keys.length, System.nanoTime());
+    private static Signal snapshot(ReportedKey... keys) {
+        return new Signal.Snapshot(List.of(keys), keys.length, System.nanoTime());
     }
 
     private static long later() {

@@ -8,7 +8,7 @@ import io.ticketing.app.state.MissingLeader;
 import io.ticketing.app.state.Steps;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.shell.ConnectionLosses.Loss;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ConnectionLossesTest {
     private static final Target SINGLE =
             new Target("db7", new HostPort("10.0.3.1", 5_225), new HostPort("10.0.3.1", 5_325));
-    private static final ObserverSignal KEYS = new ObserverSignal.Snapshot(List.of(), 0, 0);
+    private static final Signal KEYS = new Signal.Snapshot(List.of(), 0, 0);
 
     private long nowNanos = 1;
     private final Steps steps = new Steps(() -> nowNanos);
@@ -42,7 +42,7 @@ class ConnectionLossesTest {
         for (int attempt = 1; attempt < 300; attempt++) {
             single(lost("Attempt " + attempt + " failed."));
             passMillis(3_200);
-            single(new ObserverSignal.Connecting(SINGLE.observer(), attempt));
+            single(new Signal.Connecting(SINGLE.observer(), attempt));
             passMillis(8_800);
         }
         assertThat(told).containsExactly(new Loss.LinkLost(Problem.verbatim("Attempt 1 failed.")));
@@ -112,15 +112,15 @@ class ConnectionLossesTest {
                         new Loss.NoLeader(new MissingLeader.NoMajority(1, 3)));
     }
 
-    private void single(ObserverSignal signal) {
+    private void single(Signal signal) {
         if (steps.state().target().isEmpty()) {
             steps.reduce(new Action.TargetChosen(SINGLE, false));
         }
         take(new Action.Observed(SINGLE, SINGLE.observer(), signal));
     }
 
-    private ObserverSignal lost(String reason) {
-        return new ObserverSignal.Lost(SINGLE.observer(), reason, nowNanos);
+    private Signal lost(String reason) {
+        return new Signal.Lost(SINGLE.observer(), Problem.verbatim(reason), nowNanos);
     }
 
     private void cluster() {
@@ -135,12 +135,12 @@ class ConnectionLossesTest {
         assertThat(steps.state().link().isLive()).isTrue();
     }
 
-    private ObserverSignal figures(int slot) {
+    private Signal figures(int slot) {
         return ClusterObservations.says(
                 slot == 0 ? ClusterObservations.leads(0, 3, 10) : ClusterObservations.follows(0, 3, 10), nowNanos);
     }
 
-    private void node(int slot, ObserverSignal signal) {
+    private void node(int slot, Signal signal) {
         take(new Action.Observed(ClusterObservations.cluster(), ClusterObservations.observer(slot), signal));
     }
 

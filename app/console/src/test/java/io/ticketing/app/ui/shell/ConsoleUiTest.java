@@ -13,7 +13,7 @@ import io.ticketing.app.settings.Settings;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.client.ReleaseRequest;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.tls.ClientTls;
@@ -240,7 +240,7 @@ class ConsoleUiTest {
     void aSilentLinkGreysTheTableAndTurnsForceReleaseOff() {
         showKeys();
         select(robot, "order:1");
-        network.say(new ObserverSignal.Silent(System.nanoTime()));
+        network.say(new Signal.Silent(System.nanoTime()));
 
         await().until(() -> robot.lookup("#action-force").queryButton().isDisabled());
         await().untilAsserted(() -> assertThat(table(robot).getPseudoClassStates())

@@ -23,7 +23,7 @@ import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.cluster.ClusterView;
 import io.ticketing.app.ui.drill.DrillViewModel;
 import io.ticketing.app.ui.nodes.NodesViewModel;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.protocol.Key;
 import java.util.Collections;
@@ -118,7 +118,7 @@ class FailoverUiTest {
         assertThat(text("#cluster-headline")).isEqualTo("n0 leads; 3 of 3 nodes are heard.");
         assertThat(robot.lookup("#fault-sigkill-0").tryQuery()).isEmpty();
 
-        say(0, new ObserverSignal.Silent(now.get()));
+        say(0, new Signal.Silent(now.get()));
         pass(9, NOBODY, 0, 1, 2);
         pass(1, 1, 0, 1, 2);
         assertThat(text("#cluster-headline")).endsWith("no leader seen for 1,000 ms.");
@@ -199,7 +199,7 @@ class FailoverUiTest {
     }
 
     private void restartFirstNode() {
-        say(0, new ObserverSignal.Connected(ClusterObservations.observer(0), ClusterObservations.welcome(0, "again")));
+        say(0, new Signal.Connected(ClusterObservations.observer(0), ClusterObservations.welcome(0, "again")));
         pass(80, 2, 5, 0, 1, 2);
     }
 
@@ -246,7 +246,7 @@ class FailoverUiTest {
         UiRobot.settle();
     }
 
-    private void say(int slot, ObserverSignal signal) {
+    private void say(int slot, Signal signal) {
         steps.reduce(new Action.Observed(target, ClusterObservations.observer(slot), signal));
     }
 

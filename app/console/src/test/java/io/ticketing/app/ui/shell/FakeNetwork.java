@@ -9,11 +9,11 @@ import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.client.ReleaseRequest;
 import io.ticketing.client.TicketingClient;
 import io.ticketing.client.WireTap;
-import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverSession;
-import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
@@ -46,7 +46,7 @@ final class FakeNetwork implements Network {
     /** If this is set, all calls are delegated to it. */
     volatile @Nullable Network real;
 
-    private final Map<HostPort, Consumer<ObserverSignal>> sessions = new ConcurrentHashMap<>();
+    private final Map<HostPort, Consumer<Signal>> sessions = new ConcurrentHashMap<>();
 
     @Override
     public TicketingClient client(Target target, List<HostPort> addresses, Consumer<ConnectionState> connection) {
@@ -61,17 +61,17 @@ final class FakeNetwork implements Network {
 
     @Override
     public ObserverSession observe(
-            Target target, HostPort node, ObserverSubscription subscription, Consumer<ObserverSignal> listener) {
+            Target target, HostPort node, ObserverSubscription subscription, Consumer<Signal> listener) {
         if (real != null) {
             // Drop these signals, so that a busy test machine does not look like a silent server.
             return real.observe(target, node, subscription, signal -> {
-                if (!(signal instanceof ObserverSignal.Silent || signal instanceof ObserverSignal.Heard)) {
+                if (!(signal instanceof Signal.Silent || signal instanceof Signal.Heard)) {
                     listener.accept(signal);
                 }
             });
         }
         sessions.put(node, listener);
-        listener.accept(new ObserverSignal.Connected(node, welcomes.apply(node)));
+        listener.accept(new Signal.Connected(node, welcomes.apply(node)));
         // Do this last, because tests wait for the subscription and then send signals at once.
         subscriptions.add(subscription);
         asked.put(node, subscription);
@@ -98,33 +98,33 @@ final class FakeNetwork implements Network {
     }
 
     /** Sends a signal from the only server. */
-    void say(ObserverSignal signal) {
+    void say(Signal signal) {
         sessions.values().forEach(session -> session.accept(signal));
     }
 
     /** Sends a signal from the node at the given observer address. The signal is dropped if the node has no session. */
-    void say(HostPort node, ObserverSignal signal) {
+    void say(HostPort node, Signal signal) {
         sessions.getOrDefault(node, _ -> {}).accept(signal);
     }
 
-    void snapshot(ObservedKey... keys) {
-        say(new ObserverSignal.Snapshot(List.of(keys), keys.length, System.nanoTime()));
+    void snapshot(ReportedKey... keys) {
+        say(new Signal.Snapshot(List.of(keys), keys.length, System.nanoTime()));
     }
 
-    void change(ObservedKey... keys) {
-        say(new ObserverSignal.Delta(List.of(keys), List.of(), keys.length, 1, System.nanoTime()));
+    void change(ReportedKey... keys) {
+        say(new Signal.Delta(List.of(keys), List.of(), keys.length, 1, System.nanoTime()));
     }
 
     void drop(String key) {
-        say(new ObserverSignal.Delta(List.of(), List.of(Key.of(key)), 0, 1, System.nanoTime()));
+        say(new Signal.Delta(List.of(), List.of(Key.of(key)), 0, 1, System.nanoTime()));
     }
 
-    void script(ObservedEvent... events) {
-        say(new ObserverSignal.Events(List.of(events), 0));
+    void script(ReportedEvent... events) {
+        say(new Signal.Events(List.of(events), 0));
     }
 
     void figures(int connections, long changes) {
-        say(new ObserverSignal.Figures(
+        say(new Signal.Figures(
                 NodeFigures.newBuilder()
                         .setConnections(connections)
                         .setWaiters(3)
@@ -132,7 +132,7 @@ final class FakeNetwork implements Network {
                         .setChanges(changes)
                         .build(),
                 System.nanoTime()));
-        say(new ObserverSignal.RoundTrip(420_000, 12));
+        say(new Signal.RoundTrip(420_000, 12));
     }
 
     /** Answers at once with the outcome that the test has set. */

@@ -14,8 +14,8 @@ import io.ticketing.app.state.Steps;
 import io.ticketing.app.ui.keys.KeysViewModel;
 import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.app.ui.palette.PaletteCommand;
-import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class KeyActionsTest {
-    private static final ObservedKey OURS = held("order:1", 12, 30 * SECOND);
+    private static final ReportedKey OURS = held("order:1", 12, 30 * SECOND);
 
     private final Steps steps = new Steps(() -> SECOND);
     private final KeysViewModel keys =
@@ -40,13 +40,13 @@ class KeyActionsTest {
         steps.reduce(new Action.TargetChosen(ConsoleFixture.TARGET, false));
         steps.reduce(new Action.RequestStarted(RequestEntry.acquire(1, OURS.key(), 10, 30, 7, 0)));
         steps.reduce(new Action.RequestEnded(1, new RequestStatus.Granted(12, true), SECOND));
-        observe(new ObserverSignal.Snapshot(List.of(OURS), 0, SECOND));
+        observe(new Signal.Snapshot(List.of(OURS), 0, SECOND));
         keys.accept(new Frame(steps.state(), true, false, Map.of(OURS.key(), Optional.of(OURS)), List.of(), 0));
         keys.selectedKeyProperty().set(OURS.key());
         actions.refresh();
     }
 
-    private void observe(ObserverSignal signal) {
+    private void observe(Signal signal) {
         steps.reduce(new Action.Observed(ConsoleFixture.TARGET, signal));
     }
 
@@ -65,7 +65,7 @@ class KeyActionsTest {
     /** The displayed state may be out of date, but acquiring does not depend on it. */
     @Test
     void onASilentLinkOnlyAcquiringIsPossible() {
-        observe(new ObserverSignal.Silent(SECOND));
+        observe(new Signal.Silent(SECOND));
         actions.refresh();
         actions.release();
         actions.forceRelease();

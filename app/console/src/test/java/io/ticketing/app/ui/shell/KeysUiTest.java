@@ -14,6 +14,7 @@ import io.ticketing.app.names.Service;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;
@@ -82,7 +83,7 @@ class KeysUiTest {
         console.network.snapshot(
                 held("order:1042", 11, now + 20 * SECOND),
                 held(SETTLE.text(), 12, now + 25 * SECOND, List.of(waiter(8, now), waiter(9, now))),
-                new ObservedKey(
+                new ReportedKey(
                         Key.of("job:nightly"),
                         ObservedKey.Holding.HELD,
                         dead,

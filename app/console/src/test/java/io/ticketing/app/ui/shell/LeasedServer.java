@@ -4,7 +4,7 @@ import static io.ticketing.app.Observed.SECOND;
 
 import io.ticketing.app.EventScript;
 import io.ticketing.app.Observed;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.MatrixRow;
 
 /**
@@ -40,6 +40,6 @@ final class LeasedServer {
                 Observed.held("order:17", 901, now + 25 * SECOND),
                 Observed.held("order:18", 902, now + 25 * SECOND),
                 Observed.held("tenant:acme", 903, now + 25 * SECOND));
-        console.network.say(new ObserverSignal.Events(script.take(), 0));
+        console.network.say(new Signal.Events(script.take(), 0));
     }
 }

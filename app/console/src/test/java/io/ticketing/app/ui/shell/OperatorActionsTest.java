@@ -11,7 +11,8 @@ import io.ticketing.app.settings.Settings;
 import io.ticketing.app.state.Safeguards;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.ReleaseRequest;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
+import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import java.nio.file.Path;
@@ -201,8 +202,8 @@ class OperatorActionsTest {
     void aServerWithoutObserverPortIsNotSaidToHoldNothing() throws Exception {
         console.connect();
         await().until(() -> !console.network.subscriptions.isEmpty());
-        console.network.say(
-                new ObserverSignal.Lost(ConsoleFixture.TARGET.observer(), "Nothing listens there.", System.nanoTime()));
+        console.network.say(new Signal.Lost(
+                ConsoleFixture.TARGET.observer(), Problem.verbatim("Nothing listens there."), System.nanoTime()));
 
         await().until(() -> isShown(robot, "The keys of this server cannot be seen"));
         assertThat(isShown(robot, "No key is held")).isFalse();

@@ -9,7 +9,7 @@ import io.ticketing.app.settings.Settings;
 import io.ticketing.app.state.Target;
 import io.ticketing.client.AcquireRequest;
 import io.ticketing.client.NettyTicketingClient;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import io.ticketing.server.TicketingServer;
@@ -89,7 +89,7 @@ class PartialPastUiTest {
         List<Integer> totals = new ArrayList<>();
         try (Recording recording = Recording.open(file)) {
             recording.forEach(entry -> {
-                if (entry.signal() instanceof ObserverSignal.Delta delta) {
+                if (entry.signal() instanceof Signal.Delta delta) {
                     totals.add(delta.keysInAll());
                 }
             });

@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.app.demo.PaymentsStory;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.words.Formats;
-import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ObserverClient;
 import io.ticketing.observer.ObserverOptions;
-import io.ticketing.observer.ObserverSignal;
 import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.Key;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.loop.Clocks;
@@ -79,17 +79,17 @@ final class PaymentsServer implements AutoCloseable {
 
     /** Returns the address of a key's holder, as the server reports it. */
     String holderOf(String key) {
-        CompletableFuture<List<ObservedKey>> keys = new CompletableFuture<>();
-        try (ObserverClient _ = ObserverClient.open(
+        CompletableFuture<List<ReportedKey>> keys = new CompletableFuture<>();
+        try (ObserverClient _ = ObserverClient.start(
                 ObserverOptions.to(target().observer(), "test"), ObserverSubscription.EVERYTHING, signal -> {
-                    if (signal instanceof ObserverSignal.Snapshot snapshot) {
+                    if (signal instanceof Signal.Snapshot snapshot) {
                         keys.complete(snapshot.keys());
                     }
                 })) {
             return keys.orTimeout(1, TimeUnit.MINUTES).join().stream()
                     .filter(one -> one.key().equals(Key.of(key)))
                     .findFirst()
-                    .map(ObservedKey::holder)
+                    .map(ReportedKey::holder)
                     .orElseThrow()
                     .address();
         }

@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.EventScript;
 import io.ticketing.app.settings.Settings.Theme;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.Key;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -94,7 +94,7 @@ class RecordingScreenshotsTest {
         robot.clickOn("#recordings-record");
         await().until(() -> text(robot, "#recordings-status").startsWith("Recording to "));
         new BusyServer(console.network, System.nanoTime()).tell();
-        console.network.say(new ObserverSignal.Events(
+        console.network.say(new Signal.Events(
                 new EventScript(System.nanoTime()).busy(6, "user:1").take(), 0));
         Screenshots.take("recordings-" + suffix, console.window);
         robot.clickOn("#recordings-record");

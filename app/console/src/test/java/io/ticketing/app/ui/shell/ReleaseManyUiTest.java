@@ -11,8 +11,8 @@ import io.ticketing.app.release.ReleaseOrder;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.state.Safeguards;
 import io.ticketing.client.ReleaseRequest;
-import io.ticketing.observer.ObservedKey;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.WireVersion;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -60,12 +60,12 @@ class ReleaseManyUiTest {
         console.network.snapshot(Stream.concat(
                         IntStream.range(0, shards).mapToObj(ReleaseManyUiTest::shard),
                         Stream.of(heldBy("alive", 99, "10.0.4.11:4000", 1L << 40, 7, WireVersion.V0_3)))
-                .toArray(ObservedKey[]::new));
+                .toArray(ReportedKey[]::new));
         await().until(() -> onFx(() -> console.window.keys().shown().size()) == shards + 1);
         UiRobot.settle();
     }
 
-    private static ObservedKey shard(int n) {
+    private static ReportedKey shard(int n) {
         return heldBy("shard:" + (10_000 + n), 100 + n, "10.0.4.10:400" + n % 2, (1L << 40) + n, 0, WireVersion.V0_3);
     }
 
@@ -140,7 +140,7 @@ class ReleaseManyUiTest {
         robot.clickOn("shard:10001").push(KeyCode.CONTROL, KeyCode.A).type(KeyCode.F);
         awaitSaid("#force-sentence", "Release 3 locks");
 
-        console.network.say(new ObserverSignal.Silent(System.nanoTime()));
+        console.network.say(new Signal.Silent(System.nanoTime()));
 
         awaitSaid("#force-standing", "The data is not live");
         assertThat(robot.lookup("#force-holder").<Labeled>query().getText()).isEmpty();

@@ -11,7 +11,7 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.app.settings.Settings.Theme;
 import io.ticketing.app.state.Safeguards;
 import io.ticketing.client.AcquireOutcome;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.Key;
 import java.nio.file.Path;
 import java.util.List;
@@ -90,7 +90,7 @@ class ScreenshotsTest {
                     !robot.lookup("#audit-table").queryTableView().getItems().isEmpty());
             take("audit-" + suffix, console);
             open(console, "keys");
-            console.network.say(new ObserverSignal.Silent(System.nanoTime()));
+            console.network.say(new Signal.Silent(System.nanoTime()));
             await().until(() -> robot.lookup("#action-force").queryButton().isDisabled());
             take("keys-stale-" + suffix, console);
             production(console, robot, suffix);

@@ -17,6 +17,7 @@ import io.ticketing.app.ui.FakeInsights;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;
@@ -196,7 +197,7 @@ class WaitGraphViewModelTest {
         model.tick(script.now);
     }
 
-    private static ObservedKey held(String key, long owner, long token, long leaseSeconds) {
+    private static ReportedKey held(String key, long owner, long token, long leaseSeconds) {
         long connection = EventScript.connectionOf(owner);
         ObservedHolder holder = new ObservedHolder(
                 token,
@@ -207,7 +208,7 @@ class WaitGraphViewModelTest {
                 START + leaseSeconds * SECOND,
                 START,
                 WireVersion.V0_3);
-        return new ObservedKey(
+        return new ReportedKey(
                 Key.of(key), ObservedKey.Holding.HELD, holder, 1, START, START, MatrixRow.A1, List.of(), List.of());
     }
 }

@@ -7,7 +7,7 @@ import io.ticketing.app.recording.Recording;
 import io.ticketing.app.replay.StoreSeeker;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.Store;
-import io.ticketing.recording.RecordedSignal;
+import io.ticketing.recording.SignalEntry;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -29,10 +29,10 @@ record Checkup(List<Look> looks) {
         Insight insight = new Insight();
         store.listen((state, changes) -> insight.accept(state, changes, now.get()));
         store.dispatch(new Action.TargetChosen(run.target(), false));
-        Deque<RecordedSignal> signals = new ArrayDeque<>(run.signals());
+        Deque<SignalEntry> signals = new ArrayDeque<>(run.signals());
         return eachSecond(run.endNanos(), insight, lookNanos -> {
             while (!signals.isEmpty() && signals.element().atNanos() <= lookNanos) {
-                RecordedSignal next = signals.remove();
+                SignalEntry next = signals.remove();
                 now.set(next.atNanos());
                 store.dispatch(new Action.Observed(run.target(), next.node(), next.signal()));
             }

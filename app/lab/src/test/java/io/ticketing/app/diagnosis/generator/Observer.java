@@ -5,11 +5,11 @@ import io.ticketing.app.state.Endpoint;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
-import io.ticketing.observer.FrameReader;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.MessageDecoder;
+import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Clock;
 import io.ticketing.problem.Problem;
-import io.ticketing.recording.RecordedSignal;
+import io.ticketing.recording.SignalEntry;
 import io.ticketing.server.observer.ObserverTap;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +32,7 @@ final class Observer {
     private final Target target;
     private final Store store;
     private final List<Session> sessions;
-    private final List<RecordedSignal> signals = new ArrayList<>();
+    private final List<SignalEntry> signals = new ArrayList<>();
     private long arrivedNanos;
 
     /**
@@ -59,14 +59,14 @@ final class Observer {
         return target;
     }
 
-    List<RecordedSignal> signals() {
+    List<SignalEntry> signals() {
         return signals;
     }
 
     private void tick() {
         arrivedNanos =
                 time.nowNanos() + (sampling == Sampling.LIVE ? VirtualTime.nanos(delays.scale(0.000_2, 0.01)) : 0);
-        FrameReader reader = new FrameReader(
+        MessageDecoder reader = new MessageDecoder(
                 Clock.newBuilder()
                         .setMonotonicNanos(time.nowNanos())
                         .setWallMillis(VirtualTime.wallAt(time.nowNanos()).toEpochMilli())
@@ -93,7 +93,7 @@ final class Observer {
             this.node = node;
         }
 
-        void tick(FrameReader reader) {
+        void tick(MessageDecoder reader) {
             if (connected == null && arrivedNanos >= nextTryNanos) {
                 connect(reader);
             }
@@ -111,8 +111,8 @@ final class Observer {
             }
         }
 
-        private void connect(FrameReader reader) {
-            report(new ObserverSignal.Connecting(node.observer(), ++attempt));
+        private void connect(MessageDecoder reader) {
+            report(new Signal.Connecting(node.observer(), ++attempt));
             ServerProcess process = node.process;
             if (node.route == Node.Route.DROPPED) {
                 nextTryNanos = arrivedNanos + GIVE_UP_NANOS;
@@ -123,7 +123,7 @@ final class Observer {
                 attempt = 0;
                 backoffNanos = FIRST_BACKOFF_NANOS;
                 figuresDueNanos = 0;
-                report(new ObserverSignal.Connected(
+                report(new Signal.Connected(
                         node.observer(),
                         service.welcomeOf(node, process)
                                 .setClock(reader.clock())
@@ -137,7 +137,7 @@ final class Observer {
                 lose(Problem.of("silent.again", node.observer(), quietNanos / VirtualTime.SECOND));
             } else if (quietNanos >= SILENT_NANOS && !isSilent) {
                 isSilent = true;
-                report(new ObserverSignal.Silent(heardNanos));
+                report(new Signal.Silent(heardNanos));
             }
         }
 
@@ -148,10 +148,10 @@ final class Observer {
             // A server's history continues as soon as the server is back. Only a console backs off.
             nextTryNanos = arrivedNanos + (sampling == Sampling.LIVE ? backoffNanos : 0);
             backoffNanos = Math.min(2 * backoffNanos, 32 * FIRST_BACKOFF_NANOS);
-            report(new ObserverSignal.Lost(node.observer(), problem, nextTryNanos));
+            report(new Signal.Lost(node.observer(), problem, nextTryNanos));
         }
 
-        private void read(ObserverTap tap, FrameReader reader) {
+        private void read(ObserverTap tap, MessageDecoder reader) {
             if (sampling == Sampling.HISTORY && isFollowingKeys()) {
                 tap.events(reader).ifPresent(this::report);
             }
@@ -170,13 +170,13 @@ final class Observer {
             return reading == store.state().nodes().reading();
         }
 
-        private void readKeys(ObserverTap tap, FrameReader reader) {
+        private void readKeys(ObserverTap tap, MessageDecoder reader) {
             if (!isFollowingKeys()) {
                 reading = store.state().nodes().reading();
                 report(tap.snapshot(reader));
                 return;
             }
-            ObserverSignal.Delta delta = tap.delta(reader);
+            Signal.Delta delta = tap.delta(reader);
             boolean isEmpty = delta.changed().isEmpty() && delta.gone().isEmpty();
             if (!isEmpty || sampling == Sampling.HISTORY || arrivedNanos >= heartbeatDueNanos) {
                 heartbeatDueNanos = arrivedNanos + HEARTBEAT_NANOS;
@@ -184,8 +184,8 @@ final class Observer {
             }
         }
 
-        private void report(ObserverSignal signal) {
-            signals.add(new RecordedSignal(arrivedNanos, node.observer(), signal));
+        private void report(Signal signal) {
+            signals.add(new SignalEntry(arrivedNanos, node.observer(), signal));
             store.dispatch(new Action.Observed(target, node.observer(), signal));
         }
     }

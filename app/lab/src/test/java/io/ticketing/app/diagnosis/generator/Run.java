@@ -2,7 +2,7 @@ package io.ticketing.app.diagnosis.generator;
 
 import io.ticketing.app.recording.Recorder;
 import io.ticketing.app.state.Target;
-import io.ticketing.recording.RecordedSignal;
+import io.ticketing.recording.SignalEntry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,7 +22,7 @@ record Run(
         long seed,
         String notes,
         Target target,
-        List<RecordedSignal> signals,
+        List<SignalEntry> signals,
         long calmUntilNanos,
         OptionalLong troubleNanos,
         OptionalLong nodeLostNanos,
@@ -32,7 +32,7 @@ record Run(
     void record(Path file) throws IOException {
         AtomicLong now = new AtomicLong(signals.getFirst().atNanos());
         try (Recorder recorder = Recorder.create(file, Long.MAX_VALUE, now::get, () -> VirtualTime.wallAt(now.get()))) {
-            for (RecordedSignal entry : signals) {
+            for (SignalEntry entry : signals) {
                 now.set(entry.atNanos());
                 recorder.accept(entry.node(), entry.signal());
             }

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObserverSignal;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.Signal;
 import io.ticketing.protocol.WireVersion;
-import io.ticketing.recording.RecordedSignal;
+import io.ticketing.recording.SignalEntry;
 import io.ticketing.testing.Seeds;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -36,10 +37,10 @@ class WorldTest {
         Run run = World.play(new OrphanedGrantStory(WireVersion.V0_3), 0, Sampling.LIVE);
 
         List<Long> unseenOwners = run.signals().stream()
-                .map(RecordedSignal::signal)
+                .map(SignalEntry::signal)
                 .flatMap(signal -> switch (signal) {
-                    case ObserverSignal.Snapshot snapshot -> snapshot.keys().stream();
-                    case ObserverSignal.Delta delta -> delta.changed().stream();
+                    case Signal.Snapshot snapshot -> snapshot.keys().stream();
+                    case Signal.Delta delta -> delta.changed().stream();
                     default -> Stream.empty();
                 })
                 .flatMap(key -> Stream.ofNullable(key.holder()))
@@ -65,21 +66,20 @@ class WorldTest {
                         .filteredOn(event ->
                                 event.atNanos() < run.troubleNanos().orElse(Long.MAX_VALUE) - VirtualTime.SECOND)
                         .filteredOn(event -> event.fencingToken() != -1)
-                        .extracting(ObservedEvent::kind)
+                        .extracting(ReportedEvent::kind)
                         .doesNotContain(ObservedEvent.Kind.BUSY, ObservedEvent.Kind.NOT_CURRENT);
             });
         }
     }
 
-    private static List<ObservedEvent> events(Run run) {
+    private static List<ReportedEvent> events(Run run) {
         return run.signals().stream()
-                .flatMap(entry -> entry.signal() instanceof ObserverSignal.Events batch
-                        ? batch.events().stream()
-                        : Stream.empty())
+                .flatMap(entry ->
+                        entry.signal() instanceof Signal.Events batch ? batch.events().stream() : Stream.empty())
                 .toList();
     }
 
-    private static List<String> describe(List<ObservedEvent> events) {
+    private static List<String> describe(List<ReportedEvent> events) {
         return events.stream()
                 .map(event -> event.kind() + " " + event.keys() + " " + event.owner() + " " + event.address())
                 .toList();

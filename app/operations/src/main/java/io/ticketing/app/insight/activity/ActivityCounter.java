@@ -10,7 +10,8 @@ import io.ticketing.app.insight.series.Series;
 import io.ticketing.app.insight.series.SlidingWindow;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -48,7 +49,7 @@ public final class ActivityCounter implements LockListener {
     }
 
     @Override
-    public void happened(ObservedEvent event) {
+    public void happened(ReportedEvent event) {
         if (event.kind() == ObservedEvent.Kind.GRANTED) {
             window.at(event.atNanos()).grants++;
         } else if (event.kind() == ObservedEvent.Kind.TIMED_OUT || event.kind() == ObservedEvent.Kind.BUSY) {
@@ -89,7 +90,7 @@ public final class ActivityCounter implements LockListener {
     }
 
     @Override
-    public void restarted(Collection<ObservedKey> forgotten, boolean keepsLocks, long atNanos) {
+    public void restarted(Collection<ReportedKey> forgotten, boolean keepsLocks, long atNanos) {
         mark(new Marker.Restart(atNanos, keepsLocks));
     }
 
@@ -147,7 +148,7 @@ public final class ActivityCounter implements LockListener {
         open.queues().all().forEach(wait -> waiting.goesOn(1, wait.sinceNanos()));
         open.unseen(nowNanos).forEach(waiters -> waiting.goesOn(waiters.count(), waiters.sinceNanos()));
         Reading held = new Reading(nowNanos);
-        for (ObservedKey key : open.keys().all().values()) {
+        for (ReportedKey key : open.keys().all().values()) {
             ObservedHolder holder = key.holder();
             if (holder != null) {
                 held.goesOn(1, holder.grantedNanos());

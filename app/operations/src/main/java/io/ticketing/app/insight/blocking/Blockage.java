@@ -9,6 +9,7 @@ import io.ticketing.app.insight.series.Rate;
 import io.ticketing.app.insight.series.Series;
 import io.ticketing.app.state.BoundedMap;
 import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.util.Collection;
@@ -124,7 +125,7 @@ public final class Blockage {
         }
     }
 
-    void failed(Client client, ObservedEvent answer) {
+    void failed(Client client, ReportedEvent answer) {
         long atNanos = answer.atNanos();
         if (answer.kind() == ObservedEvent.Kind.BUSY) {
             lastBusyNanos = atNanos;

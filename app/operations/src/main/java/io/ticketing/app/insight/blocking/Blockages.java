@@ -8,8 +8,8 @@ import io.ticketing.app.insight.locks.Hold;
 import io.ticketing.app.insight.locks.LockListener;
 import io.ticketing.app.insight.locks.LockTracker;
 import io.ticketing.app.state.BoundedMap;
-import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
 import java.util.Collection;
 import java.util.Collections;
@@ -41,14 +41,14 @@ public final class Blockages implements LockListener {
     }
 
     @Override
-    public void queued(ObservedEvent event, Client client) {
+    public void queued(ReportedEvent event, Client client) {
         for (Key key : event.keys()) {
             wanted(key).wanted(event.atNanos(), event.atNanos(), waiters(key) <= 1);
         }
     }
 
     @Override
-    public void refused(ObservedEvent event, Client client) {
+    public void refused(ReportedEvent event, Client client) {
         for (Key key : event.keys()) {
             Blockage blockage = wanted(key);
             blockage.wanted(event.atNanos(), event.atNanos(), waiters(key) == 0);

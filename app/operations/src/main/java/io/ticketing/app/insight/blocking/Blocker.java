@@ -2,7 +2,7 @@ package io.ticketing.app.insight.blocking;
 
 import io.ticketing.app.insight.client.Party;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +57,7 @@ public record Blocker(
      * @param causedNanos the total time that requests have waited for the key because of the blocker
      * @param victims the waiting clients in queue order; the number of them in one tree is limited
      */
-    public record BlockedKey(ObservedKey state, int waiting, long causedNanos, long sinceNanos, List<Victim> victims) {
+    public record BlockedKey(ReportedKey state, int waiting, long causedNanos, long sinceNanos, List<Victim> victims) {
         public Key key() {
             return state.key();
         }

@@ -13,7 +13,7 @@ import io.ticketing.app.insight.locks.Wait;
 import io.ticketing.app.insight.locks.Waiters;
 import io.ticketing.app.insight.series.Growth;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -70,7 +70,7 @@ public final class BlockerFinder {
     private final HeatCounter lastMinute;
     private final long nowNanos;
     private final Parties parties = new Parties();
-    private final Map<Party, List<ObservedKey>> held = new LinkedHashMap<>();
+    private final Map<Party, List<ReportedKey>> held = new LinkedHashMap<>();
     private final Map<Key, Map<Party, List<Wait>>> queues = new HashMap<>();
     private final Map<Party, Set<Party>> waitsFor = new HashMap<>();
     private final Map<Key, Long> causedByKey = new HashMap<>();
@@ -94,7 +94,7 @@ public final class BlockerFinder {
 
     /** Returns the blockers, starting with the one that has caused the most waiting. */
     public Blockers find() {
-        List<ObservedKey> contended = open.keys().contended().values().stream()
+        List<ReportedKey> contended = open.keys().contended().values().stream()
                 .filter(state -> state.holder() != null)
                 // Describe each client by its oldest grant, so that its name stays stable.
                 .sorted(Comparator.comparingLong(state -> holder(state).fencingToken()))
@@ -122,7 +122,7 @@ public final class BlockerFinder {
         return new Blockers(List.copyOf(worst), leftOut);
     }
 
-    private static ObservedHolder holder(ObservedKey state) {
+    private static ObservedHolder holder(ReportedKey state) {
         return Objects.requireNonNull(state.holder());
     }
 
@@ -144,7 +144,7 @@ public final class BlockerFinder {
         }
     }
 
-    private void addHeld(ObservedKey state) {
+    private void addHeld(ReportedKey state) {
         Optional<Blockage> convoy = convoyAt(state);
         Party party = party(holder(state));
         if (convoy.isPresent()) {
@@ -172,7 +172,7 @@ public final class BlockerFinder {
      * Returns the key's blockage if the key is a convoy: its holders take turns, and the current hold is not unusually
      * long.
      */
-    private Optional<Blockage> convoyAt(ObservedKey state) {
+    private Optional<Blockage> convoyAt(ReportedKey state) {
         return blockages
                 .of(state.key())
                 .filter(blockage -> state.holder() != null
@@ -181,13 +181,13 @@ public final class BlockerFinder {
                                 <= Math.max(2 * SECOND, LONG_TURN * blockage.meanTurnNanos()));
     }
 
-    private long blameFromNanos(ObservedKey state) {
+    private long blameFromNanos(ReportedKey state) {
         return convoyAt(state)
                 .map(Blockage::episodeSinceNanos)
                 .orElse(holder(state).grantedNanos());
     }
 
-    private long endedWaitsNanos(ObservedKey state, long fromNanos) {
+    private long endedWaitsNanos(ReportedKey state, long fromNanos) {
         return convoyAt(state)
                 .filter(blockage -> fromNanos <= blockage.episodeSinceNanos())
                 .map(Blockage::episodeWaitedNanos)
@@ -195,7 +195,7 @@ public final class BlockerFinder {
                 .orElse(0L);
     }
 
-    private long causedNanos(ObservedKey state) {
+    private long causedNanos(ReportedKey state) {
         return causedByKey.getOrDefault(state.key(), 0L);
     }
 
@@ -247,7 +247,7 @@ public final class BlockerFinder {
      * @param fromNanos the time from which waiting for the key is attributed to the blocker
      * @param siblings the list to which the key is added
      */
-    private record Branch(ObservedKey state, long fromNanos, boolean isDirect, List<Blocker.BlockedKey> siblings) {}
+    private record Branch(ReportedKey state, long fromNanos, boolean isDirect, List<Blocker.BlockedKey> siblings) {}
 
     /**
      * Builds the tree of the clients that one blocker holds up. The search is breadth-first, so each request is counted
@@ -275,7 +275,7 @@ public final class BlockerFinder {
 
         Blocker grow() {
             List<Blocker.BlockedKey> keys = new ArrayList<>();
-            List<ObservedKey> own = held.getOrDefault(root, List.of());
+            List<ReportedKey> own = held.getOrDefault(root, List.of());
             own.forEach(state -> reach(state, Long.MIN_VALUE, true, keys));
             while (!next.isEmpty()) {
                 count(next.removeFirst());
@@ -304,10 +304,10 @@ public final class BlockerFinder {
          * Adds the earlier waits for the client's other keys. If a client holds many keys, the blocked clients move
          * from key to key, and that is still one episode.
          */
-        private void addEarlierWaits(Client client, List<ObservedKey> own) {
+        private void addEarlierWaits(Client client, List<ReportedKey> own) {
             List<Blockage> earlier = waitedForEarlier.getOrDefault(client, List.of());
             long oldestGrantNanos = Stream.concat(
-                            own.stream().map(ObservedKey::key), earlier.stream().map(Blockage::key))
+                            own.stream().map(ReportedKey::key), earlier.stream().map(Blockage::key))
                     .mapToLong(key ->
                             Objects.requireNonNull(open.keys().holder(key)).grantedNanos())
                     .min()
@@ -346,7 +346,7 @@ public final class BlockerFinder {
                             .sum();
         }
 
-        private void reach(ObservedKey state, long fromNanos, boolean isDirect, List<Blocker.BlockedKey> siblings) {
+        private void reach(ReportedKey state, long fromNanos, boolean isDirect, List<Blocker.BlockedKey> siblings) {
             if (reached.add(state.key())) {
                 long from = state.holder() == null ? fromNanos : Math.max(fromNanos, blameFromNanos(state));
                 next.addLast(new Branch(state, from, isDirect, siblings));
@@ -432,7 +432,7 @@ public final class BlockerFinder {
          * Returns the free keys that a wait for a key set reserves. The wait is first in their queues, so no later
          * request can get them.
          */
-        private List<ObservedKey> reservedBy(Wait wait) {
+        private List<ReportedKey> reservedBy(Wait wait) {
             return wait.queued().keys().size() == 1
                     ? List.of()
                     : wait.queued().keys().stream()

@@ -4,7 +4,7 @@ import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.insight.locks.LockListener;
 import io.ticketing.app.insight.locks.Queues;
 import io.ticketing.app.insight.locks.Wait;
-import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.util.ArrayDeque;
@@ -42,7 +42,7 @@ public final class Fairness implements LockListener {
     }
 
     @Override
-    public void granting(ObservedEvent grant, @Nullable Wait own) {
+    public void granting(ReportedEvent grant, @Nullable Wait own) {
         if (grant.row() == MatrixRow.A4 && own == null) {
             unchecked++;
             return;
@@ -57,7 +57,7 @@ public final class Fairness implements LockListener {
         }
     }
 
-    private void judge(ObservedEvent grant, @Nullable Wait own, Key key, List<Wait> overtaken) {
+    private void judge(ReportedEvent grant, @Nullable Wait own, Key key, List<Wait> overtaken) {
         if (isByExpiry(grant)) {
             overtakenByExpiry += overtaken.size();
         } else if (!overtaken.isEmpty()) {
@@ -69,11 +69,11 @@ public final class Fairness implements LockListener {
         }
     }
 
-    private static boolean isByExpiry(ObservedEvent grant) {
+    private static boolean isByExpiry(ReportedEvent grant) {
         return grant.row() == MatrixRow.A2 || grant.cause() == MatrixRow.EXPIRY;
     }
 
-    private static Overtaking error(ObservedEvent grant, @Nullable Wait own, Key key, Wait overtaken) {
+    private static Overtaking error(ReportedEvent grant, @Nullable Wait own, Key key, Wait overtaken) {
         return new Overtaking(
                 key,
                 overtaken,

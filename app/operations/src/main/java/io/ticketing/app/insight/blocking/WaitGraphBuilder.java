@@ -8,7 +8,7 @@ import io.ticketing.app.insight.locks.Queues;
 import io.ticketing.app.insight.locks.Wait;
 import io.ticketing.app.state.KeyMirror;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -53,7 +53,7 @@ public final class WaitGraphBuilder {
         // A wait for a key set is in the queue of each of its keys.
         int seen = waits.stream().mapToInt(wait -> wait.queued().keys().size()).sum();
         int places = keys.contended().values().stream()
-                .mapToInt(ObservedKey::waiters)
+                .mapToInt(ReportedKey::waiters)
                 .sum();
         return new WaitGraph(shown, links.size() - shown.size(), cycles, waits.size(), Math.max(0, places - seen));
     }

@@ -1,7 +1,7 @@
 package io.ticketing.app.insight.client;
 
 import io.ticketing.app.state.BoundedMap;
-import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.WireVersion;
 import java.util.Map;
 
@@ -34,7 +34,7 @@ public final class Clients {
     private record SeriesOnHost(String host, Subject.OfOwner series) {}
 
     /** Returns the client that an acquire event, or an event for its outcome, belongs to. */
-    public Client of(ObservedEvent acquire) {
+    public Client of(ReportedEvent acquire) {
         return of(acquire.address(), acquire.connection(), acquire.owner());
     }
 
@@ -82,7 +82,7 @@ public final class Clients {
      * evidence that two connections belong to one program, and the two clients are merged. A connection that has never
      * had a grant may be an operator's and is not merged.
      */
-    public void noteRelease(ObservedEvent release, Client holder) {
+    public void noteRelease(ReportedEvent release, Client holder) {
         Connection known = byAddress.get(release.address());
         if (known == null || known.number() != release.connection()) {
             return;

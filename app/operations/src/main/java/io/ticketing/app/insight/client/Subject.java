@@ -1,6 +1,6 @@
 package io.ticketing.app.insight.client;
 
-import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +64,7 @@ public sealed interface Subject {
      * Returns all subjects that a request is counted for: its keys, its owner and, if they are known, its connection
      * and host.
      */
-    static List<Subject> allOf(ObservedEvent request) {
+    static List<Subject> allOf(ReportedEvent request) {
         List<Subject> all = new ArrayList<>();
         request.keys().forEach(key -> all.add(new OfKey(key)));
         all.add(new OfOwner(request.owner()));

@@ -16,7 +16,8 @@ import io.ticketing.app.insight.series.TimeWindow;
 import io.ticketing.app.state.BoundedMap;
 import io.ticketing.app.state.KeyMirror;
 import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -56,7 +57,7 @@ public final class Contention implements LockListener {
     }
 
     @Override
-    public void refused(ObservedEvent event, Client client) {
+    public void refused(ReportedEvent event, Client client) {
         count(event, event, 0);
     }
 
@@ -96,7 +97,7 @@ public final class Contention implements LockListener {
      * Counts an outcome for each subject of the request. A release alone is not contention, so it is counted only for
      * subjects that already have statistics.
      */
-    private void count(ObservedEvent outcome, ObservedEvent request, long lastedNanos) {
+    private void count(ReportedEvent outcome, ReportedEvent request, long lastedNanos) {
         boolean isContention = outcome.kind() != ObservedEvent.Kind.RELEASED;
         long micros = TimeUnit.NANOSECONDS.toMicros(lastedNanos);
         for (Subject subject : Subject.allOf(request)) {
@@ -105,7 +106,7 @@ public final class Contention implements LockListener {
     }
 
     @Override
-    public void queued(ObservedEvent event, Client client) {
+    public void queued(ReportedEvent event, Client client) {
         for (Subject subject : Subject.allOf(event)) {
             int waiting = Math.max(1, queues.of(subject).size());
             note(subject, true, event.atNanos(), slot -> slot.noteWaiting(waiting));
@@ -198,7 +199,7 @@ public final class Contention implements LockListener {
         EventCounts sum = new EventCounts();
         slots.forEach(sum::add);
         if (subject instanceof Subject.OfKey(Key key)) {
-            ObservedKey state = keys.all().get(key);
+            ReportedKey state = keys.all().get(key);
             return state == null
                     ? sum.figures(subject, 0, 0, seconds, trend)
                     : sum.figures(subject, state.waiters(), state.oldestWaiterSinceNanos(), seconds, trend);

@@ -2,7 +2,7 @@ package io.ticketing.app.insight.contention;
 
 import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.insight.series.Samples;
-import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.MatrixRow;
 import java.util.List;
 
@@ -29,7 +29,7 @@ public final class EventCounts {
      * @param duration the duration of the wait or hold that the event ends: in milliseconds for {@link #totals}, and in
      *     microseconds for the statistics of a window
      */
-    public void add(ObservedEvent event, long duration) {
+    public void add(ReportedEvent event, long duration) {
         boolean wasQueued = event.row() == MatrixRow.A4;
         Samples ended =
                 switch (event.kind()) {

@@ -3,7 +3,8 @@ package io.ticketing.app.insight.locks;
 import io.ticketing.app.insight.client.Subject;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.OptionalLong;
@@ -66,7 +67,7 @@ public record Bar(
      * @param begin the event that granted or queued the request
      * @param fencingToken the token that a wait was granted, or 0
      */
-    public static Bar from(ObservedEvent begin, long toNanos, Ending outcome, long fencingToken) {
+    public static Bar from(ReportedEvent begin, long toNanos, Ending outcome, long fencingToken) {
         boolean isHold = begin.kind() == ObservedEvent.Kind.GRANTED;
         return new Bar(
                 isHold ? Kind.HOLD : Kind.WAIT,
@@ -88,7 +89,7 @@ public record Bar(
      * Creates a hold or wait whose start was not seen, from the event that ended it and the duration that the event
      * reports.
      */
-    static Bar until(ObservedEvent end, Kind kind, long lastedNanos, Ending outcome) {
+    static Bar until(ReportedEvent end, Kind kind, long lastedNanos, Ending outcome) {
         return new Bar(
                 kind,
                 end.sequence(),
@@ -106,7 +107,7 @@ public record Bar(
     }
 
     /** Creates a hold that is still in progress and is known only from the state of its key. */
-    public static Bar of(ObservedKey state, ObservedHolder holder, long nowNanos) {
+    public static Bar of(ReportedKey state, ObservedHolder holder, long nowNanos) {
         return new Bar(
                 Kind.HOLD,
                 holder.fencingToken(),

@@ -1,7 +1,7 @@
 package io.ticketing.app.insight.locks;
 
 import io.ticketing.app.insight.client.Client;
-import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record Ended(
         Bar bar,
         Client client,
-        ObservedEvent request,
-        @Nullable ObservedEvent end,
+        ReportedEvent request,
+        @Nullable ReportedEvent end,
         long lastedNanos,
         long leaseNanos) {}

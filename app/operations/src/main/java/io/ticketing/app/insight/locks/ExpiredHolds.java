@@ -2,7 +2,7 @@ package io.ticketing.app.insight.locks;
 
 import io.ticketing.app.insight.client.Client;
 import io.ticketing.app.state.BoundedMap;
-import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -43,7 +43,7 @@ final class ExpiredHolds {
         hold.bar().keys().forEach(key -> notTakenOver.put(key, expired));
     }
 
-    void granted(ObservedEvent grant) {
+    void granted(ReportedEvent grant) {
         for (Key key : grant.keys()) {
             Expired expired = notTakenOver.remove(key);
             if (expired != null) {
@@ -56,7 +56,7 @@ final class ExpiredHolds {
      * Returns the late release that a refused release represents, if any. A release from another host is taken to be an
      * operator's and is ignored, because it does not show how long the holder worked.
      */
-    Optional<LateRelease> refused(ObservedEvent release) {
+    Optional<LateRelease> refused(ReportedEvent release) {
         Expired expired = byToken.get(release.fencingToken());
         if (expired == null
                 || !release.keys().contains(expired.key)

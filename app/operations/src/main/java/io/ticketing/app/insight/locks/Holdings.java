@@ -3,7 +3,7 @@ package io.ticketing.app.insight.locks;
 import io.ticketing.app.insight.client.Client;
 import io.ticketing.app.state.BoundedMap;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,10 +31,10 @@ public final class Holdings {
      * @param keys the current state of at most {@value #MAX_LISTED} keys
      * @param count the total number of keys
      */
-    public record Held(List<ObservedKey> keys, int count) {}
+    public record Held(List<ReportedKey> keys, int count) {}
 
     private static final class Counted {
-        final List<ObservedKey> keys = new ArrayList<>(1);
+        final List<ReportedKey> keys = new ArrayList<>(1);
         int count;
     }
 
@@ -52,7 +52,7 @@ public final class Holdings {
         if (counted == null) {
             return new Held(List.of(), 0);
         }
-        List<ObservedKey> still = counted.keys.stream()
+        List<ReportedKey> still = counted.keys.stream()
                 .filter(then -> tracker.keys().token(then.key())
                         == Objects.requireNonNull(then.holder()).fencingToken())
                 .map(then -> Objects.requireNonNull(tracker.keys().all().get(then.key())))
@@ -68,7 +68,7 @@ public final class Holdings {
     private void count(long nowNanos) {
         countedNanos = nowNanos;
         byClient = new BoundedMap<>(MAX_CLIENTS, true);
-        for (ObservedKey state : tracker.keys().all().values()) {
+        for (ReportedKey state : tracker.keys().all().values()) {
             ObservedHolder holder = state.holder();
             if (holder != null) {
                 Counted counted = byClient.computeIfAbsent(tracker.holds().clientOf(holder), _ -> new Counted());

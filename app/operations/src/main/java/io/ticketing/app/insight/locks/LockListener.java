@@ -1,8 +1,8 @@
 package io.ticketing.app.insight.locks;
 
 import io.ticketing.app.insight.client.Client;
-import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
@@ -13,20 +13,20 @@ import org.jspecify.annotations.Nullable;
  */
 public interface LockListener {
     /** Called for every event, before the method for the event's kind. */
-    default void happened(ObservedEvent event) {}
+    default void happened(ReportedEvent event) {}
 
     /** Called when a request has joined a queue. */
-    default void queued(ObservedEvent event, Client client) {}
+    default void queued(ReportedEvent event, Client client) {}
 
     /** Called when an acquire got a T (timeout) or B (busy) reply without waiting. */
-    default void refused(ObservedEvent event, Client client) {}
+    default void refused(ReportedEvent event, Client client) {}
 
     /**
      * Called just before a grant is applied, while the queues are still unchanged.
      *
      * @param own the wait that the grant ends; null if the request did not wait or its wait was not seen
      */
-    default void granting(ObservedEvent grant, @Nullable Wait own) {}
+    default void granting(ReportedEvent grant, @Nullable Wait own) {}
 
     /** Called when a key has been granted, after the wait for it has ended. */
     default void granted(Hold hold) {}
@@ -65,5 +65,5 @@ public interface LockListener {
      *
      * @param forgotten the keys as they were last seen; empty if the server persists its locks
      */
-    default void restarted(Collection<ObservedKey> forgotten, boolean keepsLocks, long atNanos) {}
+    default void restarted(Collection<ReportedKey> forgotten, boolean keepsLocks, long atNanos) {}
 }

@@ -10,7 +10,8 @@ import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.KeyMirror;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.util.ArrayList;
@@ -203,7 +204,7 @@ public final class LockTracker {
      * the old process.
      */
     public void restarted(boolean keepsLocks, long nowNanos) {
-        Collection<ObservedKey> forgotten = keepsLocks ? List.of() : keys.all().values();
+        Collection<ReportedKey> forgotten = keepsLocks ? List.of() : keys.all().values();
         listeners.forEach(listener -> listener.restarted(forgotten, keepsLocks, nowNanos));
         skipUnheardTime(keepsLocks, nowNanos);
         if (!keepsLocks) {
@@ -236,7 +237,7 @@ public final class LockTracker {
                 .forEach(wait -> endUnseen(wait, Math.max(atNanos, wait.sinceNanos())));
     }
 
-    private void happened(ObservedEvent event) {
+    private void happened(ReportedEvent event) {
         if (event.keys().isEmpty()) {
             return;
         }
@@ -267,13 +268,13 @@ public final class LockTracker {
         }
     }
 
-    private Client acquiring(ObservedEvent event) {
+    private Client acquiring(ReportedEvent event) {
         Client client = clients.of(event);
         client.noteAcquire(event.atNanos());
         return client;
     }
 
-    private void queued(ObservedEvent event) {
+    private void queued(ReportedEvent event) {
         Wait wait = new Wait(event, acquiring(event));
         // A node also sends the events of its earlier terms, whose queues may have been discarded without an event.
         if (event.atNanos() < termSinceNanos) {
@@ -284,7 +285,7 @@ public final class LockTracker {
         listeners.forEach(listener -> listener.queued(event, wait.client()));
     }
 
-    private void granted(ObservedEvent event) {
+    private void granted(ReportedEvent event) {
         boolean isFromQueue = event.row() == MatrixRow.A4;
         Wait wait = isFromQueue ? queues.find(event) : null;
         listeners.forEach(listener -> listener.granting(event, wait));
@@ -298,7 +299,7 @@ public final class LockTracker {
         listeners.forEach(listener -> listener.granted(hold));
     }
 
-    private Client waitEnded(ObservedEvent event, @Nullable Wait wait, Bar.Ending outcome) {
+    private Client waitEnded(ReportedEvent event, @Nullable Wait wait, Bar.Ending outcome) {
         long waited = exact(event.waitedMillis(), wait == null ? 0 : event.atNanos() - wait.sinceNanos());
         Ended ended;
         if (wait == null) {
@@ -313,7 +314,7 @@ public final class LockTracker {
         return ended.client();
     }
 
-    private void released(ObservedEvent event) {
+    private void released(ReportedEvent event) {
         Ended hold = holdEnded(event, client -> {
             if (isOwnForcedRelease.test(event.fencingToken())) {
                 return Bar.Ending.FORCED;
@@ -348,13 +349,13 @@ public final class LockTracker {
         }
     }
 
-    static boolean isFromOtherHost(ObservedEvent release, Client holder) {
+    static boolean isFromOtherHost(ReportedEvent release, Client holder) {
         return !release.address().isEmpty()
                 && !holder.host().isEmpty()
                 && !holder.host().equals(Subject.hostOf(release.address()).host());
     }
 
-    private Ended holdEnded(ObservedEvent event, Function<Client, Bar.Ending> outcome) {
+    private Ended holdEnded(ReportedEvent event, Function<Client, Bar.Ending> outcome) {
         Hold hold = holds.remove(event.fencingToken());
         ObservedHolder former = formerHolders.remove(event.fencingToken());
         long held = exact(
@@ -414,7 +415,7 @@ public final class LockTracker {
                         && !keys.contended().containsKey(wait.queued().keys().getFirst()));
     }
 
-    private boolean isOver(ObservedEvent grant, long nowNanos) {
+    private boolean isOver(ReportedEvent grant, long nowNanos) {
         Key key = grant.keys().getFirst();
         // A key that the history omits is still held, unless the end of its hold may be among the missed events.
         boolean isLeftOut = keysLeftOut > 0

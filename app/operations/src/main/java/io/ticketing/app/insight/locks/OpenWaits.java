@@ -3,7 +3,7 @@ package io.ticketing.app.insight.locks;
 import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.insight.series.Coverage;
 import io.ticketing.app.state.KeyMirror;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -45,7 +45,7 @@ public record OpenWaits(Queues queues, KeyMirror keys, Coverage coverage) {
      * the start of the oldest wait. The other waiters are assumed to have waited since events began to be seen.
      */
     public List<Waiters> unseen(Subject subject, long nowNanos) {
-        ObservedKey state =
+        ReportedKey state =
                 subject instanceof Subject.OfKey(Key key) ? keys.contended().get(key) : null;
         Collection<Wait> seen = queues.of(subject);
         if (state == null || state.waiters() <= seen.size()) {

@@ -1,7 +1,7 @@
 package io.ticketing.app.insight.locks;
 
 import io.ticketing.app.insight.client.Subject;
-import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
 import java.util.Collection;
 import java.util.HashMap;
@@ -21,7 +21,7 @@ public final class Queues {
 
     /** The fields by which an outcome event is matched to its wait. */
     private record Request(long owner, long connection, List<Key> keys) {
-        Request(ObservedEvent event) {
+        Request(ReportedEvent event) {
             this(event.owner(), event.connection(), event.keys());
         }
     }
@@ -35,7 +35,7 @@ public final class Queues {
             leftOut++;
             return;
         }
-        ObservedEvent queued = wait.queued();
+        ReportedEvent queued = wait.queued();
         wait.client().noteWaits(1);
         all.add(wait);
         byRequest
@@ -48,7 +48,7 @@ public final class Queues {
 
     /** Returns the wait that this outcome ends, or null if the start of the wait was not seen. */
     @Nullable
-    Wait find(ObservedEvent outcome) {
+    Wait find(ReportedEvent outcome) {
         return byRequest.getOrDefault(new Request(outcome), Set.of()).stream()
                 .findFirst()
                 .orElse(null);

@@ -1,9 +1,9 @@
 package io.ticketing.app.insight.locks;
 
 import io.ticketing.app.insight.client.Client;
-import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedWaiter;
+import io.ticketing.observer.ReportedEvent;
 import java.util.List;
 
 /** A queued request, as reported by its event. Waits are compared by identity, because one owner may wait twice. */
@@ -11,11 +11,11 @@ public final class Wait {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
     private static final long MILLIS_PER_SECOND = 1_000L;
 
-    private final ObservedEvent queued;
+    private final ReportedEvent queued;
     private final Client client;
     private boolean certain = true;
 
-    Wait(ObservedEvent queued, Client client) {
+    Wait(ReportedEvent queued, Client client) {
         this.queued = queued;
         this.client = client;
     }
@@ -25,7 +25,7 @@ public final class Wait {
         return client.current();
     }
 
-    public ObservedEvent queued() {
+    public ReportedEvent queued() {
         return queued;
     }
 

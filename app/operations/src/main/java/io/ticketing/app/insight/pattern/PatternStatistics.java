@@ -8,8 +8,8 @@ import io.ticketing.app.insight.locks.LateRelease;
 import io.ticketing.app.insight.locks.LockListener;
 import io.ticketing.app.insight.locks.LockTracker;
 import io.ticketing.app.insight.series.TimeWindow;
-import io.ticketing.observer.ObservedEvent;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.util.ArrayList;
@@ -68,18 +68,18 @@ public final class PatternStatistics implements LockListener {
     }
 
     @Override
-    public void queued(ObservedEvent event, Client client) {
+    public void queued(ReportedEvent event, Client client) {
         event.keys().forEach(key -> of(key).used(key, client, 0, event.atNanos()));
     }
 
     @Override
-    public void refused(ObservedEvent event, Client client) {
+    public void refused(ReportedEvent event, Client client) {
         queued(event, client);
     }
 
     @Override
     public void granted(Hold hold) {
-        ObservedEvent grant = hold.grant();
+        ReportedEvent grant = hold.grant();
         for (Key key : grant.keys()) {
             PatternHistory history = of(key);
             history.used(key, hold.client(), 1, grant.atNanos());
@@ -135,7 +135,7 @@ public final class PatternStatistics implements LockListener {
     @Override
     public void keysReplaced() {
         histories.values().forEach(history -> history.changeHeld(-history.held()));
-        for (ObservedKey state : tracker.keys().all().values()) {
+        for (ReportedKey state : tracker.keys().all().values()) {
             if (state.holder() != null) {
                 heldChanged(state.key(), 1);
             }

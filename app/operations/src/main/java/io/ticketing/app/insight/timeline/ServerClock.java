@@ -1,6 +1,6 @@
 package io.ticketing.app.insight.timeline;
 
-import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ReportedEvent;
 import java.util.Optional;
 
 /**
@@ -21,7 +21,7 @@ final class ServerClock {
     private long nanos;
     private long wallMillis;
 
-    void see(ObservedEvent event) {
+    void see(ReportedEvent event) {
         long byMillis = event.wallMillis() - wallAt(event.atNanos());
         if (isKnown && Math.abs(byMillis) >= SET_MILLIS) {
             lastSet = Optional.of(new ClockSet(event.atNanos(), byMillis));

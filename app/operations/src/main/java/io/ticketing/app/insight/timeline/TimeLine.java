@@ -9,9 +9,9 @@ import io.ticketing.app.insight.locks.LockListener;
 import io.ticketing.app.insight.locks.LockTracker;
 import io.ticketing.app.insight.locks.Wait;
 import io.ticketing.app.state.BoundedMap;
-import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ObservedHolder;
-import io.ticketing.observer.ObservedKey;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.ArrayDeque;
 import java.util.Map;
@@ -52,7 +52,7 @@ public final class TimeLine implements LockListener {
     }
 
     @Override
-    public void happened(ObservedEvent event) {
+    public void happened(ReportedEvent event) {
         clock.see(event);
     }
 
@@ -141,8 +141,8 @@ public final class TimeLine implements LockListener {
 
     /** Returns the holds that began before events were observed. A hold of a key set appears once. */
     private Stream<Bar> unseenHolds(Subject subject, long nowNanos) {
-        Map<Key, ObservedKey> keys = tracker.keys().all();
-        Stream<ObservedKey> states = subject instanceof Subject.OfKey(Key key)
+        Map<Key, ReportedKey> keys = tracker.keys().all();
+        Stream<ReportedKey> states = subject instanceof Subject.OfKey(Key key)
                 ? Stream.ofNullable(keys.get(key))
                 : keys.values().stream().filter(state -> state.setKeys().indexOf(state.key()) <= 0);
         long seenSinceNanos = tracker.coverage().unbrokenSinceNanos(nowNanos);

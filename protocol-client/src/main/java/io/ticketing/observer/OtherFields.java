@@ -1,0 +1,94 @@
+package io.ticketing.observer;
+
+import io.ticketing.observer.proto.Event;
+import io.ticketing.observer.proto.Holder;
+import io.ticketing.observer.proto.KeyState;
+import io.ticketing.observer.proto.Waiter;
+import java.util.List;
+
+/**
+ * Strips a message of the fields that {@link MessageDecoder} converts. Whatever remains, including fields that only a newer
+ * server knows, travels with the key or event, and {@link MessageEncoder} puts it back. Usually nothing remains, and the shared
+ * empty message is returned, so a large table needs no more memory for this.
+ */
+final class OtherFields {
+    private OtherFields() {}
+
+    static KeyState of(KeyState state) {
+        KeyState.Builder other = state.toBuilder()
+                .clearKey()
+                .clearHolding()
+                .clearHolder()
+                .clearWaiters()
+                .clearLongestWaitMillis()
+                .clearSinceChangeMillis()
+                .clearLastRow()
+                .clearQueue()
+                .clearSetKeys();
+        Holder holder = of(state.getHolder());
+        if (holder.getSerializedSize() > 0) {
+            other.setHolder(holder);
+        }
+        if (state.getQueueCount() > 0) {
+            List<Waiter> queue =
+                    state.getQueueList().stream().map(OtherFields::of).toList();
+            if (queue.stream().anyMatch(waiter -> waiter.getSerializedSize() > 0)) {
+                other.addAllQueue(queue);
+            }
+        }
+        KeyState remaining = other.build();
+        return remaining.getSerializedSize() == 0 ? KeyState.getDefaultInstance() : remaining;
+    }
+
+    private static Holder of(Holder holder) {
+        return holder.toBuilder()
+                .clearFencingToken()
+                .clearOwner()
+                .clearConnection()
+                .clearAddress()
+                .clearLeaseMillis()
+                .clearLeaseRemainingMillis()
+                .clearHeldMillis()
+                .clearWire()
+                .build();
+    }
+
+    private static Waiter of(Waiter waiter) {
+        return waiter.toBuilder()
+                .clearOwner()
+                .clearConnection()
+                .clearAddress()
+                .clearWaitedMillis()
+                .clearWaitRemainingMillis()
+                .clearLeaseMillis()
+                .clearSetKeys()
+                .clearWire()
+                .build();
+    }
+
+    static Event of(Event event) {
+        Event remaining = event.toBuilder()
+                .clearSequence()
+                .clearKind()
+                .clearRow()
+                .clearCause()
+                .clearMonotonicNanos()
+                .clearKeys()
+                .clearOwner()
+                .clearFencingToken()
+                .clearPreviousToken()
+                .clearConnection()
+                .clearAddress()
+                .clearWaitSeconds()
+                .clearLeaseSeconds()
+                .clearWaitedMillis()
+                .clearHeldMillis()
+                .clearQueuePosition()
+                .clearCurrentToken()
+                .clearCurrentOwner()
+                .clearWire()
+                .clearRequestId()
+                .build();
+        return remaining.getSerializedSize() == 0 ? Event.getDefaultInstance() : remaining;
+    }
+}

@@ -1,0 +1,109 @@
+package io.ticketing.observer;
+
+import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.observer.proto.Welcome;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import java.util.List;
+
+/**
+ * Something that an observer session reports. Signals arrive in order, on the session's thread. All instants are of the local
+ * monotonic clock.
+ *
+ * <p>Later versions may add components to these records, so use their accessors and not record patterns. The records of {@link
+ * ObserverSignal} never change, but carry only what version 0.1.0 knew.
+ */
+public sealed interface Signal {
+    /** Returns the kind of this signal, which allows an exhaustive switch in Java 17. */
+    SignalKind kind();
+
+    /** The session is trying to connect. Attempts count from 1. */
+    record Connecting(HostPort address, int attempt) implements Signal {
+        @Override
+        public SignalKind kind() {
+            return SignalKind.CONNECTING;
+        }
+    }
+
+    /** The server has accepted the session. */
+    record Connected(HostPort address, Welcome welcome) implements Signal {
+        @Override
+        public SignalKind kind() {
+            return SignalKind.CONNECTED;
+        }
+    }
+
+    /** The server refused the session, or the address is no observer port. The session does not try again. */
+    record Refused(HostPort address, Problem problem) implements Signal {
+        @Override
+        public SignalKind kind() {
+            return SignalKind.REFUSED;
+        }
+    }
+
+    /** Nothing has arrived for two heartbeats, so what was reported may be out of date. */
+    record Silent(long lastFrameNanos) implements Signal {
+        @Override
+        public SignalKind kind() {
+            return SignalKind.SILENT;
+        }
+    }
+
+    /** Frames are arriving again after a silence. */
+    record Heard() implements Signal {
+        @Override
+        public SignalKind kind() {
+            return SignalKind.HEARD;
+        }
+    }
+
+    /** The connection broke or could not be made. The session tries again, and then reports a full snapshot. */
+    record Lost(HostPort address, Problem problem, long nextTryNanos) implements Signal {
+        @Override
+        public SignalKind kind() {
+            return SignalKind.LOST;
+        }
+    }
+
+    /** All keys of the subscription, which replace those reported before. {@code keysInAll} ignores the filter. */
+    record Snapshot(List<ReportedKey> keys, int keysInAll, long asOfNanos) implements Signal {
+        @Override
+        public SignalKind kind() {
+            return SignalKind.SNAPSHOT;
+        }
+    }
+
+    /** The keys that changed or disappeared. {@code changes} counts all changes since the server started. */
+    record Delta(List<ReportedKey> changed, List<Key> gone, int keysInAll, long changes, long asOfNanos)
+            implements Signal {
+        @Override
+        public SignalKind kind() {
+            return SignalKind.DELTA;
+        }
+    }
+
+    /** The next events in order. {@code missed} events were lost before the first of them. */
+    record Events(List<ReportedEvent> events, long missed) implements Signal {
+        @Override
+        public SignalKind kind() {
+            return SignalKind.EVENTS;
+        }
+    }
+
+    /** The node's role and statistics. */
+    record Figures(NodeFigures figures, long asOfNanos) implements Signal {
+        @Override
+        public SignalKind kind() {
+            return SignalKind.FIGURES;
+        }
+    }
+
+    /** The result of a ping. The offset is the server's wall clock minus ours, to within half the round trip. */
+    record RoundTrip(long roundTripNanos, long wallOffsetMillis) implements Signal {
+        @Override
+        public SignalKind kind() {
+            return SignalKind.ROUND_TRIP;
+        }
+    }
+}

@@ -1,0 +1,268 @@
+package io.ticketing.server.observer;
+
+import io.netty.channel.Channel;
+import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.observer.proto.Subscribe;
+import io.ticketing.observer.proto.WatchQueues;
+import io.ticketing.protocol.Key;
+import io.ticketing.server.loop.HeapRoom;
+import io.ticketing.server.loop.LockService;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves the connected observers. At each tick it asks the lock loop what has changed, with one request at a time, and sends each
+ * subscriber what is due. It keeps a mirror of the table only while a subscriber wants keys. Use it only on the observers' loop.
+ */
+final class LiveObservers {
+    /** This many ticks are skipped after a tick in which the server was too busy for its observers to follow. */
+    static final int RESTING_TICKS = 3;
+
+    private static final long HEARTBEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(ObserverHub.HEARTBEAT_MILLIS);
+
+    private final LockService lockLoop;
+    private final StateReader reader;
+    private final EventRing ring;
+    private final ConnectionNames names;
+    private final StateFeed feed;
+    private final Mirror mirror = new Mirror((key, _) -> changed(key));
+    private final HeapBudget budget;
+    private final Map<Channel, Subscriber> subscribers = new LinkedHashMap<>();
+    private volatile int observers;
+    private boolean asked;
+    private KeyScope scope = KeyScope.NONE;
+    private boolean areEventsDue;
+    private boolean queuesChanged;
+    private boolean stopped;
+    private int restingTicks;
+    private long epoch;
+    private long newestEvent;
+    private long servedNanos;
+    private @Nullable Runnable onFinalStateSent;
+
+    LiveObservers(LockService lockLoop, StateReader reader, EventRing ring, ConnectionNames names, HeapRoom heap) {
+        this.lockLoop = lockLoop;
+        this.reader = reader;
+        this.ring = ring;
+        this.names = names;
+        this.feed = new StateFeed(lockLoop);
+        this.budget = new HeapBudget(heap, mirror);
+    }
+
+    /** Returns the feed that the lock loop must notify of changes. */
+    StateFeed feed() {
+        return feed;
+    }
+
+    /** Does the work of one tick, given the owner series whose connection has changed since the last tick. */
+    void tick(Set<Long> changedSeries) {
+        reportFinalStateSent();
+        mirror.seriesChanged(changedSeries);
+        if (restingTicks > 0) {
+            restingTicks--;
+            newestEvent = ring.published();
+        } else {
+            areEventsDue = true;
+            askForSubscribers();
+        }
+    }
+
+    /** Stops asking the lock loop. */
+    void stop() {
+        stopped = true;
+    }
+
+    /** Frees the mirror after the heap ran out. This method allocates nothing. */
+    void dropMirror() {
+        mirror.dropRows();
+    }
+
+    /** Disconnects the observers of keys, whose copies are wrong after {@link #dropMirror}. */
+    void refuseObserversOfKeys() {
+        subscribers.values().stream()
+                .filter(subscriber -> subscriber.state.isSubscribed())
+                .toList()
+                .forEach(subscriber -> refuse(subscriber, HeapRoom.EXHAUSTED_BY_SHOWING));
+        mirrorIfWanted();
+    }
+
+    /**
+     * Has the table read anew when other keys are wanted. A wider scope waits for the reading that runs, or a stream of newcomers would
+     * starve all. A narrower one does not: the keys of who has left may be more than the heap holds.
+     */
+    private void mirrorIfWanted() {
+        KeyScope wanted = subscribers.values().stream()
+                .map(subscriber -> subscriber.state.scope())
+                .reduce(KeyScope.NONE, KeyScope::with);
+        boolean isBeingRead = !scope.equals(KeyScope.NONE) && !mirror.isComplete();
+        if (wanted.equals(scope) || (isBeingRead && wanted.includes(scope))) {
+            return;
+        }
+        scope = wanted;
+        epoch++;
+        queuesChanged = true;
+        if (wanted.equals(KeyScope.NONE)) {
+            mirror.clear();
+            lockLoop.execute(feed::deactivate);
+        } else {
+            mirror.expectRereading();
+            lockLoop.execute(() -> feed.activate(wanted));
+        }
+    }
+
+    /**
+     * Sends the final state without pauses. The lock loop has frozen its table before it takes another task from here.
+     *
+     * @param sent runs at least once, when every observer has the final state
+     */
+    void sendFinalState(Runnable sent) {
+        onFinalStateSent = sent;
+        subscribers.values().forEach(subscriber -> subscriber.state.sendWithoutPauses());
+    }
+
+    private void reportFinalStateSent() {
+        if (onFinalStateSent != null && subscribers.values().stream().noneMatch(Subscriber::lacksFinalState)) {
+            onFinalStateSent.run();
+        }
+    }
+
+    /** From any thread. */
+    int observerCount() {
+        return observers;
+    }
+
+    int subscriberCount() {
+        return subscribers.size();
+    }
+
+    /** How many keys wait to be sent to this subscriber; 0 for an unknown peer. */
+    int pendingOf(Channel channel) {
+        Subscriber subscriber = subscribers.get(channel);
+        return subscriber == null ? 0 : subscriber.state.pendingCount();
+    }
+
+    /** Whether the lock loop has answered lately. While it does not, nothing that is shown is known to be true. */
+    boolean isAlive() {
+        return lockLoop.nowNanos() - servedNanos <= HEARTBEAT_NANOS;
+    }
+
+    void welcome(Channel channel) {
+        if (subscribers.isEmpty()) {
+            servedNanos = lockLoop.nowNanos();
+        }
+        subscribers.put(channel, new Subscriber(channel, mirror, ring, names, reader::clock));
+        observers = subscribers.size();
+    }
+
+    void leave(Channel channel) {
+        if (subscribers.remove(channel) == null || stopped) {
+            return;
+        }
+        observers = subscribers.size();
+        queuesChanged = true;
+        mirrorIfWanted();
+    }
+
+    void subscribe(Channel channel, Subscribe wanted) {
+        Subscriber subscriber = subscribers.get(channel);
+        if (subscriber != null) {
+            subscriber.subscribe(wanted);
+            mirrorIfWanted();
+        }
+    }
+
+    void watchQueues(Channel channel, WatchQueues wanted) {
+        Subscriber subscriber = subscribers.get(channel);
+        if (subscriber != null) {
+            subscriber.watchQueues(wanted);
+            queuesChanged = true;
+        }
+    }
+
+    private void askForSubscribers() {
+        if (subscribers.isEmpty() || asked || stopped) {
+            return;
+        }
+        if (queuesChanged) {
+            Map<Key, Integer> limits = watchedQueues();
+            lockLoop.execute(() -> feed.watchQueues(limits));
+            queuesChanged = false;
+        }
+        boolean frozen = onFinalStateSent != null;
+        long askedEpoch = epoch;
+        reader.read(feed, () -> asked = false, reading -> {
+            if (askedEpoch == epoch) {
+                serve(reading.batch(), reading.figures(), frozen);
+            } else {
+                // The feed has begun anew, and will tell all else again.
+                mirror.connectionsClosed(reading.batch().closed());
+            }
+        });
+        asked = true;
+    }
+
+    private Map<Key, Integer> watchedQueues() {
+        Map<Key, Integer> limits = new HashMap<>();
+        subscribers.values().forEach(subscriber -> subscriber
+                .watchedQueues()
+                .forEach((key, limit) -> limits.merge(key, limit, Math::max)));
+        return limits;
+    }
+
+    private void serve(RowBatch batch, NodeFigures.Builder read, boolean frozen) {
+        servedNanos = lockLoop.nowNanos();
+        mirror.apply(batch);
+        budget.beyond(subscribers.values()).forEach(this::refuse);
+        if (!batch.complete()) {
+            // The lock loop reads the next while this one is sent.
+            askForSubscribers();
+        }
+        if (!frozen) {
+            sendFigures(read, servedNanos);
+        }
+        EventRound events = areEventsDue ? nextEventRound() : null;
+        areEventsDue = false;
+        // One that cannot be written to leaves.
+        List.copyOf(subscribers.values())
+                .forEach(subscriber -> subscriber.tick(events, servedNanos, HEARTBEAT_NANOS * 3 / 4));
+        if (frozen && batch.complete() && !batch.isStale()) {
+            subscribers.values().forEach(subscriber -> subscriber.confirmFinalState(read));
+            reportFinalStateSent();
+        }
+        mirrorIfWanted();
+    }
+
+    private void refuse(Subscriber subscriber, String sentence) {
+        leave(subscriber.channel);
+        subscriber.channel.pipeline().fireUserEventTriggered(new ObserverConnection.NoMemory(sentence));
+    }
+
+    private EventRound nextEventRound() {
+        long readers = subscribers.values().stream()
+                .filter(subscriber -> subscriber.events.isSubscribed())
+                .count();
+        EventRound round = new EventRound(ring, new EventTranslator(names), (int) readers, newestEvent);
+        newestEvent = round.newest();
+        if (round.isOverloaded() && subscribers.values().stream().noneMatch(each -> each.needsEveryTick(round))) {
+            restingTicks = RESTING_TICKS;
+        }
+        return round;
+    }
+
+    private void changed(Key key) {
+        subscribers.values().forEach(subscriber -> subscriber.state.changed(key));
+    }
+
+    private void sendFigures(NodeFigures.Builder read, long nowNanos) {
+        for (Subscriber subscriber : subscribers.values()) {
+            if (subscriber.wantsFigures(nowNanos)) {
+                subscriber.sendFigures(read, nowNanos);
+            }
+        }
+    }
+}
