@@ -1,7 +1,7 @@
-# Settings of a Ticketing server. Flags and the environment count before this file.
-# To set one, remove the # before it and before its section. Words in capitals stand for
-# your own value; other values are the defaults. A relative path starts at this file's folder.
-# Try it with: ticketing serve --config FILE --check
+# Settings of a Ticketing server. Flags and environment variables override this file.
+# To use a setting, remove the # before it and before its section. Replace words in capitals with
+# your own values; all other values are the defaults. Paths are relative to this file's folder.
+# Check this file with: ticketing serve --config FILE --check
 
 # Listen for clients of this wire at this address; may be repeated. By default, a cluster node listens at its own address in the list of peers.
 #listen: 0.3=127.0.0.1:5225

@@ -100,7 +100,7 @@ final class ClusterMode implements ServingMode {
     @Override
     public void handOverLeadership() {
         if (locks.log().filter(log -> log.handOver().join()).isPresent()) {
-            LOG.info("leadership was handed over");
+            LOG.info("leadership was transferred to another node");
         }
     }
 

@@ -100,7 +100,7 @@ final class LoggedLocks {
             try {
                 directory.close();
             } catch (IOException failed) {
-                LOG.warn("The data directory {} did not close: {}", cluster.dataDirectory(), failed.getMessage());
+                LOG.warn("Cannot close the data directory {}: {}", cluster.dataDirectory(), failed.getMessage());
             }
         }
     }
@@ -117,19 +117,19 @@ final class LoggedLocks {
 
         @Override
         public void leaderReady() {
-            LOG.atLevel(leadership).log("this node was elected and takes over");
+            LOG.atLevel(leadership).log("this node is now the leader");
             loop.execute(loop::leaderReady);
         }
 
         @Override
         public void notLeader() {
-            LOG.atLevel(leadership).log("this node leads no more");
+            LOG.atLevel(leadership).log("this node is no longer the leader");
             loop.execute(loop::notLeader);
         }
 
         @Override
         public void leaderIs(int slot) {
-            LOG.atLevel(leadership).log(slot < 0 ? "no leader is known" : "the node at slot {} leads", slot);
+            LOG.atLevel(leadership).log(slot < 0 ? "no leader is known" : "the node at slot {} is the leader", slot);
             loop.execute(() -> loop.leaderIs(slot));
         }
 

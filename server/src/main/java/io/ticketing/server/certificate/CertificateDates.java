@@ -27,12 +27,13 @@ public record CertificateDates(Use use, String subject, String serial, Instant s
     /** What the server uses a certificate for. */
     public enum Use {
         /** The server's own certificate. */
-        SERVER("The certificate ", "Have it renewed; the server takes the new files up by itself."),
+        SERVER("The certificate ", "Renew it; the server loads the new files automatically."),
         /** An issuer's certificate, which the server presents together with its own. */
         CHAIN("The issuer's certificate ", "Put a renewed chain into the certificate file."),
         /** A certificate authority that the node uses to verify the other nodes. */
         AUTHORITY(
-                "The nodes' authority ", "Replace it in the file of --raft-tls-ca, and restart the nodes one by one.");
+                "The nodes' CA certificate ",
+                "Replace it in the file of --raft-tls-ca, and restart the nodes one by one.");
 
         private final String title;
         private final String remedy;
@@ -80,15 +81,15 @@ public record CertificateDates(Use use, String subject, String serial, Instant s
         boolean isOwn = use == Use.SERVER;
         String refused = isOwn ? "; new connections fail. " : "; new connections that depend on it may fail. ";
         if (now.isAfter(end)) {
-            return notice(isOwn, " has expired on " + end + refused + use.remedy);
+            return notice(isOwn, " expired on " + end + refused + use.remedy);
         }
         if (now.isBefore(start)) {
             return notice(
-                    isOwn, " is valid from " + start + " on only" + refused + "Check this machine's clock, or wait.");
+                    isOwn, " is not valid until " + start + "" + refused + "Check this machine's clock, or wait.");
         }
         Duration left = Duration.between(now, end);
         return left.compareTo(NOTICE) < 0
-                ? notice(false, " ends on " + end + ", in less than " + roundedUp(left) + ". " + use.remedy)
+                ? notice(false, " expires on " + end + ", in less than " + roundedUp(left) + ". " + use.remedy)
                 : Optional.empty();
     }
 

@@ -28,8 +28,8 @@ final class NodeCheck {
     private StartFinding data() {
         return DataDirectory.problemOf(cluster)
                 .map(problem -> StartFinding.wrong(DATA, problem))
-                .orElseGet(() ->
-                        StartFinding.fine(DATA, cluster.dataDirectory() + " can be used; what is in it was not read"));
+                .orElseGet(() -> StartFinding.fine(
+                        DATA, cluster.dataDirectory() + " can be used; its contents were not checked"));
     }
 
     private StartFinding membership() {
@@ -44,7 +44,8 @@ final class NodeCheck {
         if (members.isEmpty()) {
             return StartFinding.warning(
                     CLUSTER,
-                    "no other node answers; that is so when this is the first to start. Otherwise check --raft and the"
+                    "no other node answers. That is normal if this node is the first to start. Otherwise check --raft"
+                            + " and the"
                             + " network.");
         }
         String words = members.stream().map(NodeCheck::words).collect(Collectors.joining(", "));
@@ -55,7 +56,7 @@ final class NodeCheck {
             return StartFinding.wrong(
                     CLUSTER,
                     "the cluster has no node at slot " + cluster.slot() + " (" + words
-                            + "); start this one with --join, and take it in with \"ticketing members add\".");
+                            + "). Start this node with --join, and add it with \"ticketing members add\".");
         }
         return StartFinding.fine(CLUSTER, words);
     }

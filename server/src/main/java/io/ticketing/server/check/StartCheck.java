@@ -47,7 +47,8 @@ public final class StartCheck {
         return PastDirectory.problemOf(directory)
                 .map(problem -> StartFinding.warning(
                         what,
-                        "the history would stay in memory, and not be written to " + directory + ": " + problem + "."))
+                        "the history would be kept only in memory, because it cannot be written to " + directory + ": "
+                                + problem + "."))
                 .orElseGet(() -> StartFinding.fine(what, directory + " can be used"));
     }
 
@@ -66,6 +67,6 @@ public final class StartCheck {
                         config.clientToken().isNone() ? "none; only this machine may connect" : "given, not shown"),
                 StartFinding.fine(
                         "observer token",
-                        config.observerToken().isNone() ? "none; only this machine may look" : "given, not shown"));
+                        config.observerToken().isNone() ? "none; only this machine may observe" : "given, not shown"));
     }
 }

@@ -40,8 +40,8 @@ public record CertificatePair(List<X509Certificate> chain, PrivateKey key) {
                 return new CertificatePair(chainOf(own, all, files.certificate()), key.get());
             }
         }
-        throw new IOException("The key in " + files.key() + " is not that of the certificate in " + files.certificate()
-                + ", or is damaged; name the two files that were made together.");
+        throw new IOException("The key in " + files.key() + " does not match the certificate in " + files.certificate()
+                + ", or is damaged. Use the key that was created with this certificate.");
     }
 
     /**
@@ -49,12 +49,14 @@ public record CertificatePair(List<X509Certificate> chain, PrivateKey key) {
      */
     public Optional<String> incompatibility() {
         X509Certificate own = chain.getFirst();
-        String advice = ", so the published Rust clients refuse it. Make one as the manual's page on TLS shows.";
+        String advice =
+                ", so the published Rust clients refuse it. Create a new certificate as the manual's page on TLS"
+                        + " describes.";
         if (own.getBasicConstraints() >= 0) {
-            return Optional.of(nameOf(own) + " is an authority's certificate (CA:TRUE)" + advice);
+            return Optional.of(nameOf(own) + " is a CA certificate (CA:TRUE)" + advice);
         }
         return own.getExtensionValue(SUBJECT_ALT_NAME) == null
-                ? Optional.of(nameOf(own) + " names no host in a subjectAltName" + advice)
+                ? Optional.of(nameOf(own) + " has no subjectAltName" + advice)
                 : Optional.empty();
     }
 
@@ -73,10 +75,11 @@ public record CertificatePair(List<X509Certificate> chain, PrivateKey key) {
             X509Certificate issuer = rest.stream()
                     .filter(one -> one.getSubjectX500Principal().equals(wanted))
                     .findFirst()
-                    .orElseThrow(() -> new IOException("The file " + file + " holds a certificate of "
+                    .orElseThrow(() -> new IOException("The file " + file + " contains a certificate for "
                             + nameOf(rest.getFirst())
-                            + " that does not continue the chain: " + nameOf(chain.getLast()) + " was issued by "
-                            + KeyText.escaped(wanted.getName()) + ". Take it out, or add the one that is missing."));
+                            + " that is not part of the chain: " + nameOf(chain.getLast()) + " was issued by "
+                            + KeyText.escaped(wanted.getName())
+                            + ". Remove that certificate, or add the missing issuer."));
             rest.remove(issuer);
             chain.add(issuer);
         }
@@ -86,11 +89,12 @@ public record CertificatePair(List<X509Certificate> chain, PrivateKey key) {
     private static PKCS8EncodedKeySpec keyIn(Path file) throws IOException {
         PemFile pem = PemFile.read(file);
         if (!pem.hasPrivateKey()) {
-            throw new IOException("The file " + file + " holds no private key in PEM form; name one that does.");
+            throw new IOException("The file " + file
+                    + " contains no private key in PEM format. Specify the file that contains the key.");
         }
         return pem.privateKey()
                 .orElseThrow(() -> new IOException("The key in " + file
-                        + " has a password, or another form than PKCS #8 (BEGIN PRIVATE KEY); convert it with"
+                        + " has a password or is not in PKCS #8 format (BEGIN PRIVATE KEY). Convert it with"
                         + " \"openssl pkcs8 -topk8 -nocrypt -in OLD -out NEW\"."));
     }
 

@@ -36,7 +36,8 @@ public final class ClusterConfigReader {
     public static ClusterConfig read(Map<String, String> environment, ServerFlags flags) throws IOException {
         ConfigCheck check = new ConfigCheck(Optional.empty(), environment, flags);
         if (!check.isNamed(PEERS)) {
-            throw new IOException(PEERS.flag() + ": No cluster is named; name its nodes with " + names(PEERS) + ".");
+            throw new IOException(
+                    PEERS.flag() + ": No cluster is configured. List its nodes with " + names(PEERS) + ".");
         }
         return cluster(check, _ -> Optional.of(0))
                 .filter(_ -> check.reports() == 0)
@@ -52,11 +53,11 @@ public final class ClusterConfigReader {
         if (check.isNamed(SELF)) {
             check.report(
                     SELF,
-                    "This node's peers are not named; name the addresses of all nodes, this one too, with "
+                    "The list of peers is missing. List the addresses of all nodes, including this one, with "
                             + names(PEERS) + ".");
         } else if (check.isNamed(PEERS)) {
             check.report(
-                    PEERS, "Which of the peers this node is, is not named; name its address with " + names(SELF) + ".");
+                    PEERS, "This node's own address is missing. Set it to one of the peers with " + names(SELF) + ".");
         }
         return Optional.empty();
     }
@@ -98,8 +99,8 @@ public final class ClusterConfigReader {
                 lists.stream().flatMap(list -> list.addresses().stream()).toList();
         if (!all.contains(own)) {
             String peers = all.stream().map(HostPort::toString).collect(Collectors.joining(", "));
-            throw new IllegalArgumentException(
-                    "The address " + own + " is none of the peers " + peers + "; write it as it stands there.");
+            throw new IllegalArgumentException("The address " + own + " is not among the peers " + peers
+                    + ". Write it exactly as it appears in that list.");
         }
         // All lists have the same length.
         return all.indexOf(own) % lists.getFirst().addresses().size();
@@ -125,8 +126,8 @@ public final class ClusterConfigReader {
         if (!check.isNamed(IDENTITY) && lists.stream().anyMatch(list -> list.wire() == WireVersion.V0_4)) {
             check.report(
                     IDENTITY,
-                    "Clients of wire 0.4 know their cluster by its identity fingerprint, and this node has none; make"
-                            + " one with \"openssl rand -hex 32\", and set it for all nodes and clients.");
+                    "A cluster with wire 0.4 needs an identity fingerprint. Create one with \"openssl rand -hex 32\","
+                            + " and set it for all nodes and clients.");
         }
         return check.find(IDENTITY).orElseGet(() -> ofAddresses(lists.getFirst().addresses()));
     }

@@ -63,12 +63,12 @@ final class ConfigFile {
         } catch (MarkedYamlEngineException notYaml) {
             problems.add(new ConfigProblem(
                     place(notYaml.getProblemMark()),
-                    "This is not YAML (" + notYaml.getProblem() + "); correct the line."));
+                    "This is not valid YAML (" + notYaml.getProblem() + "). Correct the line."));
         } catch (YamlEngineException | NumberFormatException | StackOverflowError notYaml) {
             // The parser throws NumberFormatException for an escape outside Unicode, and overflows the stack on
             // thousands of nested levels.
-            problems.add(
-                    new ConfigProblem(fileName, "This is not YAML (" + Problem.from(notYaml) + "); correct the file."));
+            problems.add(new ConfigProblem(
+                    fileName, "This is not valid YAML (" + Problem.from(notYaml) + "). Correct the file."));
         }
     }
 
@@ -92,7 +92,10 @@ final class ConfigFile {
             if (setting == null) {
                 readSection(value, prefix + name + ".");
             } else if (texts.containsKey(setting)) {
-                problem(value, "The name \"" + name + "\" stands both at the top and in a section; keep one of them.");
+                problem(
+                        value,
+                        "The name \"" + name
+                                + "\" appears both at the top level and in a section. Keep only one of them.");
             } else {
                 texts.put(setting, textsOf(value, setting.type()).toList());
             }
@@ -156,7 +159,7 @@ final class ConfigFile {
     /** Calls {@code entry} for each known key of a mapping, and reports unknown and repeated keys. */
     private void eachOf(Node node, List<String> known, BiConsumer<String, Node> entry) {
         if (!(node instanceof MappingNode mapping)) {
-            problem(node, "Here stand names with values, one a line, such as \"" + known.getFirst() + ": …\".");
+            problem(node, "Expected one name and value per line, such as \"" + known.getFirst() + ": …\".");
             return;
         }
         Set<String> seen = new HashSet<>();
@@ -165,7 +168,7 @@ final class ConfigFile {
             if (!known.contains(name)) {
                 problem(tuple.getKeyNode(), "The name \"" + name + "\" is not known; " + NearName.hint(name, known));
             } else if (!seen.add(name)) {
-                problem(tuple.getKeyNode(), "The name \"" + name + "\" stands here twice; keep one of them.");
+                problem(tuple.getKeyNode(), "The name \"" + name + "\" appears twice. Keep only one of them.");
             } else {
                 entry.accept(name, tuple.getValueNode());
             }
@@ -176,7 +179,7 @@ final class ConfigFile {
         if (node instanceof ScalarNode scalar && !scalar.getValue().isEmpty()) {
             return stated(scalar.getValue(), node);
         }
-        problem(node, "Here stands " + type.expected() + ".");
+        problem(node, "Expected " + type.expected() + ".");
         return Stream.empty();
     }
 

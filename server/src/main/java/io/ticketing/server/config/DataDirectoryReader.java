@@ -36,7 +36,7 @@ final class DataDirectoryReader {
         Optional<Path> usual = UserFolders.of(check.environment()).nodeData();
         if (usual.isEmpty()) {
             check.report(
-                    DATA_DIRECTORY, "This user has no home folder to keep the server's data in; name a directory.");
+                    DATA_DIRECTORY, "This user has no home folder for the server's data. Specify a data directory.");
         }
         return usual.map(folder -> folder.resolve(ownFolder));
     }

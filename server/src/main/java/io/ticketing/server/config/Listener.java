@@ -70,7 +70,7 @@ public record Listener(WireVersion wire, HostPort address, Options options) {
         String[] parts = TypedText.plain(text).replaceFirst(",$", "").split(",", -1);
         int equals = parts[0].indexOf('=');
         if (equals < 0) {
-            throw new IllegalArgumentException("A listener names its wire and its address; " + EXAMPLE);
+            throw new IllegalArgumentException("A listener needs a wire and an address; " + EXAMPLE);
         }
         WireVersion wire = wire(parts[0].substring(0, equals), EXAMPLE);
         HostPort address = HostPort.parse(parts[0].substring(equals + 1), HostPort.DEFAULT_CLIENT_PORT);
@@ -102,33 +102,34 @@ public record Listener(WireVersion wire, HostPort address, Options options) {
             return new Options(options.waitZero(), readRetry(wire, option.substring(RETRY.length())));
         }
         throw new IllegalArgumentException("A listener has no option \"" + option
-                + "\"; leave it out. A 0.3 listener takes wait-zero=forever and retry=reclaim.");
+                + "\". Remove it. A 0.3 listener accepts wait-zero=forever and retry=reclaim.");
     }
 
     private static WaitZero readWaitZero(WireVersion wire, String value) {
         if (wire != WireVersion.V0_3) {
-            throw new IllegalArgumentException("Only a 0.3 listener has wait-zero: on wire " + wire.label()
-                    + " a wait of 0 is always answered at once; leave it out.");
+            throw new IllegalArgumentException("Only a 0.3 listener has the option wait-zero. On wire " + wire.label()
+                    + " a wait of 0 is always answered at once. Remove the option.");
         }
         return switch (value) {
             case "forever" -> WaitZero.FOREVER;
             case "specification" -> WaitZero.SPECIFICATION;
             default ->
                 throw new IllegalArgumentException(
-                        "wait-zero is \"forever\" or \"specification\", not \"" + value + "\".");
+                        "wait-zero must be \"forever\" or \"specification\", not \"" + value + "\".");
         };
     }
 
     private static Retry readRetry(WireVersion wire, String value) {
         if (wire != WireVersion.V0_3) {
-            throw new IllegalArgumentException("Only a 0.3 listener has the option retry: wire " + wire.label()
-                    + " has no owner by which to recognise a retry; leave it out.");
+            throw new IllegalArgumentException("Only a 0.3 listener has the option retry. Wire " + wire.label()
+                    + " has no owner by which to recognise a retry. Remove the option.");
         }
         return switch (value) {
             case "reclaim" -> Retry.RECLAIM;
             case "specification" -> Retry.SPECIFICATION;
             default ->
-                throw new IllegalArgumentException("retry is \"reclaim\" or \"specification\", not \"" + value + "\".");
+                throw new IllegalArgumentException(
+                        "retry must be \"reclaim\" or \"specification\", not \"" + value + "\".");
         };
     }
 }

@@ -61,19 +61,20 @@ final class NodesReader {
                 check.report(
                         stated,
                         "The peers of wire " + list.wire().label()
-                                + " are named twice; keep one of the lists, with all nodes in it.");
+                                + " are listed twice. Keep one list that contains all nodes.");
             }
             if (list.addresses().size() != size) {
                 check.report(
                         stated,
-                        "Here are " + list.addresses().size() + " nodes, and " + size + " on wire "
-                                + first.wire().label() + "; name the same nodes on each wire, in the same order.");
+                        "This list has " + list.addresses().size() + " nodes, but there are " + size + " on wire "
+                                + first.wire().label() + ". List the same nodes for each wire, in the same order.");
             }
             for (HostPort address : list.addresses()) {
                 if (!seen.add(address)) {
                     check.report(
                             stated,
-                            "The address " + address + " is named twice; give each node and each wire its own.");
+                            "The address " + address
+                                    + " is listed twice. Use a different address for each node and each wire.");
                 }
             }
         }
@@ -95,17 +96,18 @@ final class NodesReader {
             if (other != null) {
                 check.report(
                         check.isNamed(RAFT) ? RAFT : PEERS,
-                        "The address " + address + " is " + other + " and " + use
-                                + "; the observer port is the client port + " + HostPort.OBSERVER_PORT_OFFSET
-                                + " and the log's port the client port + " + ClusterNode.RAFT_PORT_OFFSET + " unless "
-                                + RAFT.flag() + " says otherwise: choose other ports.");
+                        "The address " + address + " is both " + other + " and " + use
+                                + ". The observer port is the client port + " + HostPort.OBSERVER_PORT_OFFSET
+                                + ", and the raft port is the client port + " + ClusterNode.RAFT_PORT_OFFSET
+                                + " unless "
+                                + RAFT.flag() + " is set. Choose other ports.");
             }
         };
         for (int slot = 0; slot < nodes.size(); slot++) {
             String node = " of node " + slot;
             nodes.get(slot).clients().values().forEach(client -> claim.accept(client, "the client port" + node));
             claim.accept(nodes.get(slot).observer(), "the observer port" + node);
-            claim.accept(nodes.get(slot).raft(), "the log's port" + node);
+            claim.accept(nodes.get(slot).raft(), "the raft port" + node);
         }
     }
 }

@@ -25,7 +25,7 @@ record PeerList(WireVersion wire, List<HostPort> addresses) {
                 .toList());
         if (clients.size() != 3 && clients.size() != 5) {
             throw new IllegalArgumentException("A cluster has 3 or 5 nodes, not " + clients.size()
-                    + "; name each one's address once, this node's too, with commas between.");
+                    + ". List each node's address once, including this node's, separated by commas.");
         }
         return new PeerList(wire, clients);
     }
@@ -35,14 +35,17 @@ record PeerList(WireVersion wire, List<HostPort> addresses) {
     }
 
     List<HostPort> usualLogs() {
-        return above(ClusterNode.RAFT_PORT_OFFSET, "log's port", ", or name those with " + ServerSettings.RAFT.flag());
+        return above(
+                ClusterNode.RAFT_PORT_OFFSET,
+                "raft port",
+                ", or set the raft ports with " + ServerSettings.RAFT.flag());
     }
 
     private List<HostPort> above(int offset, String what, String orElse) {
         for (HostPort client : addresses) {
             if (client.port() + offset > 65_535) {
                 throw new IllegalArgumentException("The " + what + " of the node " + client + " is its client port + "
-                        + offset + ", which is over 65535; take client ports of at most " + (65_535 - offset) + orElse
+                        + offset + ", which is above 65535. Use client ports of at most " + (65_535 - offset) + orElse
                         + ".");
             }
         }
@@ -58,8 +61,8 @@ record PeerList(WireVersion wire, List<HostPort> addresses) {
     List<HostPort> logs(String text) {
         List<String> parts = AddressText.splitFor(text, addresses.size());
         if (parts.size() != addresses.size()) {
-            throw new IllegalArgumentException("Here are " + parts.size() + " addresses for " + addresses.size()
-                    + " nodes; name one for each, in the order of the peers.");
+            throw new IllegalArgumentException("There are " + parts.size() + " addresses for " + addresses.size()
+                    + " nodes. List one address per node, in the order of the peers.");
         }
         return findable(IntStream.range(0, parts.size())
                 .mapToObj(slot -> AddressText.read(parts.get(slot), usualLog(addresses.get(slot))))
@@ -74,8 +77,8 @@ record PeerList(WireVersion wire, List<HostPort> addresses) {
     private static List<HostPort> findable(List<HostPort> addresses) {
         for (HostPort address : addresses) {
             if (address.port() == 0) {
-                throw new IllegalArgumentException(
-                        "The others cannot find " + address + ", port 0 takes any; name the node's port.");
+                throw new IllegalArgumentException("The other nodes cannot reach " + address
+                        + ", because port 0 picks a random port. Specify a fixed port.");
             }
             AddressText.checkWhole(address.host());
         }

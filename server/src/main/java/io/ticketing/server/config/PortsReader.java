@@ -69,8 +69,8 @@ final class PortsReader {
             if (!node.self().clients().containsKey(wire)) {
                 check.report(
                         named,
-                        "The peers are not named for clients of wire " + wire.label() + "; add " + PEERS.flag() + " "
-                                + wire.label() + "=..., or leave the listener out.");
+                        "There is no list of peers for wire " + wire.label() + ". Add " + PEERS.flag() + " "
+                                + wire.label() + "=..., or remove this listener.");
             }
         }
         for (SourcedValue<PeerList> stated : check.all(PEERS)) {
@@ -89,7 +89,7 @@ final class PortsReader {
             token.ifPresent(known -> checkToken(known, listener));
             HostPort address = listener.value().address();
             if (address.port() != 0 && !seen.add(address)) {
-                check.report(listener, "The address " + address + " is named twice; give each listener its own port.");
+                check.report(listener, "The address " + address + " is listed twice. Give each listener its own port.");
             }
         }
         token.filter(ClientToken::isNone).flatMap(_ -> cluster).ifPresent(this::checkLoopback);
@@ -101,14 +101,15 @@ final class PortsReader {
         if (cluster.isEmpty() && token.isNone() && !isLoopback(listener.address())) {
             check.report(
                     stated,
-                    "Without a client token only this machine may connect, and " + listener.address()
-                            + " is open to others; listen on 127.0.0.1, or " + howToGive(SecretName.CLIENT_TOKEN));
+                    "Without a client token only this machine may connect, but " + listener.address()
+                            + " is open to other machines. Listen on 127.0.0.1, or "
+                            + howToGive(SecretName.CLIENT_TOKEN));
         }
         if (listener.wire() == WireVersion.V0_4 && !token.isNone() && token.bytes().length < SHORTEST_TOKEN_BYTES) {
             check.report(
                     stated,
                     "Clients of wire 0.4 refuse a client token of less than " + SHORTEST_TOKEN_BYTES
-                            + " bytes; give a longer one.");
+                            + " bytes. Use a longer token.");
         }
     }
 
@@ -124,8 +125,8 @@ final class PortsReader {
                 .findFirst()
                 .ifPresent(open -> check.report(
                         SELF,
-                        "Without a client token a cluster is for this machine only, and " + open
-                                + " of this node is open to others; use loopback addresses, or "
+                        "Without a client token a cluster must stay on this machine, but this node's address " + open
+                                + " is open to other machines. Use loopback addresses, or "
                                 + howToGive(SecretName.CLIENT_TOKEN)));
     }
 
@@ -141,8 +142,8 @@ final class PortsReader {
                 && token.filter(ObserverToken::isNone).isPresent()) {
             check.report(
                     OBSERVER,
-                    "Without an observer token only this machine may look, and " + named.get()
-                            + " is open to others; name 127.0.0.1:"
+                    "Without an observer token only this machine may observe, but " + named.get()
+                            + " is open to other machines. Use 127.0.0.1:"
                             + named.get().port() + " or off, or " + howToGive(SecretName.OBSERVER_TOKEN));
         }
         return named;
@@ -166,8 +167,10 @@ final class PortsReader {
         Optional<HostPort> metrics = check.values().get(METRICS);
         metrics.filter(address -> address.port() != 0)
                 .filter(address -> metrics.equals(observer) || clientPorts().anyMatch(address::equals))
-                .ifPresent(taken ->
-                        check.report(METRICS, "The address " + taken + " is another port's already; name one more."));
+                .ifPresent(taken -> check.report(
+                        METRICS,
+                        "The address " + taken
+                                + " is already used by another port of this server. Choose a different one."));
         return metrics;
     }
 

@@ -37,8 +37,9 @@ final class RaftListenerReader {
                 ? Optional.of(new ConfigProblem(
                         BIND.variable(),
                         "The raft port listens on all addresses of this machine (" + node.raftListener()
-                                + ") and asks for no token. Let only the other nodes reach it, and name its address with "
-                                + RAFT_LISTEN.variable() + "; or use TLS between the nodes."))
+                                + ") and requires no token. Make sure that only the other nodes can reach it, and set"
+                                + " its address with "
+                                + RAFT_LISTEN.variable() + ". Alternatively, use TLS between the nodes."))
                 : Optional.empty();
     }
 }

@@ -39,7 +39,7 @@ public record ServerConfig(
     public ServerConfig {
         listeners = List.copyOf(listeners);
         if (listeners.isEmpty()) {
-            throw new IllegalArgumentException("A server has at least one listener.");
+            throw new IllegalArgumentException("A server needs at least one listener.");
         }
     }
 

@@ -54,7 +54,8 @@ public final class ServerConfigReader {
                 && (observer.isEmpty() || check.values().get(ServerSettings.HISTORY_MEMORY) == 0)) {
             check.report(
                     ServerSettings.HISTORY,
-                    "No history is kept with --observer off or --history-memory 0; leave that out, or this directory.");
+                    "No history is kept with --observer off or --history-memory 0. Remove either that setting or the"
+                            + " history directory.");
         }
         Optional<ClusterConfig> log = check.isNamed(SELF) || check.isNamed(PEERS) ? cluster : logOfSingleServer();
         cluster.flatMap(node -> RaftListenerReader.warning(check, node)).ifPresent(warnings::add);
@@ -90,8 +91,8 @@ public final class ServerConfigReader {
                 .filter(text -> text.origin() != SourcedValue.Origin.ENVIRONMENT)
                 .forEach(text -> check.report(
                         text,
-                        "Only a node of a cluster has this; name its cluster with " + SELF.flag() + " and "
-                                + PEERS.flag() + ", or leave it out."));
+                        "This setting applies only to a cluster node. Configure the cluster with " + SELF.flag()
+                                + " and " + PEERS.flag() + ", or remove the setting."));
     }
 
     private static LockLimits limits(SettingValues values) {

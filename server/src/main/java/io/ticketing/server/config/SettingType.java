@@ -37,7 +37,7 @@ public record SettingType<T>(String label, String expected, Shape shape, Functio
         ADDRESSES_BY_WIRE
     }
 
-    private static final String AN_ADDRESS = "an address such as db7:5225, without a blank after the colon";
+    private static final String AN_ADDRESS = "an address such as db7:5225, without a space after the colon";
     private static final String A_PORT = "a port, host:port, or off";
 
     static final SettingType<Boolean> SWITCH =
@@ -67,7 +67,7 @@ public record SettingType<T>(String label, String expected, Shape shape, Functio
             return reader.apply(text);
         } catch (InvalidPathException unreadable) {
             throw new IllegalArgumentException(
-                    "This is not a path (" + unreadable.getReason() + "); give " + expected + ".", unreadable);
+                    "This is not a valid path (" + unreadable.getReason() + "). Specify " + expected + ".", unreadable);
         }
     }
 
@@ -81,7 +81,8 @@ public record SettingType<T>(String label, String expected, Shape shape, Functio
         return text(String.join("|", words), text -> words.stream()
                 .filter(text.strip()::equalsIgnoreCase)
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(what + " is " + choice + ", not \"" + text + "\".")));
+                .orElseThrow(
+                        () -> new IllegalArgumentException(what + " must be " + choice + ", not \"" + text + "\".")));
     }
 
     /** Returns a type that accepts an integer of at least 1. */
@@ -99,8 +100,8 @@ public record SettingType<T>(String label, String expected, Shape shape, Functio
             } catch (NumberFormatException notANumber) {
                 // The exception below covers this case too.
             }
-            throw new IllegalArgumentException(what + " is a whole number from " + least + " to " + Integer.MAX_VALUE
-                    + ", not \"" + text + "\"; the default is " + byDefault + ".");
+            throw new IllegalArgumentException(what + " must be a whole number from " + least + " to "
+                    + Integer.MAX_VALUE + ", not \"" + text + "\"; the default is " + byDefault + ".");
         });
     }
 
@@ -109,7 +110,7 @@ public record SettingType<T>(String label, String expected, Shape shape, Functio
         return text("DURATION", text -> DurationText.read(text)
                 .filter(age -> age.toMinutes() >= 1 && age.toDays() <= 366)
                 .orElseThrow(() -> new IllegalArgumentException(
-                        what + " is from a minute to a year, such as 90min or 24h, not \"" + text + "\".")));
+                        what + " must be between a minute and a year, such as 90min or 24h, not \"" + text + "\".")));
     }
 
     /**
@@ -121,7 +122,7 @@ public record SettingType<T>(String label, String expected, Shape shape, Functio
             try {
                 return isOff(text) ? Optional.empty() : Optional.of(address(text, usualPort));
             } catch (IllegalArgumentException unreadable) {
-                throw new IllegalArgumentException(unreadable.getMessage() + " Name " + A_PORT + ".", unreadable);
+                throw new IllegalArgumentException(unreadable.getMessage() + " Specify " + A_PORT + ".", unreadable);
             }
         });
     }
@@ -143,7 +144,7 @@ public record SettingType<T>(String label, String expected, Shape shape, Functio
         boolean isOn = TypedText.plain(text).matches("(?i)1|on|yes|true");
         if (!isOn && !isOff(text) && !TypedText.plain(text).equals("0")) {
             throw new IllegalArgumentException(
-                    "This is 0 or 1 (also off or on, no or yes, false or true), not \"" + text + "\".");
+                    "The value must be on or off (or yes/no, true/false, 1/0), not \"" + text + "\".");
         }
         return isOn;
     }

@@ -41,8 +41,9 @@ final class TimingReader {
         if (heartbeat * FEWEST_HEARTBEATS > range.min()) {
             check.report(
                     named.isPresent() ? HEARTBEAT : ELECTION_TIMEOUT,
-                    "A heartbeat every " + heartbeat + " ms is not well below the election time-out of " + range.min()
-                            + " ms; take at most " + range.min() / FEWEST_HEARTBEATS + " ms, or a time-out of at least "
+                    "A heartbeat every " + heartbeat + " ms is too slow for the election timeout of " + range.min()
+                            + " ms. Use a heartbeat of at most " + range.min() / FEWEST_HEARTBEATS
+                            + " ms, or a timeout of at least "
                             + heartbeat * FEWEST_HEARTBEATS + " ms.");
         }
         return new ClusterTiming(heartbeat, range.min(), range.max());
@@ -50,16 +51,16 @@ final class TimingReader {
 
     static int heartbeat(String text) {
         return millis(text)
-                .orElseThrow(
-                        () -> new IllegalArgumentException("A heartbeat is a whole number of milliseconds from 1 to "
+                .orElseThrow(() ->
+                        new IllegalArgumentException("The heartbeat must be a whole number of milliseconds from 1 to "
                                 + LONGEST_MILLIS + ", not \"" + text + "\"."));
     }
 
     static Range electionTimeout(String text) {
         return range(text)
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "An election time-out is MIN or MIN..MAX in whole milliseconds from 1 to " + LONGEST_MILLIS
-                                + " with MAX over MIN, such as 300..600, not \"" + text + "\"."));
+                        "The election timeout must be MIN or MIN..MAX in whole milliseconds from 1 to " + LONGEST_MILLIS
+                                + " with MAX above MIN, such as 300..600, not \"" + text + "\"."));
     }
 
     private static Optional<Range> range(String text) {

@@ -21,8 +21,8 @@ import java.util.Optional;
  */
 final class TlsReader {
     private static final String BOTH_FLAGS = TLS_CERTIFICATE.flag() + " and " + TLS_KEY.flag();
-    private static final String NEEDS_BOTH = "TLS needs a certificate and its key; name the files of both, with "
-            + BOTH_FLAGS + ", or one that holds both with " + TLS_CERTIFICATE.flag() + ".";
+    private static final String NEEDS_BOTH = "TLS needs a certificate and its key. Specify both files with "
+            + BOTH_FLAGS + ", or one file that contains both with " + TLS_CERTIFICATE.flag() + ".";
     /** The authentication type that a TLS 1.3 handshake passes to a trust manager. */
     private static final String ANY_KIND = "UNKNOWN";
 
@@ -45,7 +45,7 @@ final class TlsReader {
 
     private static Path readable(Path file) {
         if (!Files.isReadable(file)) {
-            throw new IllegalArgumentException("The file " + file + " cannot be read; check its path and permissions.");
+            throw new IllegalArgumentException("The file " + file + " cannot be read. Check its path and permissions.");
         }
         return file;
     }
@@ -67,8 +67,8 @@ final class TlsReader {
         if (check.isNamed(RAFT_TLS_CA) && !check.isNamed(TLS_CERTIFICATE) && !check.isNamed(TLS_KEY)) {
             check.report(
                     RAFT_TLS_CA,
-                    "With this the nodes' logs show each other certificates, and no own one is named;"
-                            + " name its files with " + BOTH_FLAGS + ", or leave this out on all nodes.");
+                    "TLS between the nodes needs a certificate for this node. Specify it with " + BOTH_FLAGS
+                            + ", or remove this setting on all nodes.");
         }
         return check.find(RAFT_TLS_CA)
                 .flatMap(_ -> own(check))
@@ -84,7 +84,8 @@ final class TlsReader {
             return new PeerTls(authorities, own);
         } catch (BadCertificate refused) {
             throw new IllegalArgumentException(
-                    "The other nodes would refuse this one: " + own.certificate() + refused.words(), refused);
+                    "The other nodes would refuse this node's certificate: " + own.certificate() + refused.words(),
+                    refused);
         } catch (IOException | CertificateException unusable) {
             throw new IllegalArgumentException(unusable.getMessage(), unusable);
         }

@@ -110,7 +110,11 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
         if (!complained) {
             complained = true;
             frontEnd.log()
-                    .line("{}: not wire {} ({})", info.remote(), info.wire().label(), reason);
+                    .line(
+                            "{}: invalid request on wire {} ({})",
+                            info.remote(),
+                            info.wire().label(),
+                            reason);
         }
     }
 

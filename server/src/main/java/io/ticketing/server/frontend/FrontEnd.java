@@ -47,8 +47,8 @@ public final class FrontEnd extends ChannelInitializer<Channel> {
         context.figures().refused();
         context.log()
                 .line(
-                        "{}: connection closed, the limit of {} connections is reached; raise limits.connections to"
-                                + " admit more, and \"ulimit -n\" with it",
+                        "{}: connection closed because the limit of {} connections is reached; to allow more, raise"
+                                + " limits.connections and \"ulimit -n\"",
                         Ports.remoteOf(channel),
                         context.limits().connections());
         var _ = channel.close();

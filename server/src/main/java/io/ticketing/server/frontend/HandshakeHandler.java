@@ -67,7 +67,7 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
         if (handshake.isRight(answer, frontEnd.token().bytes())) {
             accept(context);
         } else {
-            refuse(context, "the handshake's digest is not that of the client token");
+            refuse(context, "the client token is wrong");
         }
     }
 

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param hasLog whether the server stores its locks in a Raft log
  */
 public record HeapRoom(long bytes, long historyBytes, boolean hasLog) {
-    private static final String NEXT_MOVE = "Give Java more, as with JAVA_TOOL_OPTIONS=-Xmx2g, or lower limits.keys.";
+    private static final String NEXT_MOVE =
+            "Increase the heap, for example with JAVA_TOOL_OPTIONS=-Xmx2g, or lower limits.keys.";
 
     /** The heap per key, assuming short keys and no observers. */
     private static final long BYTES_A_KEY = 250;
@@ -26,20 +27,20 @@ public record HeapRoom(long bytes, long historyBytes, boolean hasLog) {
     private static final long BYTES_A_SENT_KEY = 45;
 
     private static final String LOOK_AT_LESS =
-            "Its locks are not affected. Look at less, as with ticketing keys --contended or a longer"
-                    + " --prefix, or give the server more at its next start: JAVA_TOOL_OPTIONS=-Xmx2g.";
+            "Its locks are not affected. Request fewer keys, for example with ticketing keys --contended or a longer"
+                    + " --prefix, or restart the server with a larger heap: JAVA_TOOL_OPTIONS=-Xmx2g.";
 
     /**
      * The message for observers if the heap runs out although {@link #shortageToShow} passed. That estimate assumes
      * short keys.
      */
     public static final String EXHAUSTED_BY_SHOWING =
-            "The server has run out of memory while it showed its keys. " + LOOK_AT_LESS;
+            "The server ran out of memory while sending its keys to observers. " + LOOK_AT_LESS;
 
     /** Returns the message with which a server stops after running out of memory. */
     static String exhausted(@Nullable OutOfMemoryError error) {
         String which = error == null ? "" : " (" + error.getMessage() + ")";
-        return "The server has run out of memory" + which + " and cannot go on. " + NEXT_MOVE;
+        return "The server has run out of memory" + which + " and must stop. " + NEXT_MOVE;
     }
 
     /** Returns the budget of this process for a server with this configuration. */
@@ -55,9 +56,9 @@ public record HeapRoom(long bytes, long historyBytes, boolean hasLog) {
         long needed = allowedKeys * bytesAKey();
         return bytes >= needed
                 ? Optional.empty()
-                : Optional.of("The heap has " + (bytes >> 20) + " MiB, and the " + allowedKeys
-                        + " keys that are allowed need " + (needed >> 20)
-                        + " MiB or more; a server that runs out of memory stops. " + NEXT_MOVE);
+                : Optional.of("The heap has " + (bytes >> 20) + " MiB, but the limit of " + allowedKeys
+                        + " keys needs at least " + (needed >> 20)
+                        + " MiB. A server that runs out of memory stops. " + NEXT_MOVE);
     }
 
     /**
@@ -76,7 +77,7 @@ public record HeapRoom(long bytes, long historyBytes, boolean hasLog) {
         return bytes >= needed
                 ? Optional.empty()
                 : Optional.of("To show " + which + " keys the server would need " + Math.ceilDiv(needed, 1 << 20)
-                        + " MiB of heap, and it has " + (bytes >> 20) + " MiB. " + LOOK_AT_LESS);
+                        + " MiB of heap, but it has " + (bytes >> 20) + " MiB. " + LOOK_AT_LESS);
     }
 
     private long bytesAKey() {

@@ -28,15 +28,22 @@ final class ClusterMetrics {
         }
         out.gauge(
                 "ticketing_cluster_role",
-                "1 for what this node is.",
+                "1 for this node's current Raft role, 0 for the other roles.",
                 by("role", ROLES, ClusterMetrics::word, role -> role == place.getRole() ? 1 : 0));
-        out.gauge("ticketing_cluster_term", "The term.", place.getTerm());
-        out.gauge("ticketing_cluster_leader_slot", "Who leads, -1 for nobody.", place.getLeaderSlot());
-        out.gauge("ticketing_cluster_commit_index", "The log is agreed on up to here.", place.getCommitIndex());
-        out.gauge("ticketing_cluster_applied_index", "This node has applied it up to here.", place.getAppliedIndex());
+        out.gauge("ticketing_cluster_term", "The current Raft term.", place.getTerm());
+        out.gauge(
+                "ticketing_cluster_leader_slot",
+                "The slot of the leader, or -1 if no leader is known.",
+                place.getLeaderSlot());
+        out.gauge(
+                "ticketing_cluster_commit_index", "The index of the last committed log entry.", place.getCommitIndex());
+        out.gauge(
+                "ticketing_cluster_applied_index",
+                "The index of the last log entry that this node has applied.",
+                place.getAppliedIndex());
         out.gauge(
                 "ticketing_cluster_follower_lag_entries",
-                "At the leader: what a follower lacks.",
+                "The number of committed entries that a follower is behind. Only the leader reports this.",
                 by("slot", place.getFollowersList(), FollowerLag::getSlot, FollowerLag::getEntries));
     }
 
@@ -53,23 +60,28 @@ final class ClusterMetrics {
     }
 
     private static void ofMembers(NodeHealth health, Families out) {
-        out.gauge("ticketing_cluster_members", "Nodes that belong to the cluster.", health.members());
-        out.gauge("ticketing_cluster_voters", "Members that answer this node and vote.", health.voters());
+        out.gauge("ticketing_cluster_members", "The number of cluster members.", health.members());
+        out.gauge(
+                "ticketing_cluster_voters",
+                "The number of voting members that this node can reach, including itself.",
+                health.voters());
         out.gauge(
                 "ticketing_cluster_follower_last_contact_seconds",
-                "At the leader: since a follower answered.",
+                "The time since a follower last answered. Only the leader reports this.",
                 by("slot", health.status().followers(), Follower::slot, one -> one.sinceContactMillis() / 1e3));
     }
 
     private static void ofDisk(DiskState disk, StoredLog log, long wallMillis, Families out) {
         out.gauge(
-                "ticketing_cluster_flush_seconds", "What a flush takes on this node's disk.", disk.flushNanos() / 1e9);
-        out.gauge("ticketing_cluster_disk_free_bytes", "Room on this node's disk.", disk.freeBytes());
-        out.gauge("ticketing_cluster_log_entries", "Entries that the log keeps.", log.entries());
+                "ticketing_cluster_flush_seconds",
+                "The duration of the latest test flush on this node's disk.",
+                disk.flushNanos() / 1e9);
+        out.gauge("ticketing_cluster_disk_free_bytes", "The free space on this node's disk.", disk.freeBytes());
+        out.gauge("ticketing_cluster_log_entries", "The number of entries in this node's log.", log.entries());
         log.snapshotMillis()
                 .ifPresent(at -> out.gauge(
                         "ticketing_cluster_snapshot_age_seconds",
-                        "Since the newest snapshot.",
+                        "The time since the newest snapshot was written.",
                         (wallMillis - at) / 1e3));
     }
 }

@@ -44,7 +44,7 @@ final class HealthCheck {
         }
         newest.ifPresentOrElse(
                 sample -> judge(sample.place(), before.map(Sample::place), reasons),
-                () -> reasons.add("The lock loop has not been read yet."));
+                () -> reasons.add("The lock loop has not been sampled yet."));
         return new Health(reasons);
     }
 

@@ -146,49 +146,55 @@ final class LockMetrics implements LockWatcher {
 
     private void ofKeys(LockState state, Families out) {
         out.gauge("ticketing_keys", "Keys that are held, expired or reserved.", state.keyCount());
-        out.gauge("ticketing_holders", "Current grants; one of a key set counts once.", state.holderCount());
-        out.gauge("ticketing_waiters", "Requests that wait; at a follower none.", state.waiterCount());
+        out.gauge("ticketing_holders", "Current grants. A grant of a key set counts once.", state.holderCount());
+        out.gauge("ticketing_waiters", "Waiting requests. Always 0 on a follower.", state.waiterCount());
         out.counter(
                 "ticketing_grants",
-                "Grants, by what let them through.",
+                "Grants, by the reason why the key was available.",
                 by("cause", List.of(GrantCause.values()), Families::word, grants::of));
         out.counter("ticketing_hand_overs", "Grants to a waiter.", handOvers);
         out.counter("ticketing_releases", "Releases with the current token.", releases);
-        out.counter("ticketing_expiries", "Leases that ended and whose keys were taken away.", expiries);
-        out.histogram("ticketing_hold_seconds", "From grant to release.", holding);
+        out.counter("ticketing_expiries", "Grants that ended because their lease expired.", expiries);
+        out.histogram("ticketing_hold_seconds", "The time from a grant to its release.", holding);
     }
 
     private void ofRequests(Families out) {
         out.counter(
                 "ticketing_rows",
-                "How often each row of the specification was carried out; A4 counts when the wait begins.",
+                "How often each row of the specification was applied. A4 counts when the wait begins.",
                 by("row", List.of(MatrixRow.values()), MatrixRow::name, figures.rows()::of));
         out.counter(
                 "ticketing_refusals",
-                "T (rows A3 and A4), B (A5) and N (R3 and R4), by row.",
+                "Refused requests, by row: timed out (A3, A4), busy (A5), or token not current (R3, R4).",
                 by("row", REFUSING, MatrixRow::name, refusals::of));
         out.counter(
                 "ticketing_busy",
-                "B by the limit that was reached.",
+                "Busy replies (B), by the limit that was reached.",
                 by("limit", List.of(Effect.Limit.values()), Families::word, busy::of));
         out.histogram(
                 "ticketing_request_seconds",
-                "From a request at the lock table to its answer, of those that did not wait; in a cluster with"
-                        + " the time that the log takes.",
+                "The time from a request reaching the lock table to its reply, for requests that were not queued. It"
+                        + " includes the time to commit to the log, if there is one.",
                 answering);
-        out.histogram("ticketing_wait_seconds", "How long waits lasted, granted or not.", waiting);
+        out.histogram(
+                "ticketing_wait_seconds",
+                "The time that requests spent in a queue until they were granted or timed out.",
+                waiting);
     }
 
     private void ofConnections(FrontEndFigures seen, Families out) {
         out.gauge(
                 "ticketing_connections",
-                "Client connections behind their handshake.",
+                "Client connections that have completed their handshake.",
                 by("wire", List.of(WireVersion.values()), WireVersion::label, connections::of));
         out.counter("ticketing_connections_accepted", "Connections that clients opened.", seen.acceptedCount());
         out.counter(
                 "ticketing_connections_refused",
-                "Connections beyond the limit, or with a wrong token.",
+                "Connections refused because of the connection limit or a failed handshake, such as a wrong token.",
                 seen.refusedCount());
-        out.counter("ticketing_protocol_errors", "Requests and handshakes that were none.", seen.protocolErrorCount());
+        out.counter(
+                "ticketing_protocol_errors",
+                "Requests and handshakes that violated the protocol.",
+                seen.protocolErrorCount());
     }
 }

@@ -33,10 +33,10 @@ final class PageHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
 
     private Pages.Page pageFor(FullHttpRequest request) {
         if (request.decoderResult().isFailure()) {
-            return Pages.Page.text(HttpResponseStatus.BAD_REQUEST, "This is no HTTP request.\n");
+            return Pages.Page.text(HttpResponseStatus.BAD_REQUEST, "This is not a valid HTTP request.\n");
         }
         if (!request.method().equals(HttpMethod.GET) && !request.method().equals(HttpMethod.HEAD)) {
-            return Pages.Page.text(HttpResponseStatus.METHOD_NOT_ALLOWED, "Only GET and HEAD are answered here.\n");
+            return Pages.Page.text(HttpResponseStatus.METHOD_NOT_ALLOWED, "Only GET and HEAD are supported.\n");
         }
         String accept = request.headers().get(HttpHeaderNames.ACCEPT, "");
         return pages.at(pathOf(request.uri()), accept);

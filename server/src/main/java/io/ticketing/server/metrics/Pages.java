@@ -56,7 +56,7 @@ final class Pages {
             case "/health/live" -> health(report.live());
             case "/health/ready" -> health(report.ready());
             case "/" -> Page.text(HttpResponseStatus.OK, INDEX);
-            default -> Page.text(HttpResponseStatus.NOT_FOUND, "There is no such page here, only:\n" + INDEX);
+            default -> Page.text(HttpResponseStatus.NOT_FOUND, "Page not found. The available pages are:\n" + INDEX);
         };
     }
 

@@ -91,16 +91,16 @@ public final class ServerReport {
 
     private void ofServer(Health ready, Families out) {
         out.info("ticketing_build", "The server's version.", Labels.of("version", version));
-        out.gauge("ticketing_live", "1 while the server lives.", live().isWell() ? 1 : 0);
-        out.gauge("ticketing_ready", "1 while the server is ready.", ready.isWell() ? 1 : 0);
+        out.gauge("ticketing_live", "1 if the liveness check passes, otherwise 0.", live().isWell() ? 1 : 0);
+        out.gauge("ticketing_ready", "1 if the readiness check passes, otherwise 0.", ready.isWell() ? 1 : 0);
         out.gauge(
                 "ticketing_warnings",
                 "How many warnings /health/ready lists.",
                 ready.warnings().size());
-        out.gauge("ticketing_observers", "Observers that look at this server.", observers.getAsInt());
+        out.gauge("ticketing_observers", "Observers that are connected to this server.", observers.getAsInt());
         out.gauge(
                 "ticketing_sample_age_seconds",
-                "How long ago the lock loop was read; it is once a second.",
+                "The time since the lock loop was last sampled. It is normally sampled once a second.",
                 sampler.ageNanos().map(nanos -> nanos / 1e9).orElse(Double.NaN));
     }
 
@@ -115,7 +115,7 @@ public final class ServerReport {
         if (!ends.isEmpty()) {
             out.gauge(
                     "ticketing_certificate_expiry_timestamp_seconds",
-                    "When a certificate in use ends, since 1970.",
+                    "When a certificate in use expires, as a Unix timestamp.",
                     ends);
         }
     }

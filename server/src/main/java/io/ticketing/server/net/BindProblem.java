@@ -37,11 +37,13 @@ public final class BindProblem {
         if (failure instanceof UnknownHostException || failure instanceof UnresolvedAddressException) {
             return new Reason(
                     "the host name " + address.host()
-                            + " is not known here; start again when it resolves, or name an address of this machine",
+                            + " cannot be resolved; start again when it resolves, or specify an address of this"
+                            + " machine",
                     true);
         }
         Optional<Reason> probed = failure instanceof BindException ? probe(address, failure) : Optional.empty();
-        return probed.orElseGet(() -> new Reason(failure.getMessage() + "; check the address, or take another", false));
+        return probed.orElseGet(
+                () -> new Reason(failure.getMessage() + "; check the address, or choose another", false));
     }
 
     /**
@@ -53,17 +55,19 @@ public final class BindProblem {
             free.bind(new InetSocketAddress(address.host(), 0));
             if (failsAlike(free.getLocalSocketAddress(), failure)) {
                 return Optional.of(
-                        new Reason("the port is in use; stop the program that has it, or take another", false));
+                        new Reason("the port is in use; stop the program that uses it, or choose another port", false));
             }
             return address.port() < FIRST_UNPRIVILEGED_PORT
                     ? Optional.of(new Reason(
                             "no permission for port " + address.port()
-                                    + "; ports below 1024 are the administrator's, take a higher one",
+                                    + "; ports below 1024 need administrator rights, so choose a higher one",
                             false))
                     : Optional.empty();
         } catch (BindException notHere) {
             return Optional.of(new Reason(
-                    "this machine has no such address; start again when it is assigned, or name one of its own", true));
+                    "this machine has no such address; start again when it is assigned, or specify one of this"
+                            + " machine's addresses",
+                    true));
         } catch (IOException noProbe) {
             return Optional.empty();
         }

@@ -9,7 +9,7 @@ public final class PeerErrorText {
     /** Describes an exception from a channel's pipeline. */
     public static String words(Throwable cause) {
         return cause.getCause() instanceof SSLException || cause instanceof SSLException
-                ? "no TLS handshake came about"
+                ? "the TLS handshake failed"
                 : String.valueOf(cause.getMessage());
     }
 }

@@ -42,7 +42,7 @@ public final class RateLimitedLog {
         secondStartNanos = nowNanos;
         linesThisSecond = 0;
         if (leftOut > 0) {
-            log.info("{} lines of this kind were left out", leftOut);
+            log.info("{} similar lines were suppressed", leftOut);
             leftOut = 0;
         }
     }

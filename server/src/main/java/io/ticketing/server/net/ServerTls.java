@@ -59,7 +59,7 @@ public final class ServerTls implements AutoCloseable {
                 afterLook.run();
             } catch (RuntimeException | OutOfMemoryError failed) {
                 // An exception would silently cancel all later checks, and the certificate would eventually expire.
-                LOG.warn("cannot look for a renewed certificate: {}", failed.toString());
+                LOG.warn("cannot check for a renewed certificate: {}", failed.toString());
             }
         };
         var _ = watcher.scheduleWithFixedDelay(look, 0, LOOK_EVERY_SECONDS, TimeUnit.SECONDS);
@@ -94,7 +94,7 @@ public final class ServerTls implements AutoCloseable {
             inUse = load(files);
             LOG.info("the renewed certificate in {} is in use", files.certificate());
         } catch (IOException unusable) {
-            LOG.warn("the certificate stays as it was: {}", unusable.getMessage());
+            LOG.warn("keeping the previous certificate: {}", unusable.getMessage());
         }
     }
 

@@ -79,17 +79,17 @@ final class Admission {
     /** Returns a message that explains why the node does not vote yet and what the operator can do. */
     String waitsFor() {
         if (leader.isPresent() && leader.get().members().containsKey(slot)) {
-            return "This node started without data; it votes when it has caught up with the leader.";
+            return "This node started without data. It will vote once it has caught up with the leader.";
         }
         if (leader.isPresent() || (!mayFound && !anyHasData)) {
-            return "This node is no member yet; take it in with \"ticketing members add " + slot + " HOST:PORT\".";
+            return "This node is not a member yet. Add it with \"ticketing members add " + slot + " HOST:PORT\".";
         }
         return anyHasData
-                ? "This node started without data, and the cluster has a log: it does not vote until a majority"
-                        + " that knows that log lets it in. Start the missing nodes; if their data are lost for"
-                        + " good, see \"ticketing members recover --help\"."
+                ? "This node started without data, but the cluster already has a log. The node does not vote until"
+                        + " enough nodes that have that log confirm a leader. Start the missing nodes. If their data"
+                        + " is permanently lost, see \"ticketing members recover --help\"."
                 : "This node has no data, and has not heard from the nodes at slots " + notSeenEmpty
-                        + ", which may have some. Start them; to begin without them, see"
+                        + ", which may have data. Start those nodes. To start the cluster without them, see"
                         + " \"ticketing members found --help\".";
     }
 }

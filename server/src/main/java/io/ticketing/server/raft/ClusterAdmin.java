@@ -176,9 +176,11 @@ public final class ClusterAdmin implements AutoCloseable {
         } catch (IOException failure) {
             // Nodes send exceptions as text, not as serialized objects.
             return OpeningFailure.rootOf(failure).contains(ReconfigurationTimeoutException.class.getName())
-                    ? Optional.of(new MembershipOutcome.Failed(Problem.verbatim(
-                            "The leader and the new node do not reach each other, so nothing was changed. Check the"
-                                    + " network between the nodes' logs, and the new node's --peers and certificate.")))
+                    ? Optional.of(new MembershipOutcome.Failed(
+                            Problem.verbatim("The leader and the new node cannot reach each other, so nothing was"
+                                    + " changed. Check the"
+                                    + " network between the nodes' raft ports, and the new node's"
+                                    + " --peers and certificate.")))
                     : Optional.empty();
         }
     }

@@ -73,7 +73,8 @@ public final class DataDirectory implements AutoCloseable {
             return FileChannel.open(directory.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         } catch (AccessDeniedException denied) {
             throw new IOException(
-                    "This user may not write " + denied.getFile() + "; give the data directory to the server's user.",
+                    "This user may not write " + denied.getFile()
+                            + ". Make the server's user the owner of the data directory.",
                     denied);
         } catch (IOException failed) {
             throw OpeningFailure.ofUnwritableDisk(directory, failed);
@@ -86,9 +87,9 @@ public final class DataDirectory implements AutoCloseable {
             return Optional.empty();
         }
         return Optional.of("The data directory " + directory
-                + (isThere ? " cannot be written by this user." : " is not there and cannot be made.")
-                + " If this server has run before, it needs that directory: mount it, or mend its permissions."
-                + " Otherwise name another with --data-dir.");
+                + (isThere ? " cannot be written by this user." : " does not exist and cannot be created.")
+                + " If this server has run before, it needs that directory: mount it, or fix its permissions."
+                + " Otherwise specify another directory with --data-dir.");
     }
 
     /** Returns the files that {@link #open} creates in a directory. */
@@ -163,14 +164,15 @@ public final class DataDirectory implements AutoCloseable {
     private static Optional<String> whyRenamed(ClusterConfig cluster) {
         if (cluster.isSingleServer()) {
             return formerOfSingleServer(cluster)
-                    .map(former -> "This server's locks are in " + former + ", and it would start without them in "
-                            + cluster.dataDirectory() + ". Name the first with --data-dir.");
+                    .map(former -> "This server's locks are in " + former + ", but it would start without them in "
+                            + cluster.dataDirectory() + ". Specify the first directory with --data-dir.");
         }
         return formerOf(cluster)
-                .map(former -> "This node's data are in " + former
-                        + ", and with its new address it would start without them in " + cluster.dataDirectory()
-                        + ". Rename the first to the second;"
-                        + " but if it is a backup, or of a cluster that has ended, move it elsewhere.");
+                .map(former -> "This node's data is in " + former
+                        + ", but with its new address it would start without that data in "
+                        + cluster.dataDirectory()
+                        + ". Rename the first directory to the second. If the first directory is a backup or"
+                        + " belongs to a retired cluster, move it elsewhere instead.");
     }
 
     private static boolean canBeMade(Path directory) {
@@ -192,9 +194,9 @@ public final class DataDirectory implements AutoCloseable {
 
     private static void lock(FileChannel channel, Path directory) throws IOException {
         if (tryLock(channel) == null) {
-            throw new IOException(
-                    "The data directory " + directory
-                            + " is in use by another process; wait until that one has stopped, or, if this is another server, give it a directory of its own with --data-dir.");
+            throw new IOException("The data directory " + directory
+                    + " is in use by another process. Wait until that process has stopped. If this is a"
+                    + " different server, give it its own directory with --data-dir.");
         }
     }
 
@@ -237,17 +239,20 @@ public final class DataDirectory implements AutoCloseable {
         }
         String found = readOwner(file);
         if (!found.equals(owner.strip())) {
-            throw new IOException("The data directory " + directory + " belongs to " + found + ", not to "
-                    + owner.strip() + ". Keep it: it may hold locks. " + adviceForOtherOwner(found));
+            throw new IOException(
+                    "The data directory " + directory + " belongs to " + found + ", not to " + owner.strip()
+                            + ". Do not delete it, because it may contain locks. " + adviceForOtherOwner(found));
         }
     }
 
     private static String adviceForOtherOwner(String found) {
         return found.equals(SINGLE_SERVER)
-                ? "Give this node a directory of its own with --data-dir. To take the single server's locks along, see"
+                ? "Give this node its own directory with --data-dir. To move the single server's locks into a"
+                        + " cluster, see"
                         + " \"ticketing members found --help\"."
-                : "The slot follows from --self, and the cluster from " + IdentityFingerprint.VARIABLE
-                        + " or else from --peers. Set them as they were, or name this server's own directory with"
+                : "The slot is determined by --self, and the cluster by " + IdentityFingerprint.VARIABLE
+                        + " or else by --peers. Restore their previous values, or specify this server's own"
+                        + " directory with"
                         + " --data-dir.";
     }
 

@@ -86,7 +86,10 @@ final class Disk {
 
     private void useReserve() throws IOException {
         if (Files.deleteIfExists(files.reserve())) {
-            LOG.warn("The disk of {} is full; the server now uses its reserve. Make room at once.", files.directory());
+            LOG.warn(
+                    "The disk of {} is full, and the server is using its reserved space. Free up disk space"
+                            + " immediately.",
+                    files.directory());
         }
     }
 

@@ -106,7 +106,7 @@ final class EarlyElection {
      */
     private void stand(int leader, long term, TermIndex last) throws IOException {
         participation.beforeVoting(term);
-        LOG.info("the process of the leader at slot {} has ended; this node stands for election", leader);
+        LOG.info("the process of the leader at slot {} has exited; this node starts an election", leader);
         RaftGroupIdProto.Builder group = RaftGroupIdProto.newBuilder()
                 .setId(division.getMemberId().getGroupId().toByteString());
         var _ = division.getRaftServer()

@@ -25,7 +25,7 @@ final class HealthProblemLog {
         for (String subject : List.copyOf(told.keySet())) {
             if (!dueNanos.containsKey(subject)) {
                 told.remove(subject);
-                LOG.info("the warning about {} holds no more", subject);
+                LOG.info("the warning about {} no longer applies", subject);
             }
         }
         for (HealthProblem finding : findings) {

@@ -93,7 +93,7 @@ final class LockStateMachine extends BaseStateMachine {
 
     @Override
     public void reinitialize() throws IOException {
-        load(snapshots.load().orElseThrow(() -> new IOException("The snapshot that came from the leader is gone.")));
+        load(snapshots.load().orElseThrow(() -> new IOException("The snapshot received from the leader is missing.")));
         events.replaced();
         if (getLifeCycleState() == LifeCycle.State.PAUSED) {
             getLifeCycle().startAndTransition(() -> {});
@@ -214,6 +214,6 @@ final class LockStateMachine extends BaseStateMachine {
     @Override
     public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
         events.broken("The log cannot be written: " + OpeningFailure.rootOf(cause)
-                + ". See that its disk has room and is sound, then start the server again.");
+                + ". Check that the disk is healthy and has free space, then start the server again.");
     }
 }

@@ -86,7 +86,7 @@ record LogSegmentFile(Path path, long first, OptionalLong last) {
     /** Accepts a new segment whose header was not completely written, provided that nothing follows the header. */
     private long empty(SegmentEntries frames, int begun) throws DamagedData {
         if (!frames.isUnwrittenFrom(begun)) {
-            throw new DamagedData(path, "is damaged: it does not begin as a file of the log does");
+            throw new DamagedData(path, "is damaged: it does not start with a valid log header");
         }
         return counted(first - 1);
     }
@@ -110,21 +110,24 @@ record LogSegmentFile(Path path, long first, OptionalLong last) {
 
     private void cut(SegmentEntries frames, int at, long index) throws IOException {
         if (last.isPresent() || !frames.isTorn(at)) {
-            throw new DamagedData(path, "is damaged: entry " + index + " at byte " + at + " is not what was written");
+            throw new DamagedData(path, "is damaged: entry " + index + " at byte " + at + " is corrupt");
         }
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
             channel.truncate(at);
         }
         LOG.warn(
-                "{} ended in an entry that was not written to its end, as when the power fails; it is cut at byte {}."
-                        + " Nobody had an answer that relies on it.",
+                "{} ended in an incomplete entry, as happens after a power failure. The file was truncated at byte"
+                        + " {}. No acknowledged request depends on that entry.",
                 path,
                 at);
     }
 
     private long counted(long index) throws DamagedData {
         if (last.isPresent() && last.getAsLong() != index) {
-            throw new DamagedData(path, "is damaged: it ends after entry " + index + ", and not after its last");
+            throw new DamagedData(
+                    path,
+                    "is damaged: it ends after entry " + index
+                            + ", which is not the last entry that its name promises");
         }
         return index;
     }

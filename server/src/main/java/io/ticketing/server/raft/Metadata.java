@@ -42,13 +42,13 @@ final class Metadata {
      */
     void check() throws IOException {
         if (!isThere()) {
-            throw new DamagedData(votes, "is missing, which tells whom this node voted for");
+            throw new DamagedData(votes, "is missing, so this node's term and vote are unknown");
         }
         if (!tellsVote()) {
-            throw new DamagedData(votes, "is damaged: it does not tell whom this node voted for");
+            throw new DamagedData(votes, "is damaged: it does not contain this node's term and vote");
         }
         if (hasLostMembers()) {
-            throw new DamagedData(members, "is damaged: it does not tell the nodes of the cluster");
+            throw new DamagedData(members, "is damaged: it does not contain the members of the cluster");
         }
     }
 

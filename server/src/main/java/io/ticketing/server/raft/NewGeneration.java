@@ -95,11 +95,12 @@ public final class NewGeneration implements AutoCloseable {
         NodeFiles files = NodeFiles.of(cluster);
         StoredData stored = new StoredData(files);
         if (stored.hasData() != fromOwnData) {
-            throw new IOException(
-                    cluster.dataDirectory()
-                            + (fromOwnData
-                                    ? " has no data to recover. Run this on a node that has some, or begin without any: \"members found\"."
-                                    : " has data of a cluster already. Start the node, or go on from its data alone: \"members recover\"."));
+            throw new IOException(cluster.dataDirectory()
+                    + (fromOwnData
+                            ? " has no data to recover. Run this on a node that has data, or start an empty"
+                                    + " cluster with \"members found\"."
+                            : " already has data of a cluster. Start the node, or rebuild the cluster from"
+                                    + " this node's data with \"members recover\"."));
         }
         try {
             term = stored.replay(replica, System.nanoTime());
@@ -120,10 +121,10 @@ public final class NewGeneration implements AutoCloseable {
         try (ClusterAdmin admin = ClusterAdmin.of(cluster)) {
             Survey others = admin.survey();
             if (others.leader().isPresent()) {
-                throw new IOException(
-                        "The cluster has a leader, at slot "
-                                + others.leader().get().slot()
-                                + ", and needs no new generation. Start this node; without data it learns all from the others.");
+                throw new IOException("The cluster has a leader, at slot "
+                        + others.leader().get().slot()
+                        + ", and does not need a new generation. Start this node. If it has no data, it will"
+                        + " copy the data from the other nodes.");
             }
             List<Integer> running = others.nodes().stream()
                     .filter(SurveyedNode::hasData)
@@ -131,7 +132,8 @@ public final class NewGeneration implements AutoCloseable {
                     .toList();
             if (!running.isEmpty()) {
                 throw new IOException("The nodes at slots " + running
-                        + " run and have data. Stop them, and run \"members recover\" on the node that knows most.");
+                        + " are running and have data. Stop them, and run \"members recover\" on the node"
+                        + " with the most recent data.");
             }
             unheard = IntStream.range(0, cluster.nodes().size())
                     .filter(slot -> slot != cluster.slot() && others.node(slot).isEmpty())

@@ -10,8 +10,9 @@ import org.slf4j.LoggerFactory;
 
 /** Stops a node that cannot or must not continue, and reports the reason. This class is thread-safe. */
 final class NodeEnd {
-    static final String AFTER_FAILURE = " See that its disk has room and is sound, and that it has memory and file"
-            + " handles, then start it again.";
+    static final String AFTER_FAILURE =
+            " Check that the disk is healthy and has free space, and that the process has enough memory and file"
+                    + " descriptors. Then start the server again.";
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeEnd.class);
 
@@ -30,7 +31,7 @@ final class NodeEnd {
 
     void died(Thread thread, Throwable cause) {
         LOG.debug("Thread {} died.", thread.getName(), cause);
-        failed("This server cannot go on without its thread " + thread.getName() + ", which died of " + cause + "."
+        failed("This server must stop because its thread " + thread.getName() + " failed with " + cause + "."
                 + AFTER_FAILURE);
     }
 

@@ -43,13 +43,13 @@ public record NodeHealth(
             found.add(new HealthProblem(
                     "following the leader",
                     true,
-                    "This node is not up to date with any leader. If that lasts, see \"ticketing members list\"."));
+                    "This node is not up to date with any leader. If this persists, see \"ticketing members list\"."));
         }
         if (voters < members) {
             found.add(new HealthProblem(
                     "the voters",
                     false,
-                    voters + " of " + members + " members answer and vote; " + Peers.majorityOf(members)
+                    voters + " of " + members + " members are reachable and can vote; " + Peers.majorityOf(members)
                             + " are needed. See \"ticketing members list\"."));
         }
         if (!unconfigured.isEmpty()) {
@@ -57,13 +57,14 @@ public record NodeHealth(
                     "this node's peers",
                     false,
                     "The members at slots " + unconfigured
-                            + " are not among this node's --peers; start it again with all five."));
+                            + " are not among this node's --peers. Restart this node with all five addresses."));
         }
         if (members < 3) {
             found.add(new HealthProblem(
                     "the number of members",
                     false,
-                    "With fewer than 3 members the cluster bears no loss of a node; see \"ticketing members add\"."));
+                    "With fewer than 3 members the cluster cannot survive the loss of a node. See \"ticketing"
+                            + " members add\"."));
         }
     }
 
@@ -75,12 +76,13 @@ public record NodeHealth(
                     "the " + who,
                     false,
                     "The " + who + " has not answered for " + follower.sinceContactMillis() / 1_000
-                            + " s; see that it runs and can be reached."));
+                            + " s. Check that it is running and reachable."));
         } else if (lag > BEHIND_ENTRIES) {
             found.add(new HealthProblem(
                     "the " + who,
                     false,
-                    "The " + who + " is " + lag + " entries behind; if that lasts, look at its disk and its log."));
+                    "The " + who + " is " + lag
+                            + " entries behind. If this persists, check its disk and its log output."));
         }
     }
 
@@ -91,18 +93,19 @@ public record NodeHealth(
                 .ifPresent(why -> found.add(new HealthProblem(
                         "writing to the disk",
                         true,
-                        "This server cannot write to its disk: " + why + ". See that it has room and file handles.")));
+                        "This server cannot write to its disk: " + why
+                                + ". Check for free disk space and file descriptors.")));
         if (disk.isSlow()) {
             found.add(new HealthProblem(
                     "the disk's speed",
                     flushMillis >= UNUSABLE_FLUSH_MILLIS,
-                    "This server's disk takes " + flushMillis + " ms to flush; see what else uses it."));
+                    "This server's disk takes " + flushMillis + " ms to flush. Check what else is using the disk."));
         }
         if (disk.freeBytes() < Disk.LOW_BYTES) {
             found.add(new HealthProblem(
-                    "room on the disk",
+                    "free disk space",
                     false,
-                    "This server's disk has " + (disk.freeBytes() >> 20) + " MiB left; make room."));
+                    "This server's disk has " + (disk.freeBytes() >> 20) + " MiB left. Free up disk space."));
         }
         return found;
     }

@@ -33,9 +33,10 @@ final class OpeningFailure {
             return new IOException(damaged.get().getMessage() + ". " + adviceAfterDamage(cluster), failure);
         }
         return new TransientFailure(
-                cannotOpen + ": " + rootOf(failure) + ". No damage was found, so keep the data. See that the disk is"
-                        + " sound, that this user may read and write the files, and that the process has memory and"
-                        + " file handles. Then start the server again.",
+                cannotOpen + ": " + rootOf(failure)
+                        + ". No damage was found, so keep the data. Check that the disk is healthy, that this user"
+                        + " may read and write the files, and that the process has enough memory and file"
+                        + " descriptors. Then start the server again.",
                 failure);
     }
 
@@ -46,16 +47,18 @@ final class OpeningFailure {
     static TransientFailure ofUnwritableDisk(Path directory, IOException failure) {
         return new TransientFailure(
                 "Nothing can be written in " + directory + ": " + rootOf(failure)
-                        + ". See that its disk has room and is sound, then start the server again.",
+                        + ". Check that the disk is healthy and has free space, then start the server again.",
                 failure);
     }
 
     static String adviceAfterDamage(ClusterConfig cluster) {
         return cluster.isSingleServer()
-                ? "Its locks are lost. Wait until the longest lease of your clients has passed, or a held key may be"
+                ? "The server's locks are lost. Wait until the longest lease of your clients has passed, or a held"
+                        + " key may be"
                         + " granted again. Then move the data directory away and start the server."
-                : "To mend it, move this node's data directory away and start it again: it learns all from the others."
-                        + " If no majority is left for that, see \"ticketing members recover --help\".";
+                : "To repair the node, move its data directory away and start it again. It will copy the data from"
+                        + " the other nodes. If those no longer form a majority, see \"ticketing members recover"
+                        + " --help\".";
     }
 
     /** Returns the message of the root cause. */

@@ -61,7 +61,7 @@ final class OwnCertificate extends X509ExtendedKeyManager {
             before = now;
             now = renewed;
         } catch (IOException unusable) {
-            LOG.warn("the certificate that other nodes see stays as it was: {}", unusable.getMessage());
+            LOG.warn("keeping the previous certificate for the raft port: {}", unusable.getMessage());
         }
     }
 

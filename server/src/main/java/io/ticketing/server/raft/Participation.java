@@ -96,7 +96,7 @@ final class Participation implements PeerRules {
     @Override
     public void afterVoting(long term) throws IOException {
         if (status().storedTerm() < term) {
-            throw new IOException("This node does not have its vote on its disk.");
+            throw new IOException("This node has not written its vote to disk.");
         }
         WholeFile.flushDirectory(files.log());
     }
@@ -104,7 +104,7 @@ final class Participation implements PeerRules {
     @Override
     public void beforeFollowing(long term) throws IOException {
         if (term < lowestTermToFollow) {
-            throw new IOException("This node started without data, and no majority has confirmed this leader to it.");
+            throw new IOException("This node started without data, and no majority has confirmed this leader yet.");
         }
         messages.incrementAndGet();
         if (term > status().term()) {
@@ -147,7 +147,7 @@ final class Participation implements PeerRules {
         if (own.storedTerm() < request.getLeaderTerm()
                 || (request.getEntriesCount() > 0
                         && own.flushIndex() < request.getEntriesList().getLast().getIndex())) {
-            throw new IOException("This node does not have that on its disk yet.");
+            throw new IOException("This node has not written the request to disk yet.");
         }
         if (own.commitIndex() >= request.getLeaderCommit()) {
             caughtUp();

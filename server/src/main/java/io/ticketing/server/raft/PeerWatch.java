@@ -83,10 +83,10 @@ final class PeerWatch {
             participation.admit();
             LOG.info(
                     hasData
-                            ? "this node has caught up with the leader, and votes"
+                            ? "this node has caught up with the leader and can now vote"
                             : "no node has any data: this node takes part in founding the cluster");
         } catch (IOException failed) {
-            waitsFor = "This node cannot write that it may vote: " + OpeningFailure.rootOf(failed) + ".";
+            waitsFor = "This node cannot record that it may vote: " + OpeningFailure.rootOf(failed) + ".";
         }
     }
 

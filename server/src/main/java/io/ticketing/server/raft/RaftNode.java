@@ -69,12 +69,12 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
         try {
             var _ = submitter.submitClientRequestAsync(writeOf(entry)).whenComplete((reply, broken) -> {
                 if (broken != null || !reply.isSuccess()) {
-                    LOG.debug("An entry was not taken: {}", broken == null ? reply : broken.toString());
+                    LOG.debug("A proposed entry failed: {}", broken == null ? reply : broken.toString());
                     failed.accept(failureOf(reply));
                 }
             });
         } catch (IOException notTaken) {
-            LOG.debug("An entry was not taken: {}", notTaken.toString());
+            LOG.debug("A proposed entry failed: {}", notTaken.toString());
             failed.accept(Failure.IN_DOUBT);
         }
     }

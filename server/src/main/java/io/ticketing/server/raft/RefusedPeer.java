@@ -17,7 +17,7 @@ final class RefusedPeer {
      * suppressed.
      */
     static String sentence(InetSocketAddress peer, Throwable failure) {
-        return "A connection to the log of this node, from " + peer.getHostString() + ", was refused: it"
+        return "A connection to this node's raft port from " + peer.getHostString() + " was refused: it"
                 + words(failure);
     }
 
@@ -25,20 +25,21 @@ final class RefusedPeer {
         return switch (failure) {
             case OtherProtocol other
             when other.isTls() ->
-                " comes with TLS, which this node was not told to speak. If it is a node, start both with"
+                " uses TLS, but TLS is off for this raft port. If it is a node, start both with"
                         + " --raft-tls-ca, or both without.";
-            case OtherProtocol _ -> " speaks something else. Check who connects to this port; it is for nodes alone.";
+            case OtherProtocol _ ->
+                " uses another protocol. Check what connects to this port, which is only for cluster nodes.";
             case NotSslRecordException _ ->
-                " comes without TLS. If it is a node, start it with --raft-tls-ca as all others.";
+                " does not use TLS. If it is a node, start it with --raft-tls-ca like the other nodes.";
             case SSLPeerUnverifiedException _ ->
-                " shows no certificate. If it is a node, give it --tls-certificate and --tls-key.";
+                " presented no certificate. If it is a node, give it --tls-certificate and --tls-key.";
             // A TLS alert from the peer has no exception type of its own.
             case SSLHandshakeException _ ->
                 Causes.find(BadCertificate.class, failure)
                         .map(BadCertificate::words)
-                        .orElse(" does not take this node's certificate, or speaks another kind of TLS: "
-                                + failure.getMessage() + ". Its own log says why.");
-            default -> " found no way to speak with this node (" + failure.getMessage() + ").";
+                        .orElse(" rejected this node's certificate, or uses incompatible TLS settings: "
+                                + failure.getMessage() + ". The peer's log has the reason.");
+            default -> " could not communicate with this node (" + failure.getMessage() + ").";
         };
     }
 }

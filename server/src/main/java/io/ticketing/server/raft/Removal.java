@@ -6,13 +6,14 @@ import org.apache.ratis.protocol.RaftPeer;
 
 /** Detects from the other nodes' status that a node with data is no longer a member of its cluster. */
 final class Removal {
-    private static final String NEXT_MOVE = " To bring it back, empty its data directory, start it with --join, and"
-            + " take it in with \"ticketing members add\".";
+    private static final String NEXT_MOVE =
+            " To make it a member again, empty its data directory, start it with --join, and add it with \"ticketing"
+                    + " members add\".";
 
-    static final String TAKEN_OUT = "This node was taken out of its cluster." + NEXT_MOVE;
+    static final String TAKEN_OUT = "This node was removed from its cluster." + NEXT_MOVE;
     static final String GIVEN_UP =
-            "This node has data of a generation that was given up by \"ticketing members recover\"" + " or \"found\"."
-                    + NEXT_MOVE;
+            "This node has data from a generation of the cluster that was replaced by \"ticketing members recover\""
+                    + " or \"found\"." + NEXT_MOVE;
 
     private Removal() {}
 
@@ -43,7 +44,7 @@ final class Removal {
                 .map(leader -> leader.members().get(slot))
                 .map(RaftPeer::getAddress)
                 .filter(address -> !ownAddresses.contains(address))
-                .map(address -> "This node was replaced by the one at " + address
-                        + ". Its data directory is of no use any more.");
+                .map(address -> "This node was replaced by the node at " + address
+                        + ". Its data directory is no longer needed.");
     }
 }

@@ -149,7 +149,8 @@ final class Snapshots {
 
     private static void warn(Path file, IOException failed) {
         LOG.warn(
-                "the snapshot {} cannot be written ({}); the log grows until it can, see that its disk has room",
+                "the snapshot {} cannot be written ({}); the log keeps growing until a snapshot succeeds, so check"
+                        + " the free disk space",
                 file,
                 failed.getMessage());
     }

@@ -65,7 +65,8 @@ final class StoredData {
         if (newest.isPresent() && Files.notExists(files.snapshots())) {
             Files.move(newest.get(), files.snapshots());
             LOG.warn(
-                    "This node ended while it received a snapshot, and goes on from its own, which were in {}.",
+                    "This node stopped while it was receiving a snapshot. It continues from its own snapshots, which"
+                            + " were restored from {}.",
                     newest.get());
         }
     }
@@ -77,7 +78,9 @@ final class StoredData {
     private void dropLogBeforeSnapshot(long lastLogged) throws IOException {
         if (lastLogged < newestSnapshot().map(SnapshotFile::index).orElse(-1L)) {
             for (LogSegmentFile file : logFiles()) {
-                LOG.warn("{} ends before this node's snapshot, which has all of it; it is deleted.", file.path());
+                LOG.warn(
+                        "{} is being deleted, because this node's snapshot is newer and contains all of it.",
+                        file.path());
                 Files.delete(file.path());
                 WholeFile.flushDirectory(files.log());
             }
@@ -94,8 +97,8 @@ final class StoredData {
         if (metadata.hasLostVote() && ceiling.isPresent()) {
             metadata.writeTerm(ceiling.getAsLong());
             LOG.warn(
-                    "The file of this node's term and vote was not written whole, as on a full disk. The node goes on"
-                            + " from term {}, above any that it has voted in.",
+                    "The file with this node's term and vote is incomplete, as happens on a full disk. The node"
+                            + " continues from term {}, which is safe because it has never voted in a later term.",
                     ceiling.getAsLong());
         }
         if (metadata.hasLostMembers()
@@ -165,7 +168,8 @@ final class StoredData {
         if (file.first() > covered + 1) {
             throw new DamagedData(
                     file.path(),
-                    "begins at entry " + file.first() + ", and what comes after entry " + covered + " is missing");
+                    "begins at entry " + file.first() + ", but the entries directly after entry " + covered
+                            + " are missing");
         }
         return file.check();
     }

@@ -90,8 +90,8 @@ final class Supervision implements AutoCloseable {
             // This happens if the part of the log received so far names this node as the only member. Ratis then elects
             // it without requesting any vote.
             parts.end()
-                    .removed(
-                            "This node lost its leader while it caught up. Empty its data directory and start it again.");
+                    .removed("This node lost its leader while it was catching up. Empty its data directory and start"
+                            + " it again.");
         } else if (leads) {
             own.caughtUp();
         }
@@ -118,7 +118,7 @@ final class Supervision implements AutoCloseable {
                 parts.grantAges().write(parts.replica().grantTimes());
             }
         } catch (IOException failed) {
-            LOG.debug("The ages of grants were not written: {}", failed.toString());
+            LOG.debug("Cannot write the ages of grants: {}", failed.toString());
         }
     }
 
@@ -140,7 +140,8 @@ final class Supervision implements AutoCloseable {
             Successor.ofSlow(health.status(), health.disk(), parts.peers().latest(), electionMillis)
                     .ifPresent(successor -> {
                         LOG.warn(
-                                "This node's disk takes {} ms to flush; it hands leadership to the node at slot {}.",
+                                "This node's disk takes {} ms to flush, so it transfers leadership to the node at"
+                                        + " slot {}.",
                                 TimeUnit.NANOSECONDS.toMillis(health.disk().flushNanos()),
                                 successor);
                         handOverNanos = nowNanos + HAND_OVER_AGAIN_NANOS;

@@ -42,7 +42,7 @@ record SurveyedNode(
                 | IllegalStateException
                 | IndexOutOfBoundsException
                 | BufferUnderflowException unreadable) {
-            throw new IOException("What the node says of itself cannot be read.", unreadable);
+            throw new IOException("The node's status reply is malformed.", unreadable);
         }
     }
 

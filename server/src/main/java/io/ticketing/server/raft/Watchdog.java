@@ -29,10 +29,10 @@ final class Watchdog {
         unstoredLooks = isTermStored ? 0 : unstoredLooks + 1;
         lastMessages = messages;
         if (unstoredLooks > timeoutLooks) {
-            return failure("This node could not write its term.");
+            return failure("This node could not write its term to disk.");
         }
         return idleLooks > timeoutLooks
-                ? failure("This node hears no leader, and its elections have stopped.")
+                ? failure("This node has no leader and has stopped starting elections.")
                 : Optional.empty();
     }
 

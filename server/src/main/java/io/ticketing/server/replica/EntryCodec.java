@@ -81,7 +81,7 @@ public final class EntryCodec {
         try {
             return read(ByteBuffer.wrap(bytes));
         } catch (BufferUnderflowException cut) {
-            throw new EOFException("The log entry is shorter than what it says.");
+            throw new EOFException("The log entry is truncated.");
         }
     }
 
@@ -91,17 +91,17 @@ public final class EntryCodec {
             throw new NewerFormat("The log entry", version, VERSION);
         }
         if (version != VERSION) {
-            throw new IOException("There is no log entry of format " + version + ".");
+            throw new IOException("Unknown log entry format " + version + ".");
         }
         int kind = Bytes.readUnsignedByte(in);
         LogEntry entry =
                 switch (kind) {
                     case TAKEOVER -> new LogEntry.Takeover(Bytes.readUnsignedByte(in));
                     case DECISIONS -> readDecisions(in);
-                    default -> throw new IOException("There is no log entry of kind " + kind + ".");
+                    default -> throw new IOException("Unknown log entry kind " + kind + ".");
                 };
         if (in.hasRemaining()) {
-            throw new IOException("The log entry is longer than what it says.");
+            throw new IOException("The log entry has extra bytes at its end.");
         }
         return entry;
     }
@@ -122,7 +122,7 @@ public final class EntryCodec {
         return switch (kind) {
             case GRANTED -> readGranted(in);
             case ENDED -> readEnded(in);
-            default -> throw new IOException("There is no decision of kind " + kind + ".");
+            default -> throw new IOException("Unknown decision kind " + kind + ".");
         };
     }
 
@@ -136,7 +136,7 @@ public final class EntryCodec {
     private static Decision readEnded(ByteBuffer in) throws IOException {
         int cause = Bytes.readUnsignedByte(in);
         if (cause >= CAUSES.size()) {
-            throw new IOException("There is no cause " + cause + " for a holder's end.");
+            throw new IOException("Unknown cause " + cause + " for the end of a grant.");
         }
         long token = in.getLong();
         return new Decision.Ended(Bytes.readKeys(in), token, CAUSES.get(cause));

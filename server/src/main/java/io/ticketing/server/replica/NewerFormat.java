@@ -7,7 +7,7 @@ public final class NewerFormat extends IOException {
     private static final long serialVersionUID = 1L;
 
     NewerFormat(String what, int found, int known) {
-        super(what + " has format " + found + ", of a newer release; this release reads " + known
-                + ". Nothing is damaged: start this node with the newer release.");
+        super(what + " has format " + found + " from a newer release, but this release reads only format " + known
+                + ". Nothing is damaged. Start this node with the newer release.");
     }
 }

@@ -140,7 +140,7 @@ public final class Replica implements LockState {
         snapshot.holders().forEach(loaded::begin);
         if (loaded.checksum() != snapshot.checksum()) {
             throw new IllegalStateException("The snapshot at entry " + loaded.progress.appliedIndex()
-                    + " has another checksum than its holders have.");
+                    + " has a checksum that does not match its holders.");
         }
         synchronized (this) {
             holders = loaded.holders;

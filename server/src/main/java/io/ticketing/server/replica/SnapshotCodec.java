@@ -79,7 +79,7 @@ public final class SnapshotCodec {
             throw new NewerFormat("The snapshot", VERSION + (int) (magic - MAGIC), VERSION);
         }
         if (magic != MAGIC) {
-            throw new IOException("This is no snapshot of a Ticketing server.");
+            throw new IOException("This is not a snapshot of a Ticketing server.");
         }
         Replica.Progress progress =
                 new Replica.Progress(in.getLong(), in.getLong(), in.getLong(), in.getInt(), in.getLong());

@@ -36,7 +36,9 @@ final class Requests04 implements ServerWire.Requests {
     public void accept(Object message) {
         Request request = (Request) message;
         if (Long.compareUnsigned(request.requestId(), lastRequestId) <= 0) {
-            connection.end("request id " + Long.toUnsignedString(request.requestId()) + " does not rise", _ -> {});
+            connection.end(
+                    "request id " + Long.toUnsignedString(request.requestId()) + " is not higher than the previous one",
+                    _ -> {});
             return;
         }
         lastRequestId = request.requestId();

@@ -78,10 +78,10 @@ class CertificateExpiryTest {
                 watch.logDue();
             }
             assertThat(log.lines()).hasSize(13 + 24 + 3);
-            assertThat(log.lines().getFirst()).contains("ends on " + end + ", in less than 14 days");
+            assertThat(log.lines().getFirst()).contains("expires on " + end + ", in less than 14 days");
             assertThat(log.lines().get(13)).contains("in less than 24 hours");
             assertThat(log.lines().get(13 + 23)).contains("in less than an hour");
-            assertThat(log.lines().get(13 + 24)).contains("has expired on " + end);
+            assertThat(log.lines().get(13 + 24)).contains("expired on " + end);
         }
     }
 
@@ -98,9 +98,9 @@ class CertificateExpiryTest {
             assertThat(metric(server, "ticketing_warnings ")).isOne();
 
             now = end.plusSeconds(1);
-            assertThat(get(server, "/health/ready")).startsWith("503").contains("has expired on " + end);
+            assertThat(get(server, "/health/ready")).startsWith("503").contains("expired on " + end);
             assertThat(get(server, "/health/live")).startsWith("200");
-            eventually(() -> assertThat(log.lines()).anyMatch(line -> line.contains("has expired on " + end)));
+            eventually(() -> assertThat(log.lines()).anyMatch(line -> line.contains("expired on " + end)));
 
             pki.write("server", pki.issue(Pki.ofLoopback()));
             eventually(() ->
@@ -112,7 +112,7 @@ class CertificateExpiryTest {
     void aNodeTellsOfItsAuthorityThoughItsOwnCertificateLastsLong() throws Exception {
         pki.write("server", pki.issue(Pki.ofLoopback().notAfter(Pki.daysFromNow(99))));
         now = Pki.daysFromNow(25);
-        String words = "The nodes' authority CN=Test authority ends on ";
+        String words = "The nodes' CA certificate CN=Test authority expires on ";
         ServerConfig config = node();
         try (TicketingServer server = start(config)) {
             assertThat(get(server, "/health/ready")).contains(words);
@@ -130,13 +130,13 @@ class CertificateExpiryTest {
                 pki.issue(Pki.forHost("issuer").setIsCertificateAuthority(true).notAfter(end));
         pki.write("server", Pki.ofLoopback().buildIssuedBy(issuer));
         now = end.plusSeconds(1);
-        assertThat(checked(single(), StartFinding.Status.WARNING)).contains("CN=issuer has expired on " + end);
+        assertThat(checked(single(), StartFinding.Status.WARNING)).contains("CN=issuer expired on " + end);
     }
 
     @Test
     void aCertificateThatIsNotValidYetIsWrong() {
         now = end.minus(Duration.ofDays(21));
-        assertThat(checked(single(), StartFinding.Status.WRONG)).contains("Inc is valid from ");
+        assertThat(checked(single(), StartFinding.Status.WRONG)).contains("Inc is not valid until ");
     }
 
     private String checked(ServerConfig config, StartFinding.Status status) {

@@ -89,7 +89,7 @@ final class DamagedDataTest {
     private void startsAndHasAll() throws IOException {
         try (LogLines log = new LogLines()) {
             cluster.start(victim);
-            assertThat(log.lines()).anyMatch(line -> line.contains("it is cut at byte"));
+            assertThat(log.lines()).anyMatch(line -> line.contains("was truncated at byte"));
         }
         cluster.awaitAgreement();
         assertThat(cluster.<Integer>onLoop(

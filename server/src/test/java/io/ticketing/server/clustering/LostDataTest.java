@@ -66,7 +66,7 @@ final class LostDataTest {
         cluster.empty(1);
         cluster.startAll();
         for (int slot : List.of(0, 1)) {
-            cluster.awaitPage(slot, READY, "\"down\"", "the cluster has a log", "members recover");
+            cluster.awaitPage(slot, READY, "\"down\"", "the cluster already has a log", "members recover");
         }
         cluster.awaitPage(2, READY, "not up to date with any leader", "1 of 3 members");
         assertThat(List.of(cluster.figures(0).getTerm(), cluster.figures(1).getTerm()))
@@ -86,7 +86,7 @@ final class LostDataTest {
         cluster.empty(0);
         Files.move(oldData, cluster.dataOf(0));
         cluster.start(0);
-        assertThat(cluster.awaitEnd(0)).contains("a generation that was given up");
+        assertThat(cluster.awaitEnd(0)).contains("a generation of the cluster that was replaced");
     }
 
     @Test

@@ -65,7 +65,7 @@ final class MembershipTest {
         cluster.acquire("before");
 
         assertThat(admin.remove(replaced)).isEqualTo(DONE);
-        assertThat(cluster.awaitEnd(replaced)).startsWith("This node was taken out of its cluster.");
+        assertThat(cluster.awaitEnd(replaced)).startsWith("This node was removed from its cluster.");
         cluster.acquire("between");
         cluster.startSuccessor(replaced);
         assertThat(admin.add(replaced, cluster.raftAddress(replaced))).isEqualTo(DONE);
@@ -99,7 +99,7 @@ final class MembershipTest {
         assertThat(admin.remove(leader)).isEqualTo(DONE);
 
         String why = cluster.awaitEnd(leader);
-        assertThat(why).startsWith("This node was taken out of its cluster.");
+        assertThat(why).startsWith("This node was removed from its cluster.");
         assertThat(TicketingServer.start(cluster.configOf(leader))).isEqualTo(new StartOutcome.Failed(why, false));
         cluster.awaitPage(cluster.awaitLeader(), "/health/ready", "fewer than 3 members");
     }
@@ -132,7 +132,7 @@ final class MembershipTest {
             assertThat(revived.broken())
                     .succeedsWithin(TestCluster.PATIENCE)
                     .asString()
-                    .startsWith("This node was replaced by the one at " + cluster.raftAddress(dead));
+                    .startsWith("This node was replaced by the node at " + cluster.raftAddress(dead));
         }
     }
 

@@ -78,7 +78,7 @@ final class PeerTlsTest {
                 assertThat(members.whyNobodyAnswers().toString()).contains("--raft-tls-ca");
             }
             // A node closes the connection before it logs the reason.
-            await().atMost(TestCluster.PATIENCE).untilAsserted(() -> assertThat(refusals("comes without TLS"))
+            await().atMost(TestCluster.PATIENCE).untilAsserted(() -> assertThat(refusals("does not use TLS"))
                     .hasSize(TestCluster.SIZE));
             try (ClusterAdmin members = ClusterAdmin.of(
                     ClusterConfigs.withPeerTls(cluster.placeOf(0), Optional.of(ofAnotherAuthority())))) {
@@ -97,19 +97,19 @@ final class PeerTlsTest {
 
     @Test
     void aNodeWithoutTlsTakesNoPartAndIsNamedOnceByEachOther() throws Exception {
-        withUntrustedNode(Optional.empty(), "from 127.0.0.1, was refused: it comes without TLS");
+        withUntrustedNode(Optional.empty(), "from 127.0.0.1 was refused: it does not use TLS");
     }
 
     @Test
     void aNodeOfAnotherAuthorityTakesNoPartAndIsNamedOnceByEachOther() throws Exception {
-        withUntrustedNode(Optional.of(ofAnotherAuthority()), "was refused: it does not take this node's certificate");
+        withUntrustedNode(Optional.of(ofAnotherAuthority()), "was refused: it rejected this node's certificate");
     }
 
     @Test
     void aNodeThatTrustsTheOthersButIsNotVouchedForTakesNoPart() throws Exception {
         withUntrustedNode(
                 Optional.of(new PeerTls(pki.caFile(), ofAnotherAuthority().own())),
-                "from 127.0.0.1, was refused: it has a certificate of an authority that is not trusted here");
+                "from 127.0.0.1 was refused: it has a certificate of an authority that is not trusted here");
     }
 
     private void withUntrustedNode(Optional<PeerTls> untrusted, String words) throws Exception {

@@ -115,7 +115,7 @@ class CertificatePairTest {
 
     @Test
     void aGapInTheChainIsNamed() {
-        assertIsRefused(text("srk"), "does not continue the chain: CN=loopback was issued by CN=intermediate");
+        assertIsRefused(text("srk"), "is not part of the chain: CN=loopback was issued by CN=intermediate");
     }
 
     @Test

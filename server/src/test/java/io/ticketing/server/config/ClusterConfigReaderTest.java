@@ -312,8 +312,8 @@ class ClusterConfigReaderTest {
     @ValueSource(strings = {"127.0.0.1:5228", "localhost:5225"})
     void selfIsOneOfThePeers(String self) {
         assertThat(onlyProblem(read(Map.of(), node(self, PEERS))))
-                .startsWith("--self: The address " + self + " is none of the peers")
-                .contains("127.0.0.1:5225", "as it stands there");
+                .startsWith("--self: The address " + self + " is not among the peers")
+                .contains("127.0.0.1:5225", "exactly as it appears in that list");
     }
 
     @ParameterizedTest
@@ -341,20 +341,20 @@ class ClusterConfigReaderTest {
     void anAddressThatIsNamedTwiceIsReportedAcrossTheWires() {
         assertThat(onlyProblem(
                         read(IDENTIFIED, node("127.0.0.1:5225", PEERS, "0.4=127.0.0.1:5235,127.0.0.1:5226,a:1"))))
-                .startsWith("--peers: The address 127.0.0.1:5226 is named twice");
+                .startsWith("--peers: The address 127.0.0.1:5226 is listed twice");
     }
 
     @Test
     void listsOfUnequalLengthAreReported() {
         assertThat(onlyProblem(
                         read(IDENTIFIED, node("127.0.0.1:5225", PEERS, PEERS_04 + ",127.0.0.1:5238,127.0.0.1:5239"))))
-                .contains("Here are 5 nodes, and 3 on wire 0.3");
+                .contains("This list has 5 nodes, but there are 3 on wire 0.3");
     }
 
     @Test
     void twoListsOfOneWireAreReported() {
         assertThat(onlyProblem(read(Map.of(), node("127.0.0.1:5225", PEERS, "0.3=a:1,b:1,c:1"))))
-                .contains("The peers of wire 0.3 are named twice");
+                .contains("The peers of wire 0.3 are listed twice");
     }
 
     @Test
@@ -400,9 +400,10 @@ class ClusterConfigReaderTest {
 
         assertThat(problems).hasSize(2);
         assertThat(problems.getFirst())
-                .startsWith("--peers: The address 127.0.0.1:5325 is the observer port of node 0 and the client port of"
-                        + " node 1");
-        assertThat(problems.getLast()).contains("127.0.0.1:5425 is the log's port of node 0 and the observer port");
+                .startsWith(
+                        "--peers: The address 127.0.0.1:5325 is both the observer port of node 0 and the client port of"
+                                + " node 1");
+        assertThat(problems.getLast()).contains("127.0.0.1:5425 is both the raft port of node 0 and the observer port");
     }
 
     @ParameterizedTest

@@ -38,7 +38,7 @@ class DataDirectoryReaderTest {
     @Test
     void bothKeysAtOnceAreRefused() throws IOException {
         assertThat(problemOf(read("data-dir: a\ncluster: {data-dir: b}", Map.of())))
-                .contains("server.yaml:2", "keep one");
+                .contains("server.yaml:2", "Keep only one");
     }
 
     @Test

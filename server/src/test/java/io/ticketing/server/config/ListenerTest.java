@@ -33,6 +33,6 @@ class ListenerTest {
                 .withMessageContaining("Only a 0.3 listener has the option retry");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Listener.parse("0.3=127.0.0.1:6000,retry=on"))
-                .withMessage("retry is \"reclaim\" or \"specification\", not \"on\".");
+                .withMessage("retry must be \"reclaim\" or \"specification\", not \"on\".");
     }
 }

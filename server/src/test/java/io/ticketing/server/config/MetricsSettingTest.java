@@ -49,8 +49,8 @@ class MetricsSettingTest {
         "70000, A port is 0 to 65535",
         "localhost, has no port",
         "db7:http, A port is a number",
-        "127.0.0.1:5225, is another port's already",
-        "5325, is another port's already"
+        "127.0.0.1:5225, is already used by another port",
+        "5325, is already used by another port"
     })
     void whatCannotBeIsNamedWithItsSource(String text, String sentence) {
         List<ConfigProblem> problems = ((ConfigOutcome.Invalid) read(text, Map.of())).problems();

@@ -67,6 +67,6 @@ class RaftListenerReaderTest {
                 .isInstanceOfSatisfying(ConfigOutcome.Invalid.class, invalid -> assertThat(invalid.problems())
                         .singleElement()
                         .asString()
-                        .contains("0.0.0.0:5425", "open to others"));
+                        .contains("0.0.0.0:5425", "open to other machines"));
     }
 }

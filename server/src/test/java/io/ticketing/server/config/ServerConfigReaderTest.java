@@ -225,7 +225,7 @@ class ServerConfigReaderTest {
         assertThat(problems(read("", Map.of(), flags)))
                 .singleElement()
                 .asString()
-                .contains("named twice");
+                .contains("listed twice");
     }
 
     @ParameterizedTest

@@ -78,10 +78,10 @@ class SettingsReferenceTest {
     private static String sample() {
         StringBuilder text = new StringBuilder(
                 """
-                # Settings of a Ticketing server. Flags and the environment count before this file.
-                # To set one, remove the # before it and before its section. Words in capitals stand for
-                # your own value; other values are the defaults. A relative path starts at this file's folder.
-                # Try it with: ticketing serve --config FILE --check
+                # Settings of a Ticketing server. Flags and environment variables override this file.
+                # To use a setting, remove the # before it and before its section. Replace words in capitals with
+                # your own values; all other values are the defaults. Paths are relative to this file's folder.
+                # Check this file with: ticketing serve --config FILE --check
                 """);
         String last = "";
         for (Setting<?> setting : ofTheFile()) {

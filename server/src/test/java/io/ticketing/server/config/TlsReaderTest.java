@@ -26,6 +26,6 @@ class TlsReaderTest {
                 .isInstanceOfSatisfying(ConfigOutcome.Invalid.class, invalid -> assertThat(invalid.problems())
                         .singleElement()
                         .hasToString(
-                                "--tls-key: The file " + missing + " cannot be read; check its path and permissions."));
+                                "--tls-key: The file " + missing + " cannot be read. Check its path and permissions."));
     }
 }

@@ -130,7 +130,7 @@ class BadInput04Test {
             peer.exchange(acquire(2, 0, 30, "next"), granted(2, 3));
         }
         assertThat(server.keyCount()).as("mine, other and next").isEqualTo(3);
-        assertThat(log.lines()).as(what).singleElement().asString().contains("not wire 0.4");
+        assertThat(log.lines()).as(what).singleElement().asString().contains("invalid request on wire 0.4");
     }
 
     @Test
@@ -191,7 +191,7 @@ class BadInput04Test {
         server.awaitConnections(1);
         assertThat(server.ownerOf("before")).isPresent();
         assertThat(server.keyCount()).as("mine, other and before").isEqualTo(3);
-        assertThat(log.lines()).as(what).singleElement().asString().contains("not wire 0.4");
+        assertThat(log.lines()).as(what).singleElement().asString().contains("invalid request on wire 0.4");
     }
 
     @Test

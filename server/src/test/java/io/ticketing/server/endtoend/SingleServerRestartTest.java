@@ -185,7 +185,7 @@ class SingleServerRestartTest {
                     assertThat(failed.isTransient()).isFalse();
                     assertThat(failed.problem())
                             .contains("raft-meta is missing", "longest lease")
-                            .doesNotContain("the others");
+                            .doesNotContain("the other nodes");
                 });
     }
 

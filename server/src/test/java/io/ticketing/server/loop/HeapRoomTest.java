@@ -13,7 +13,7 @@ class HeapRoomTest {
         assertThat(new HeapRoom(128 << 20, HISTORY, false)
                         .shortageToHold(MILLION)
                         .orElseThrow())
-                .contains("has 128 MiB", "need 238 MiB", "-Xmx", "limits.keys");
+                .contains("has 128 MiB", "needs at least 238 MiB", "-Xmx", "limits.keys");
     }
 
     @Test
@@ -27,7 +27,7 @@ class HeapRoomTest {
         assertThat(new HeapRoom(256 << 20, HISTORY, true)
                         .shortageToHold(MILLION)
                         .orElseThrow())
-                .contains("need 381 MiB");
+                .contains("needs at least 381 MiB");
     }
 
     @Test

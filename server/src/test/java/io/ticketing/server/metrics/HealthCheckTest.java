@@ -51,7 +51,7 @@ class HealthCheckTest {
     void nothingIsReadyBeforeTheLoopWasRead() {
         assertThat(HealthCheck.ready(ServerPhase.SERVING, WELL, Optional.empty(), Optional.empty())
                         .reasons())
-                .containsExactly("The lock loop has not been read yet.");
+                .containsExactly("The lock loop has not been sampled yet.");
     }
 
     @Test

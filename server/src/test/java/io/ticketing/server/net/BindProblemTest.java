@@ -45,7 +45,7 @@ class BindProblemTest {
                 Arguments.of(
                         "host.example",
                         new UnknownHostException("host.example"),
-                        "the host name host.example is not known",
+                        "the host name host.example cannot be resolved",
                         true),
                 Arguments.of(
                         "127.0.0.1",

@@ -33,7 +33,7 @@ class RateLimitedLogTest {
         nowNanos.addAndGet(1_000_000_000L);
         log.line("peer {}", 1_000);
 
-        assertThat(texts()).hasSize(12).endsWith("990 lines of this kind were left out", "peer 1000");
+        assertThat(texts()).hasSize(12).endsWith("990 similar lines were suppressed", "peer 1000");
     }
 
     @Test

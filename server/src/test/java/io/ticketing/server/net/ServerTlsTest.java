@@ -87,7 +87,7 @@ class ServerTlsTest {
         assertThat(log.lines())
                 .singleElement()
                 .asString()
-                .contains("the certificate stays as it was", files.key() + " does not exist");
+                .contains("keeping the previous certificate", files.key() + " does not exist");
     }
 
     @Test

@@ -38,7 +38,7 @@ class DataDirectoryTest {
 
         assertThatThrownBy(() -> DataDirectory.open(node(1)))
                 .isInstanceOf(IOException.class)
-                .hasMessageContainingAll("belongs to slot 0 of cluster", "Keep it", "--peers")
+                .hasMessageContainingAll("belongs to slot 0 of cluster", "Do not delete it", "--peers")
                 .hasMessageNotContaining("away");
     }
 
@@ -89,7 +89,7 @@ class DataDirectoryTest {
         assertThat(DataDirectory.problemOf(moved))
                 .get()
                 .asString()
-                .contains("data are in " + directory.resolve("db7-5225"));
+                .contains("data is in " + directory.resolve("db7-5225"));
         assertThatThrownBy(() -> DataDirectory.open(moved)).hasMessageContaining("Rename");
         assertThat(DataDirectory.problemOf(ClusterConfigs.joining(moved))).isEmpty();
         Files.move(directory.resolve("db7-5225"), moved.dataDirectory());

@@ -25,7 +25,7 @@ class NodeEndTest {
                 })
                 .join();
 
-        assertThat(said).singleElement().asString().contains("thread election", "no handles", "start it again");
+        assertThat(said).singleElement().asString().contains("thread election", "no handles", "start the server again");
     }
 
     @Test

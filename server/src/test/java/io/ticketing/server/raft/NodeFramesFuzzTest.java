@@ -143,7 +143,7 @@ class NodeFramesFuzzTest extends FuzzTarget {
             case InstallSnapshotRequestProto part -> assertSafe(part.getServerRequest(), part.getLeaderTerm(), files);
             case StartLeaderElectionRequestProto start ->
                 assertSafe(start.getServerRequest(), start.getLeaderLastEntry().getTerm(), files);
-            default -> throw new AssertionError("No message of a node: " + message);
+            default -> throw new AssertionError("This is not a message from a node: " + message);
         }
     }
 

@@ -32,7 +32,7 @@ class OpeningFailureTest {
     private Path directory;
 
     @ParameterizedTest
-    @CsvSource({"node-0.invalid, is not known here", "192.0.2.1, no such address"})
+    @CsvSource({"node-0.invalid, cannot be resolved", "192.0.2.1, no such address"})
     void anAddressThatMayStillComeIsNoReasonToGiveUpOrToDiscardData(String host, String reason) {
         ServerFlags flags = ServerFlags.NONE.with(ServerSettings.LISTEN, "0.3=127.0.0.1:0");
 

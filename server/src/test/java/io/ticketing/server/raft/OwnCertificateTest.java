@@ -50,7 +50,7 @@ class OwnCertificateTest {
         try (LogLines log = new LogLines()) {
             assertThat(own.getCertificateChain(chosen(own))).contains(first.getCertificate());
             assertThat(own.getCertificateChain(chosen(own))).contains(first.getCertificate());
-            assertThat(log.lines()).singleElement().asString().contains("stays as it was", "node.pem");
+            assertThat(log.lines()).singleElement().asString().contains("keeping the previous certificate", "node.pem");
         }
     }
 

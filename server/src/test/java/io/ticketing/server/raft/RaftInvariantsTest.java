@@ -109,7 +109,7 @@ class RaftInvariantsTest {
         private void note(RaftNettyServerRequestProto request, RaftNettyServerReplyProto reply) {
             if (reply.hasExceptionReply()) {
                 assertThat(reply.getExceptionReply().getException().toStringUtf8())
-                        .containsAnyOf("does not follow the leader", "still writing", "on its disk");
+                        .containsAnyOf("does not follow the leader", "still writing", "has not written");
             } else if (reply.hasAppendEntriesReply()) {
                 noteAppend(request.getAppendEntriesRequest(), reply.getAppendEntriesReply());
             } else if (reply.getRequestVoteReply().getServerReply().getSuccess()) {

@@ -45,12 +45,12 @@ class RefusedPeerTest {
 
     @Test
     void aPeerWithoutTlsIsRefused() throws Exception {
-        assertThat(answerTo(new PeerSecurity.None())).contains("it comes without TLS");
+        assertThat(answerTo(new PeerSecurity.None())).contains("it does not use TLS");
     }
 
     @Test
     void aPeerWithoutACertificateIsRefused() throws Exception {
-        assertThat(answerTo(tls())).contains("it shows no certificate");
+        assertThat(answerTo(tls())).contains("it presented no certificate");
     }
 
     @Test

@@ -52,7 +52,7 @@ class StoredDataTest {
         isRefused("raft-meta.conf is damaged");
 
         Files.writeString(current.resolve("raft-meta"), "term=1\n");
-        isRefused("raft-meta is damaged: it does not tell whom this node voted for");
+        isRefused("raft-meta is damaged: it does not contain this node's term and vote");
         Files.writeString(current.resolve("raft-meta"), "");
         isRefused("raft-meta is damaged");
     }
@@ -90,13 +90,13 @@ class StoredDataTest {
     void entriesThatAreNeitherInTheLogNorInASnapshotAreMissed() throws IOException {
         metadata();
         emptyLog(11);
-        isRefused("log_inprogress_11 begins at entry 11, and what comes after entry -1 is missing");
+        isRefused("log_inprogress_11 begins at entry 11, but the entries directly after entry -1 are missing");
 
         snapshot();
         stored.check();
         Files.delete(directory.resolve("current").resolve("log_inprogress_11"));
         emptyLog(12);
-        isRefused("what comes after entry 10 is missing");
+        isRefused("the entries directly after entry 10 are missing");
     }
 
     @Test

@@ -11,7 +11,7 @@ class WatchdogTest {
     void aNodeThatNeitherHearsALeaderNorAsksForVotesEnds() {
         assertThat(watchdog.look(true, 0, true)).isEmpty();
         assertThat(watchdog.look(true, 0, true)).isEmpty();
-        assertThat(watchdog.look(true, 0, true).orElseThrow()).contains("its elections have stopped");
+        assertThat(watchdog.look(true, 0, true).orElseThrow()).contains("has stopped starting elections");
     }
 
     @Test

@@ -93,7 +93,7 @@ class EntryCodecTest {
         assertThatThrownBy(() -> EntryCodec.decode(later))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("format 2")
-                .hasMessageContaining("reads 1");
+                .hasMessageContaining("reads only format 1");
     }
 
     /** Every earlier release wrote these bytes, so they must stay readable. */
@@ -119,6 +119,6 @@ class EntryCodecTest {
                 HexFormat.of().parseHex("01020000000000000003000000000000000400000001" + "02030000000000000008010162");
         assertThatThrownBy(() -> EntryCodec.decode(bytes))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("no cause 3");
+                .hasMessageContaining("Unknown cause 3");
     }
 }

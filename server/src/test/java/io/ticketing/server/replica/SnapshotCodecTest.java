@@ -140,7 +140,7 @@ class SnapshotCodecTest {
     void anotherFileIsNone() {
         assertThatThrownBy(() -> read("something else".getBytes(UTF_8)))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("no snapshot");
+                .hasMessageContaining("not a snapshot");
     }
 
     @Test
@@ -154,7 +154,7 @@ class SnapshotCodecTest {
 
         assertThatThrownBy(() -> read(withChecksum(bytes)))
                 .isInstanceOf(NewerFormat.class)
-                .hasMessageContaining("format 2, of a newer release");
+                .hasMessageContaining("format 2 from a newer release");
     }
 
     @Test

@@ -65,7 +65,7 @@ final class PeerTlsSettingsTest {
 
         assertThat(problem(read(Optional.empty(), environment, flags(pki.caFile(), ServerFlags.NONE))))
                 .startsWith("--raft-tls-ca: ")
-                .contains("no own one is named", "--tls-certificate", "leave this out on all nodes");
+                .contains("needs a certificate for this node", "--tls-certificate", "remove this setting on all nodes");
     }
 
     @Test
@@ -76,10 +76,11 @@ final class PeerTlsSettingsTest {
                 pki.issue(Pki.ofLoopback().notBefore(Pki.daysFromNow(-9)).notAfter(Pki.daysFromNow(-2))));
 
         assertThat(problem(read(Optional.empty(), environment(), flags(other.caFile(), ServerFlags.NONE))))
-                .startsWith("--raft-tls-ca: The other nodes would refuse this one: " + files.certificate())
+                .startsWith(
+                        "--raft-tls-ca: The other nodes would refuse this node's certificate: " + files.certificate())
                 .contains("an authority that is not trusted here, CN=Test authority");
         assertThat(problem(read(Optional.empty(), environment(), flags(pki.caFile(), flagsOf(expired)))))
-                .contains("would refuse this one", "has expired");
+                .contains("would refuse this node's certificate", "has expired");
     }
 
     @Test
@@ -99,7 +100,7 @@ final class PeerTlsSettingsTest {
 
         assertThat(problem(read(Optional.empty(), Map.of(), flags)))
                 .startsWith("--raft-tls-ca: ")
-                .contains("Only a node of a cluster has this");
+                .contains("applies only to a cluster node");
     }
 
     @Test
@@ -112,7 +113,7 @@ final class PeerTlsSettingsTest {
                 .with(TLS_KEY, files.key().toString());
         assertThat(ClusterConfigReader.read(Map.of(), withOwn).peerTls()).contains(new PeerTls(pki.caFile(), files));
         assertThatThrownBy(() -> ClusterConfigReader.read(Map.of(), flags))
-                .hasMessageMatching("--raft-tls-ca: .*no own one is named.*");
+                .hasMessageMatching("--raft-tls-ca: .*needs a certificate for this node.*");
     }
 
     private static ConfigOutcome read(Optional<Path> yaml, Map<String, String> environment, ServerFlags flags) {

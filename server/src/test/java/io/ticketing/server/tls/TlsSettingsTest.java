@@ -64,7 +64,7 @@ final class TlsSettingsTest {
 
         assertThat(problem(read(Optional.empty(), Map.of(), half)))
                 .startsWith("--tls-certificate: ")
-                .contains("name the files of both");
+                .contains("Specify both files");
     }
 
     @Test
@@ -80,9 +80,9 @@ final class TlsSettingsTest {
                 .contains("holds no certificates in PEM form");
         assertThat(problem(read(
                         Optional.empty(), Map.of(), flags(new TlsFiles(files.certificate(), files.certificate())))))
-                .contains("holds no private key in PEM form");
+                .contains("contains no private key in PEM format");
         assertThat(problem(read(Optional.empty(), Map.of(), flags(new TlsFiles(files.certificate(), other.key())))))
-                .contains("is not that of the certificate");
+                .contains("does not match the certificate");
     }
 
     private static ConfigOutcome read(Optional<Path> yaml, Map<String, String> environment, ServerFlags flags) {

@@ -358,8 +358,8 @@ final class TlsTest {
         TlsFiles files = serve(first);
         try (LogLines log = new LogLines()) {
             Files.writeString(files.certificate(), "half a certifica");
-            await().atMost(PATIENCE)
-                    .until(() -> log.lines().stream().anyMatch(line -> line.contains("the certificate stays")));
+            await().atMost(PATIENCE).until(() -> log.lines().stream()
+                    .anyMatch(line -> line.contains("keeping the previous certificate")));
         }
         assertThat(servedCertificate()).isEqualTo(first.getCertificate());
         X509Bundle second = pki.issue(Pki.ofLoopback());
@@ -374,7 +374,7 @@ final class TlsTest {
         TlsFiles other = pki.write("other", pki.issue(Pki.ofLoopback()));
         StartOutcome outcome = TicketingServer.start(config().withTls(new TlsFiles(one.certificate(), other.key())));
         assertThat(outcome).isInstanceOfSatisfying(StartOutcome.Failed.class, failed -> assertThat(failed.problem())
-                .contains("is not that of the certificate"));
+                .contains("does not match the certificate"));
     }
 
     @Test
@@ -391,7 +391,7 @@ final class TlsTest {
             assertThat(log.lines())
                     .singleElement()
                     .asString()
-                    .contains("127.0.0.1:", "no TLS handshake came about")
+                    .contains("127.0.0.1:", "the TLS handshake failed")
                     .doesNotContain("GET");
         }
         assertGranted(WireVersion.V0_4, new ClientTls.CaFile(pki.caFile()));

@@ -201,7 +201,7 @@ class Wire03ServerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"192.0.2.1, no such address", "no-such-host.invalid, not known"})
+    @CsvSource({"192.0.2.1, no such address", "no-such-host.invalid, cannot be resolved"})
     void anAddressThatIsNotOursFailsWithTheReason(String host, String reason) {
         ServerConfig elsewhere = new ServerConfig(
                 List.of(new Listener(WireVersion.V0_3, new HostPort(host, 0))),

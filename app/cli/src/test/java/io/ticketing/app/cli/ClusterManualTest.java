@@ -108,8 +108,8 @@ final class ClusterManualTest {
         follow("Growing from 3 to 5", 0);
         assertMembersAndLetTheLastLead(5);
         follow("Shrinking from 5 to 3", 0);
-        assertEnds(5228, "taken out");
-        assertEnds(5229, "taken out");
+        assertEnds(5228, "removed from its cluster");
+        assertEnds(5229, "removed from its cluster");
         assertThreeMembersWithAllLocks();
     }
 

@@ -167,7 +167,7 @@ final class NewGenerationCommandsTest {
         assertThat(found.out())
                 .contains("Lost: every lock", "members add 1 " + plan.raft(1), "members add 2 " + plan.raft(2))
                 .doesNotContain("members add 0");
-        assertThat(members("found", "--yes").endedWith(2).err()).contains("has data of a cluster already");
+        assertThat(members("found", "--yes").endedWith(2).err()).contains("already has data of a cluster");
     }
 
     @ParameterizedTest

@@ -99,10 +99,10 @@ class ServeCheckTest {
     @Test
     void aCertificateThatHasExpiredIsWrongAndOneThatEndsSoonIsAWarning() throws Exception {
         assertThat(check(certificate(Instant.now().minus(1, ChronoUnit.DAYS)))).isEqualTo(ExitCode.USAGE.number());
-        assertThat(lines("WRONG")).singleElement().asString().contains("CN=server has expired on ");
+        assertThat(lines("WRONG")).singleElement().asString().contains("CN=server expired on ");
         assertThat(check(certificate(Instant.now().plus(5, ChronoUnit.DAYS)))).isZero();
         assertThat(lines("warn"))
-                .filteredOn(line -> line.contains("CN=server ends on "))
+                .filteredOn(line -> line.contains("CN=server expires on "))
                 .hasSize(1);
     }
 

@@ -72,7 +72,7 @@ class ServeProcessTest {
 
             assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
             assertThat(process.exitValue()).isEqualTo(ExitCode.BROKEN.number());
-            assertThat(log).content().contains("keys that are allowed need", "run out of memory");
+            assertThat(log).content().contains("keys needs at least", "run out of memory");
         } finally {
             process.destroyForcibly();
         }

@@ -33,7 +33,7 @@ final class FullDiskTest {
             assertThat(end.exitCode()).isEqualTo(BROKEN);
             assertThat(end.lastLines().getLast())
                     .startsWith("stopped: The log cannot be written: ")
-                    .contains(". See that its disk has room");
+                    .contains(". Check that the disk is healthy and has free space");
             chaos.awaitGrants();
             chaos.node(full).start();
             chaos.awaitWhole();

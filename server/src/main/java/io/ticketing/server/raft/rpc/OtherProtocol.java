@@ -15,7 +15,7 @@ public final class OtherProtocol extends IOException {
      * @param length the four bytes that were read in place of a valid length
      */
     OtherProtocol(int length) {
-        super("No message of a node: its length would be " + Integer.toUnsignedString(length) + ".");
+        super("This is not a message from a node: its length would be " + Integer.toUnsignedString(length) + ".");
         this.length = length;
     }
 

@@ -108,7 +108,7 @@ final class PeerListener implements Closeable {
         } catch (OutOfMemoryError noThread) {
             open.remove(plain);
             plain.close();
-            throw new IOException("The system allows no further thread just now.", noThread);
+            throw new IOException("The system cannot start another thread right now.", noThread);
         }
         if (port.isClosed()) {
             plain.close();

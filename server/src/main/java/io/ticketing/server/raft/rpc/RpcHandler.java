@@ -72,7 +72,7 @@ final class RpcHandler {
                 server.transferLeadershipAsync(
                                 ClientProtoUtils.toTransferLeadershipRequest(request.getTransferLeadershipRequest()))
                         .thenApply(RpcHandler::ofClient);
-            default -> throw new IOException("Nodes do not ask this of each other.");
+            default -> throw new IOException("This kind of request is not supported between nodes.");
         };
     }
 
