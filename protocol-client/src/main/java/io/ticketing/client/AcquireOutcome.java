@@ -4,9 +4,12 @@ import io.ticketing.problem.Problem;
 import io.ticketing.problem.ProblemSentences;
 import io.ticketing.protocol.HostPort;
 
-/** How an acquire ended. Expected endings are values; a future of one never fails. */
+/**
+ * The result of an acquire request. Expected failures are values too, so a future of this type never completes
+ * exceptionally.
+ */
 public sealed interface AcquireOutcome {
-    /** One for each record, for a switch that the compiler checks on Java 17. */
+    /** Has one constant for each record, so that the compiler can check a switch for completeness on Java 17. */
     enum Type {
         GRANTED,
         TIMED_OUT,
@@ -16,13 +19,14 @@ public sealed interface AcquireOutcome {
         UNKNOWN
     }
 
-    /** Which of the records this is. */
+    /** Returns the constant that identifies this record in a switch. */
     Type type();
 
     /**
-     * The lock is held from now on, for the lease asked for.
+     * The lock was granted for the requested lease.
      *
-     * @param fencingToken unsigned, never 0, higher than every earlier one of the server
+     * @param fencingToken an unsigned number that is never 0 and is higher than every token that the server granted
+     *     before
      */
     record Granted(long fencingToken) implements AcquireOutcome {
         @Override
@@ -31,7 +35,9 @@ public sealed interface AcquireOutcome {
         }
     }
 
-    /** The wait ended, or was 0 and the key is held. */
+    /**
+     * The wait ended without a grant, or the wait was 0 and the key is held. Nothing was acquired, so a retry is safe.
+     */
     record TimedOut() implements AcquireOutcome {
         @Override
         public Type type() {
@@ -39,7 +45,7 @@ public sealed interface AcquireOutcome {
         }
     }
 
-    /** A queue or the server is at its limit. */
+    /** The key's queue or the server is full. Nothing was acquired, so it is safe to retry later. */
     record Busy() implements AcquireOutcome {
         @Override
         public Type type() {
@@ -47,7 +53,10 @@ public sealed interface AcquireOutcome {
         }
     }
 
-    /** The node that was asked is not the leader, and its leader is not among the client's addresses. */
+    /**
+     * The node is not the leader, and the leader is not among the client's addresses. Nothing was acquired, so it is
+     * safe to retry with a client that has the leader's address.
+     */
     record Moved(HostPort leader) implements AcquireOutcome {
         @Override
         public Type type() {
@@ -55,7 +64,10 @@ public sealed interface AcquireOutcome {
         }
     }
 
-    /** Nothing was acquired: the request was never sent, or the server declined it. */
+    /**
+     * The request was never sent, or the server declined it. Nothing was acquired, so a retry is safe. The refusal's
+     * reason shows whether a retry can help.
+     */
     record Refused(Refusal refusal) implements AcquireOutcome {
         @Override
         public Type type() {
@@ -63,14 +75,18 @@ public sealed interface AcquireOutcome {
         }
     }
 
-    /** The request was sent and no reply came: the lock may be held until its lease ends. */
+    /**
+     * The request was sent, but its result is unknown, usually because the reply was lost. The server may have granted
+     * the lock, and the key then stays held until the lease ends. Do not start the protected work. A retry is safe, but
+     * may have to wait for that lease.
+     */
     record Unknown(String what) implements AcquireOutcome {
-        /** With the problem in English. */
+        /** Creates an instance whose text is the English message of the problem. */
         public Unknown(Problem problem) {
             this(ProblemSentences.sentenceOf(problem));
         }
 
-        /** With its code and parts, to be said in any language. */
+        /** Returns the reason as a code with parts, which can be formatted in English or German. */
         public Problem problem() {
             return ProblemSentences.problemOf(what);
         }

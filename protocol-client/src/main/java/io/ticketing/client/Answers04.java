@@ -9,11 +9,11 @@ import io.ticketing.wire.v04.reply.Moved;
 import io.ticketing.wire.v04.reply.ReplyType;
 import java.util.Optional;
 
-/** Which answer is for which request on wire 0.4, and what it means. Source: {@code docs/wire.md}, wire 0.4, replies. */
+/** Checks the answers of wire 0.4 against their requests, and converts them to outcomes. See {@code docs/wire.md}. */
 final class Answers04 {
     private Answers04() {}
 
-    /** Whether a request of this kind may get this answer. */
+    /** Returns whether the answer is valid for this kind of request. */
     static boolean isFor(Pending pending, Answer answer) {
         boolean isAcquire = pending instanceof PendingAcquire;
         boolean isSingle = pending.keys().isSingle();
@@ -39,7 +39,7 @@ final class Answers04 {
         };
     }
 
-    /** The token of a grant. */
+    /** Returns the fencing token if the answer is a grant. */
     static Optional<Long> tokenOf(Answer answer) {
         return switch (answer.type()) {
             case GRANTED, SET_GRANTED -> Optional.of(ReplyType.valueIn(answer));
@@ -48,7 +48,10 @@ final class Answers04 {
         };
     }
 
-    /** Why the node did nothing that another try may do; empty for every other answer. */
+    /**
+     * Returns a refusal if the node is inactive or knows no leader, in which case a retry may succeed. Returns empty
+     * for any other answer.
+     */
     static Optional<Refusal> notServed(Answer answer) {
         return switch (answer.type()) {
             case MOVED ->
@@ -78,7 +81,10 @@ final class Answers04 {
         return new Refusal(Refusal.Reason.NO_LEADER, Problem.of("leaderless"));
     }
 
-    /** What ends a request with an answer that is for it, and that is not {@link #notServed}. */
+    /**
+     * Returns the action that completes the request. The answer must pass {@link #isFor}, and {@link #notServed} must
+     * be empty for it.
+     */
     static Runnable completion(Pending pending, Answer answer) {
         return switch (answer.type()) {
             case GRANTED, SET_GRANTED -> () -> ((PendingAcquire) pending).grant(ReplyType.valueIn(answer));

@@ -3,35 +3,38 @@ package io.ticketing.client;
 import java.time.Duration;
 
 /**
- * How long to wait before the next connection attempt: a pure function of the failures so far. 100 ms, doubling to
- * 3.2 s. Source: {@code docs/wire.md}, "How published clients behave".
+ * Computes the delay before the next connection attempt. It starts at 100 ms and doubles with each failure, up to 3.2
+ * s, as in the published clients. See {@code docs/wire.md}.
  *
- * @param failures attempts in a row that failed or whose session lasted less than a second; 0 for none
+ * @param failures the number of consecutive attempts that failed or whose session lasted less than a second
  */
 public record Backoff(int failures) {
-    /** No failure yet. */
+    /** The initial state, in which no attempt has failed. */
     public static final Backoff NONE = new Backoff(0);
 
     private static final long FIRST_MILLIS = 100;
     private static final int DOUBLINGS = 5;
     private static final Duration SHORT_SESSION = Duration.ofSeconds(1);
 
-    /** The pause before the next attempt: nothing without a failure. */
+    /** Returns the delay before the next attempt, which is zero if no attempt has failed. */
     public Duration delay() {
         return failures == 0 ? Duration.ZERO : Duration.ofMillis(FIRST_MILLIS << Math.min(failures - 1, DOUBLINGS));
     }
 
-    /** After one more failed attempt. */
+    /** Returns the backoff after one more failed attempt. */
     public Backoff afterFailure() {
         return new Backoff(failures + 1);
     }
 
-    /** After a session of this length ended; a short one counts as a failed attempt, a longer one as the first. */
+    /**
+     * Returns the backoff after a session has ended. A session of a second or more resets the delay to 100 ms; a
+     * shorter session counts as one more failure.
+     */
     public Backoff afterSession(Duration length) {
         return isLong(length) ? new Backoff(1) : afterFailure();
     }
 
-    /** Whether a session of this length counts as one that succeeded. */
+    /** Returns whether a session of this length counts as a successful attempt. */
     static boolean isLong(Duration length) {
         return length.compareTo(SHORT_SESSION) >= 0;
     }

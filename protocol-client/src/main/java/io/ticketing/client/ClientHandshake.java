@@ -27,8 +27,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client's side of either handshake: the server speaks first and so tells its wire. Hands over to a session: on 0.3
- * right behind the answer, on 0.4 when the server has accepted it. Source: {@code docs/wire.md}, handshakes.
+ * Performs the client's side of the handshake on either wire. The server sends first, which shows which wire it uses.
+ * This handler replaces itself with a session: on wire 0.3 right after it has sent its answer, and on wire 0.4 when the
+ * server has accepted the answer. See {@code docs/wire.md}.
  */
 final class ClientHandshake extends ChannelInboundHandlerAdapter {
     private static final int MIN_TOKEN_BYTES_04 = 16;
@@ -43,7 +44,11 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
     private String peer = "The server";
     private @Nullable SessionEnd end;
 
-    /** @param timeout for all of it */
+    /**
+     * Creates the handler for one connection.
+     *
+     * @param timeout the time limit for the whole handshake
+     */
     ClientHandshake(ClientOptions options, Duration timeout, SessionEvents events) {
         this.options = options;
         this.timeout = timeout;
@@ -109,7 +114,7 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
         return options.wire().filter(wanted -> wanted != spoken).isPresent();
     }
 
-    /** Before anything is said that follows from the token. */
+    /** Closes the connection to a server of the wrong wire, before anything derived from the client token is sent. */
     private void refuseWire(ChannelHandlerContext context, WireVersion spoken) {
         String wanted = options.wire().map(WireVersion::label).orElse("");
         endWith(context, rejected(Refusal.Reason.OTHER_WIRE, Problem.of("wire.other", peer, spoken.label(), wanted)));
@@ -143,7 +148,10 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** A client of a cluster would lock beside it at a single server, so neither is taken for the other. */
+    /**
+     * Describes a mismatch between single mode and cluster mode. The client refuses it, because a client that is meant
+     * for a cluster would otherwise take locks on a single server that the cluster knows nothing about.
+     */
     private Problem otherIdentity(boolean isCluster) {
         return isCluster
                 ? Problem.of("identity.missing", peer, IdentityFingerprint.VARIABLE)
@@ -183,7 +191,10 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
         var unused = context.writeAndFlush(context.alloc().buffer(64).writeBytes(bytes));
     }
 
-    /** The step decoder goes last: what it still holds are replies, and by then the next handlers are there. */
+    /**
+     * Replaces the handshake handlers with those of the session. The handshake decoder is removed last, because any
+     * bytes that it has buffered are replies and must reach the new handlers.
+     */
     private void handOver(
             ChannelHandlerContext context,
             Class<? extends ByteToMessageDecoder> steps,

@@ -11,20 +11,22 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * How a client reaches its service, and how long it waits.
+ * The addresses, credentials and timeouts of a client. Start with {@link #to} and adjust the result.
  *
- * @param addresses the server, or all nodes of the cluster; at least one
- * @param identity the cluster's fingerprint on wire 0.4; empty for a server in single mode, which has one of its own
- * @param tls whether it speaks TLS, and whom it trusts
- * @param wire the only one it speaks; empty for the one that the server speaks
- * @param retry whether a request whose connection was lost is sent again inside its time
- * @param connectPatience how long a request waits for a usable connection at least, whatever its own wait
- * @param releasePatience how long a release is tried; the time starts anew when its reply is lost for the first time
- * @param replyGrace how long after its wait an acquire without a reply becomes unknown; for a release, from sending
- * @param handshakeTimeout for connecting and for the handshake, each
- * @param maxInFlight acquires of this client without an outcome; one more is refused, but never a release
- * @param onConnection told each change of the connection, on the session's thread; must return at once.
- *     {@code Locks} gives it a thread of its own
+ * @param addresses the address of the server, or the addresses of all nodes of the cluster; at least one
+ * @param identity the cluster's fingerprint on wire 0.4; empty for a server in single mode, which has a fixed
+ *     fingerprint
+ * @param tls whether to use TLS, and which certificates to trust
+ * @param wire the only wire version to accept, or empty to use whichever the server uses
+ * @param retry whether to resend a request that lost its connection, as long as the request has time left
+ * @param connectPatience the minimum time that a request waits for a usable connection, even if its own wait is shorter
+ * @param releasePatience how long a release is retried; the time restarts when the reply is lost for the first time
+ * @param replyGrace how long a reply may be overdue before the outcome is unknown; it counts from the end of an
+ *     acquire's wait, or from sending a release
+ * @param handshakeTimeout the time limit for connecting, and again for the handshake
+ * @param maxInFlight the maximum number of unfinished acquires; further acquires are refused, but releases never are
+ * @param onConnection is called on the client's I/O thread for each change of the connection, and must not block.
+ *     {@code Locks} calls it on a separate thread instead
  */
 public record ClientOptions(
         List<HostPort> addresses,
@@ -40,9 +42,9 @@ public record ClientOptions(
         int maxInFlight,
         Consumer<ConnectionState> onConnection) {
     /**
-     * Checks what a client cannot do without.
+     * Validates the options.
      *
-     * @throws IllegalArgumentException if there is no address, or no request may be in flight
+     * @throws IllegalArgumentException if there is no address, or {@code maxInFlight} is less than 1
      */
     public ClientOptions {
         addresses = List.copyOf(addresses);
@@ -55,7 +57,11 @@ public record ClientOptions(
         }
     }
 
-    /** As published clients do it, to one server without authentication. */
+    /**
+     * Returns the default options for one server, without authentication or TLS. They follow the published clients.
+     * Retries are on, {@code connectPatience} is 2 s, {@code releasePatience} and {@code replyGrace} are 5 s,
+     * {@code handshakeTimeout} is 10 s, and {@code maxInFlight} is 1,024.
+     */
     public static ClientOptions to(HostPort address) {
         return new ClientOptions(
                 List.of(address),
@@ -72,47 +78,53 @@ public record ClientOptions(
                 ignored -> {});
     }
 
-    /** Whether this text is, letter for letter, one of the addresses. Source: {@code docs/wire.md}, wire 0.3. */
+    /**
+     * Returns whether the text spells one of the configured addresses, ignoring case. Host names are not resolved. See
+     * {@code docs/wire.md}.
+     */
     boolean lists(String address) {
         return addresses.stream().anyMatch(known -> known.isWrittenAs(address));
     }
 
-    /** The same, to these: all nodes of a cluster, of wire 0.4 in slot order. */
+    /**
+     * Returns a copy with these addresses. For a cluster, list all nodes; on wire 0.4, list them in the order of their
+     * slots.
+     */
     public ClientOptions withAddresses(List<HostPort> nodes) {
         return changed(draft -> draft.addresses = nodes);
     }
 
-    /** The same with this client token. */
+    /** Returns a copy with this client token. */
     public ClientOptions withClientToken(ClientToken token) {
         return changed(draft -> draft.clientToken = token);
     }
 
-    /** The same, for the cluster with this fingerprint. */
+    /** Returns a copy for the cluster that has this fingerprint. */
     public ClientOptions withIdentity(Optional<IdentityFingerprint> fingerprint) {
         return changed(draft -> draft.identity = fingerprint);
     }
 
-    /** The same with this TLS. */
+    /** Returns a copy with this TLS setting. */
     public ClientOptions withTls(ClientTls choice) {
         return changed(draft -> draft.tls = choice);
     }
 
-    /** The same, speaking this wire alone, or whichever the server speaks. */
+    /** Returns a copy that accepts only this wire version, or either version if the argument is empty. */
     public ClientOptions withWire(Optional<WireVersion> only) {
         return changed(draft -> draft.wire = only);
     }
 
-    /** The same, with this grace period for replies that are due. */
+    /** Returns a copy with this grace period for overdue replies. */
     public ClientOptions withReplyGrace(Duration grace) {
         return changed(draft -> draft.replyGrace = grace);
     }
 
-    /** The same, telling this listener of each change of the connection. */
+    /** Returns a copy that reports each change of the connection to this listener. */
     public ClientOptions withOnConnection(Consumer<ConnectionState> listener) {
         return changed(draft -> draft.onConnection = listener);
     }
 
-    /** The same, sending nothing a second time. */
+    /** Returns a copy that never resends a request. */
     public ClientOptions withoutRetry() {
         return changed(draft -> draft.retry = false);
     }
@@ -123,7 +135,7 @@ public record ClientOptions(
         return draft.options();
     }
 
-    /** A copy that can still be changed. */
+    /** A mutable copy of the options. */
     private static final class Draft {
         private List<HostPort> addresses;
         private ClientToken clientToken;

@@ -4,10 +4,10 @@ import io.netty.channel.EventLoop;
 import java.util.function.LongSupplier;
 
 /**
- * What a client runs on.
+ * The event loop, the dialer and the clock of a client, which tests can replace.
  *
- * @param loop the one thread that touches its state
- * @param nanoTime the monotonic clock, in step with the loop's timers
+ * @param loop the only thread that accesses the client's state
+ * @param nanoTime a monotonic clock that agrees with the loop's timers
  */
 record ClientRuntime(EventLoop loop, Dialer dialer, LongSupplier nanoTime) {
     long now() {

@@ -4,9 +4,9 @@ import java.math.BigDecimal;
 import java.time.Duration;
 
 /**
- * How long a node is given to take a connection and to finish its handshake. Where others could serve, one that is off or hung
- * must not use up the time of the requests that wait: half a second at first, doubled with each round in which none was ready,
- * so that slow ways are found as well.
+ * Computes how long a node may take to accept a connection and to finish the handshake. In a cluster, a node that is
+ * down or hung must not use up the time of the waiting requests. The timeout therefore starts at half a second. It
+ * doubles after each round in which no node was ready, so that slow networks work too.
  */
 final class ConnectTimeout {
     private static final Duration FIRST = Duration.ofMillis(500);
@@ -15,11 +15,11 @@ final class ConnectTimeout {
     private ConnectTimeout() {}
 
     /**
-     * That of one attempt.
+     * Returns the timeout for one attempt.
      *
-     * @param attempt 1 for the first since a connection that lasted
-     * @param nodes that there are to connect to
-     * @param most for the last node that is left, and never more
+     * @param attempt the number of the attempt, counted from 1 since the last stable connection
+     * @param nodes the number of nodes that the client can try
+     * @param most the upper limit, which is used in full if there is only one node
      */
     static Duration of(int attempt, int nodes, Duration most) {
         if (nodes == 1) {
@@ -29,7 +29,7 @@ final class ConnectTimeout {
         return timeout.compareTo(most) < 0 ? timeout : most;
     }
 
-    /** In seconds, for people. */
+    /** Formats the timeout as a number of seconds, for messages. */
     static String text(Duration timeout) {
         return BigDecimal.valueOf(timeout.toMillis(), 3).stripTrailingZeros().toPlainString();
     }

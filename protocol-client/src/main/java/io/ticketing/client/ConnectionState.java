@@ -5,30 +5,33 @@ import io.ticketing.problem.ProblemSentences;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 
-/** Where a connection stands. Instants are of the local monotonic clock, {@link System#nanoTime()}. */
+/** The state of a client's connection. All instants are values of {@link System#nanoTime()}. */
 public sealed interface ConnectionState {
-    /** A connection attempt or its handshake is under way. */
+    /** The client is connecting or performing the handshake. */
     record Connecting(HostPort address, int attempt) implements ConnectionState {}
 
-    /** The handshake is done; requests flow. */
+    /** The handshake has finished, and requests can be sent. */
     record Connected(HostPort address, WireVersion wire, long sinceNanos) implements ConnectionState {}
 
-    /** No connection; the next attempt starts at {@code nextTryNanos}. */
+    /** The client has no connection, and will try again at {@code nextTryNanos}. */
     record Waiting(HostPort address, String reason, long nextTryNanos) implements ConnectionState {
-        /** With the problem in English. */
+        /** Creates an instance whose text is the English message of the problem. */
         public Waiting(HostPort address, Problem problem, long nextTryNanos) {
             this(address, ProblemSentences.sentenceOf(problem), nextTryNanos);
         }
 
-        /** With its code and parts, to be said in any language. */
+        /** Returns the reason as a code with parts, which can be formatted in English or German. */
         public Problem problem() {
             return ProblemSentences.problemOf(reason);
         }
     }
 
-    /** The server, or most nodes of a cluster, refused for good (authentication, not a Ticketing server); no further attempt is made. */
+    /**
+     * The server, or a majority of the cluster's nodes, rejected the client permanently. For example, the client token
+     * is wrong, or the address is not a Ticketing server. The client does not try again.
+     */
     record Rejected(HostPort address, Refusal refusal) implements ConnectionState {}
 
-    /** Closed by its user. */
+    /** The application has closed the client. */
     record Closed() implements ConnectionState {}
 }

@@ -6,9 +6,9 @@ import io.netty.util.concurrent.Future;
 import io.ticketing.protocol.HostPort;
 import java.time.Duration;
 
-/** Opens a channel to a server. Tests put channels in memory in the place of TCP. */
+/** Opens a channel to a server. Tests replace TCP with in-memory channels. */
 @FunctionalInterface
 interface Dialer {
-    /** Starts connecting, with the contract of {@link io.ticketing.net.TcpDialer#dial}. */
+    /** Starts to connect, with the same contract as {@link io.ticketing.net.TcpDialer#dial}. */
     Future<?> dial(EventLoop loop, HostPort address, int failures, Duration timeout, ChannelHandler conversation);
 }

@@ -10,9 +10,15 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Decides for each request whether it is sent, waits for a connection, is sent again, or ends. All on the client's loop. */
+/**
+ * Decides whether each request is sent, waits for a connection, is resent, or completes. Use it only on the client's
+ * event loop.
+ */
 final class Dispatcher implements SessionEvents {
-    /** Before a request goes to a node again that does not serve. Source: {@code docs/wire.md}, published clients. */
+    /**
+     * The delay before a request is resent to a node that is not serving, as in the published clients. See
+     * {@code docs/wire.md}.
+     */
     private static final long PAUSE_MILLIS = 50;
 
     private final ClientRuntime runtime;
@@ -20,7 +26,10 @@ final class Dispatcher implements SessionEvents {
     private final Reconnector reconnector;
     private final StandbyConnections standbys;
     private final Set<Pending> parked = new LinkedHashSet<>();
-    /** Between two tries; kept because their timers die with the loop. */
+    /**
+     * The requests that are waiting to be resent. Closing must complete them, because their timers stop with the event
+     * loop.
+     */
     private final Set<Pending> pausing = new LinkedHashSet<>();
 
     private @Nullable Refusal rejection;
@@ -38,7 +47,7 @@ final class Dispatcher implements SessionEvents {
         reconnector.connect();
     }
 
-    /** Hears from the other nodes too who leads. */
+    /** Connects to all nodes of a cluster, so that any of them can announce a new leader. */
     void openStandbyConnections() {
         if (options.addresses().size() > 1) {
             standbys.open();
@@ -56,7 +65,7 @@ final class Dispatcher implements SessionEvents {
         List.copyOf(pausing).forEach(this::resume);
     }
 
-    /** Sends the request, or keeps it until there is a connection. */
+    /** Sends the request, or parks it until there is a connection. */
     void dispatch(Pending pending) {
         Session session = reconnector.session();
         if (rejection != null) {
@@ -77,7 +86,7 @@ final class Dispatcher implements SessionEvents {
 
     private void giveUpOn(Pending pending) {
         if (parked.remove(pending)) {
-            // That node may be the leader, or the only one that is up.
+            // Report a node's rejection first, because that node may be the leader or the only node that is up.
             pending.decline(reconnector.passedOver().orElseGet(this::noConnection));
         }
     }
@@ -107,7 +116,10 @@ final class Dispatcher implements SessionEvents {
         pending.sendOn(session, now).ifPresentOrElse(pending::decline, () -> expectReply(session, pending, now));
     }
 
-    /** A release gets a second grace period, because its connection may have been dropped just after something else came on it. */
+    /**
+     * Starts the timer for the reply. A release gets a second grace period, because its connection may have failed just
+     * after other data arrived on it.
+     */
     private void expectReply(Session session, Pending pending, long now) {
         Runnable giveUp = () -> {
             pending.loseTrack(Problem.of("lost.late"));
@@ -124,8 +136,8 @@ final class Dispatcher implements SessionEvents {
     }
 
     /**
-     * Gives a reply that is due the grace period to come. A server that has said nothing at all meanwhile may be out of reach,
-     * which TCP tells only much later, so its connection is left.
+     * Waits one grace period for a reply that is due. If the server sends nothing at all in that time, the connection
+     * is closed: the server may be unreachable, and TCP would report that only much later.
      */
     private void allowGrace(Session session, Pending pending, Runnable ifServerSpoke) {
         long nanos = options.replyGrace().toNanos();
@@ -153,7 +165,7 @@ final class Dispatcher implements SessionEvents {
         waiting.forEach(pending -> send(session, pending));
     }
 
-    /** It is certain to have done nothing, so it is tried for as long as a connection would be waited for. */
+    /** Retries the request until its deadline, which is safe because the node did not execute it. */
     @Override
     public void notServed(Pending pending, Refusal refusal) {
         if (options.retry() && !reconnector.isClosed() && pending.deadlineNanos() - runtime.now() > 0) {
@@ -177,7 +189,7 @@ final class Dispatcher implements SessionEvents {
 
     @Override
     public void leaderIs(String address) {
-        // Only the reconnector has a use for it.
+        // Only the reconnector needs the leader's address.
     }
 
     @Override
@@ -191,7 +203,10 @@ final class Dispatcher implements SessionEvents {
         unanswered.forEach(pending -> unanswered(pending, end));
     }
 
-    /** For a request whose time ends before the next connection. To be sent to a node of the list is no fault of the list. */
+    /**
+     * Returns the refusal for requests whose time runs out before the next connection. A redirect to a configured node
+     * is reported as a missing leader, because the list of addresses is not at fault.
+     */
     private Refusal refusalAfter(SessionEnd end) {
         return end instanceof SessionEnd.Redirected redirected && options.lists(redirected.leader())
                 ? new Refusal(Refusal.Reason.NO_LEADER, Problem.of("leader.late", redirected.leader()))

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tells by the server's first bytes which wire it speaks, and names what is no Ticketing server; then steps aside. Tells
- * what it has seen so far as a {@link Heard} event.
+ * Detects the server's wire version from its first bytes, or identifies another kind of service. It then removes itself
+ * from the pipeline. Until then it fires the bytes received so far as a {@link Heard} event.
  */
 final class FirstBytes extends ByteToMessageDecoder {
     private static final int ENOUGH_BYTES = 8;
@@ -26,9 +26,9 @@ final class FirstBytes extends ByteToMessageDecoder {
     private boolean decided;
 
     /**
-     * What the server said first.
+     * The first bytes that the server sent.
      *
-     * @param start the beginning of it, with everything invisible escaped
+     * @param start those bytes as text, with invisible characters escaped
      */
     record Heard(String start) {}
 
@@ -69,7 +69,7 @@ final class FirstBytes extends ByteToMessageDecoder {
                 : new HandshakeLineDecoder();
     }
 
-    /** Those who speak first, or who speak to somebody who stays silent. */
+    /** Recognises common services that send a greeting, or that send an error to a silent client. */
     private static Optional<Problem> otherService(String peer, byte[] start) {
         String text = text(start);
         if (isTls(start)) {
@@ -89,12 +89,12 @@ final class FirstBytes extends ByteToMessageDecoder {
                 : Optional.empty();
     }
 
-    /** An alert or a handshake record. */
+    /** Returns whether the bytes start a TLS alert record or a TLS handshake record. */
     private static boolean isTls(byte[] start) {
         return start[0] == 0x15 || start[0] == 0x16;
     }
 
-    /** The peer is something else. */
+    /** Thrown when the peer is not a Ticketing server. */
     static final class NotTicketing extends ProtocolException {
         private static final long serialVersionUID = 1L;
 

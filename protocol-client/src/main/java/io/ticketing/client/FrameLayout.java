@@ -6,11 +6,14 @@ import io.ticketing.wire.FrameType;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Names the fields of a frame that a {@link WireTap} saw. */
+/** Lists the fields of a frame that a {@link WireTap} received. */
 public final class FrameLayout {
     private FrameLayout() {}
 
-    /** Its fields in order; of an unknown opcode, those that every frame begins with. */
+    /**
+     * Returns the frame's fields in order. For an unknown opcode, it returns only the fields that every frame starts
+     * with.
+     */
     public static List<Field> of(WireVersion wire, boolean isRequest, byte[] frame) {
         if (frame.length == 0) {
             return List.of();

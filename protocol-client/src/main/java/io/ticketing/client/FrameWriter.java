@@ -5,9 +5,12 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import java.util.function.Consumer;
 
-/** Writes the frames of a session, with one flush for all that is sent in a turn of the loop. On the client's loop. */
+/**
+ * Writes a session's frames, and flushes once for all frames written in one iteration of the event loop. Use it only on
+ * the client's event loop.
+ */
 final class FrameWriter {
-    /** Room for any request of one key, so that a frame is not copied while it is written. */
+    /** The initial buffer size. It fits any request for one key, so the buffer rarely has to grow. */
     private static final int FRAME_BYTES = 160;
 
     private final Channel channel;

@@ -3,7 +3,10 @@ package io.ticketing.client;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A caller's tap, whose failure is logged: it is called while its request is in no list, and would be lost with it. */
+/**
+ * Wraps a caller's tap and logs its exceptions. A tap is called while its request is in no collection, so an exception
+ * that escaped would leave the request unfinished forever.
+ */
 record GuardedTap(WireTap tap) implements WireTap {
     private static final Logger LOG = LoggerFactory.getLogger(GuardedTap.class);
 

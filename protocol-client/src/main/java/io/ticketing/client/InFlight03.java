@@ -9,12 +9,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Requests of one 0.3 connection that wait for their reply: acquires by owner and key, releases by token and key. */
+/**
+ * The requests on one wire 0.3 connection that are waiting for a reply. Acquires are found by owner and key, and
+ * releases by fencing token and key.
+ */
 final class InFlight03 {
     private final Map<Tag, PendingAcquire> acquires = new LinkedHashMap<>();
     private final Map<Tag, ArrayDeque<PendingRelease>> releases = new HashMap<>();
 
-    /** False if an acquire with this owner and key is under way already. */
+    /** Adds the acquire, or returns false if an acquire with the same owner and key is already in flight. */
     boolean add(PendingAcquire acquire) {
         return acquires.putIfAbsent(new Tag(acquire.request.owner(), acquire.key()), acquire) == null;
     }
@@ -29,7 +32,7 @@ final class InFlight03 {
         return acquires.remove(new Tag(owner, key));
     }
 
-    /** The oldest release with this token and key. */
+    /** Removes and returns the oldest release with this token and key. */
     @Nullable
     PendingRelease takeRelease(long fencingToken, Key key) {
         Tag tag = new Tag(fencingToken, key);
@@ -64,7 +67,7 @@ final class InFlight03 {
         return acquires.isEmpty() && releases.isEmpty();
     }
 
-    /** All of them, taken out. */
+    /** Removes and returns all requests. */
     List<Pending> drain() {
         List<Pending> all = new ArrayList<>(acquires.values());
         releases.values().forEach(all::addAll);

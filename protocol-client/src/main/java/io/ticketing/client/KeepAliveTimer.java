@@ -8,12 +8,13 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides when a session sends a keep-alive, so that a proxy does not close the connection as idle, and when it gives a silent server
- * up. The second job follows from the first: the system's TCP probes pause while a keep-alive is unacknowledged, and the system then
- * needs a quarter of an hour to notice a server that has vanished.
+ * Decides when a session sends a keep-alive, so that a proxy does not close the connection as idle. It also decides
+ * when to disconnect from a silent server. That is necessary because the operating system suspends its TCP probes while
+ * a keep-alive is unacknowledged, and then takes a quarter of an hour to notice that the server is gone.
  *
- * <p>The timer counts its own ticks and does not read the clock. A program that was suspended therefore reads what has arrived before
- * it blames the server. Used on the client's loop only. Source: {@code docs/wire.md}, idle connections.
+ * <p>The timer counts its own ticks and does not read the clock. A program that was suspended therefore reads the data
+ * that has arrived before it treats the server as silent. Use it only on the client's event loop. See
+ * {@code docs/wire.md}.
  */
 final class KeepAliveTimer {
     /** A request that every server answers and that changes nothing, because no grant ever has the highest token. */
@@ -28,8 +29,10 @@ final class KeepAliveTimer {
     private int silentSeconds;
 
     /**
+     * Creates the timer for one session.
+     *
      * @param intervalSeconds how long the session may write nothing before a keep-alive is due
-     * @param replyGrace the least time that the server gets to answer a probe
+     * @param replyGrace the minimum time that the server gets to answer a probe
      */
     KeepAliveTimer(Session session, int intervalSeconds, Duration replyGrace) {
         this.session = session;

@@ -77,7 +77,10 @@ public final class NettyTicketingClient implements TicketingClient {
         this.dispatcher = new Dispatcher(runtime, options);
     }
 
-    /** Opens a client, which connects by itself from now on until closed. */
+    /**
+     * Opens a client and returns at once. The client connects in the background, and reconnects until it is closed or
+     * rejected.
+     */
     public static NettyTicketingClient open(ClientOptions options) {
         EventLoopGroup group = EventLoops.single("ticketing-client");
         ClientRuntime runtime = new ClientRuntime(group.next(), new TcpDialer()::dial, System::nanoTime);
@@ -86,19 +89,21 @@ public final class NettyTicketingClient implements TicketingClient {
         return client;
     }
 
-    /** From now on a leader that falls silent is left when the other nodes name the next. */
+    /** Connects to all nodes, so that the client leaves a silent leader as soon as another node announces a new one. */
     void openStandbyConnections() {
         runtime.loop().execute(dispatcher::openStandbyConnections);
     }
 
-    /** On what is given, which {@code shutdown} ends when the client is closed. */
+    /** Opens a client on the given runtime. Closing the client runs {@code shutdown}. */
     static NettyTicketingClient open(ClientOptions options, ClientRuntime runtime, Runnable shutdown) {
         NettyTicketingClient client = new NettyTicketingClient(options, runtime, shutdown);
         runtime.loop().execute(client.dispatcher::connect);
         return client;
     }
 
-    /** Waits for the end, except on the loop itself, which could not end then. */
+    /**
+     * Shuts the event loop down and waits for it, unless this is the loop's own thread, which would wait for itself.
+     */
     private static void shutDown(EventLoopGroup group, ClientRuntime runtime) {
         var ended = group.shutdownGracefully(0, Duration.ofSeconds(2).toMillis(), TimeUnit.MILLISECONDS);
         if (!runtime.loop().inEventLoop()) {
@@ -117,7 +122,7 @@ public final class NettyTicketingClient implements TicketingClient {
             acquire.refuse(problem.get());
             return acquire.future.copy();
         }
-        // The place is free before the caller hears of the outcome, and so for what it asks next.
+        // Decrement before the caller sees the outcome, so that the caller's next acquire is within the limit.
         CompletableFuture<AcquireOutcome> outcome =
                 acquire.future.whenComplete((ended, failure) -> withoutOutcome.decrementAndGet());
         submit(acquire);
@@ -133,7 +138,9 @@ public final class NettyTicketingClient implements TicketingClient {
                 new Refusal(Refusal.Reason.TOO_MANY_IN_FLIGHT, Problem.of("inflight", options.maxInFlight())));
     }
 
-    /** Whatever else is in flight: those requests may be waiting for just this key. */
+    /**
+     * Sends the release regardless of {@code maxInFlight}, because the acquires in flight may be waiting for this key.
+     */
     @Override
     public CompletableFuture<ReleaseOutcome> release(ReleaseRequest request, WireTap tap) {
         PendingRelease release = new PendingRelease(request, tap, runtime.now(), options.releasePatience());

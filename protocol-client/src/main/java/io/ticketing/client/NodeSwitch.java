@@ -6,11 +6,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Whether and when a session leaves its node for another one. On the client's loop. */
+/** Decides whether and when a session leaves its node for another node. Use it only on the client's event loop. */
 final class NodeSwitch {
-    /** How long a node may refuse everything before another one is asked. */
+    /** How long a node may refuse all requests before the client tries another node. */
     static final long MAX_REFUSING_MILLIS = 1_000;
-    /** How long a node that is to be left has for the answers that it owes. */
+    /** How long the client waits for outstanding answers before it leaves a node. */
     static final long LAST_ANSWERS_MILLIS = 200;
 
     private final EventLoop loop;
@@ -28,21 +28,24 @@ final class NodeSwitch {
         return leaving;
     }
 
-    /** The node refused: unless it serves soon it is left. It may be cut off from nodes that know better. */
+    /**
+     * Schedules leaving a node that refused a request, unless it serves one soon. The node may be cut off from the rest
+     * of the cluster.
+     */
     void leaveUnlessServed(SessionEnd reason) {
         if (end == null) {
             plan(reason, () -> leaveSoon(reason), MAX_REFUSING_MILLIS);
         }
     }
 
-    /** The node serves, so there is no reason to leave it unless it sent us away. */
+    /** Cancels a scheduled switch because the node has served a request. A switch that has already begun continues. */
     void stay() {
         if (!leaving) {
             cancel();
         }
     }
 
-    /** Takes no more requests: the node is left when it owes no answer, or soon. */
+    /** Stops sending requests to the node, and leaves it when all answers have arrived or after a short delay. */
     void leaveSoon(SessionEnd reason) {
         if (!leaving) {
             cancel();
@@ -51,7 +54,7 @@ final class NodeSwitch {
         }
     }
 
-    /** The node owes no answer at the moment. */
+    /** Completes a switch that has begun. Call it when no answer is outstanding. */
     void nothingOwed() {
         if (leaving && end != null) {
             leave.accept(end);
@@ -63,7 +66,7 @@ final class NodeSwitch {
         timer = loop.schedule(next, millis, TimeUnit.MILLISECONDS);
     }
 
-    /** Leaves no timer behind. */
+    /** Cancels the scheduled switch and its timer. */
     void cancel() {
         end = null;
         if (timer != null) {

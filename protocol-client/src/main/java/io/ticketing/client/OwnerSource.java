@@ -4,19 +4,19 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 
 /**
- * Owners that nobody else is likely to use: a random 64-bit base XOR a counter, new for each acquire. Safe for any
- * thread. Source: {@code docs/wire.md}, wire 0.3.
+ * Generates owner ids that other clients are unlikely to use. Each id is a random 64-bit base XOR a counter. This class
+ * is thread-safe. See {@code docs/wire.md}.
  */
 public final class OwnerSource {
     private final long base;
     private final AtomicLong counter = new AtomicLong();
 
-    /** With a base taken from this generator. */
+    /** Creates a source whose base comes from this random generator. */
     public OwnerSource(RandomGenerator random) {
         this.base = random.nextLong();
     }
 
-    /** The next owner, unsigned. */
+    /** Returns a new owner id, which is an unsigned number. */
     public long next() {
         return base ^ counter.incrementAndGet();
     }

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
-/** A request without an outcome yet. Touched on the client's loop only. The first ending counts, later ones do nothing. */
+/** A request that has no outcome yet. Only the first completion counts. Use it only on the client's event loop. */
 abstract sealed class Pending permits PendingAcquire, PendingRelease {
     final WireTap tap;
 
@@ -21,7 +21,10 @@ abstract sealed class Pending permits PendingAcquire, PendingRelease {
         this.tap = GuardedTap.of(tap);
     }
 
-    /** In place of the one before: a request may be tried thousands of times. The last goes with the request. */
+    /**
+     * Sets the request's timer and cancels the previous one, because a request may be retried thousands of times. The
+     * last timer is cancelled when the request completes.
+     */
     void setTimer(Future<?> next) {
         Future<?> before = timer;
         timer = next;
@@ -33,12 +36,15 @@ abstract sealed class Pending permits PendingAcquire, PendingRelease {
         }
     }
 
-    /** A try ended without its reply and may have been carried out: from now on only a success is certain. */
+    /**
+     * Records that an attempt got no reply and may have been executed. From now on, any outcome but success is reported
+     * as unknown.
+     */
     void loseReply(long nowNanos) {
         replyLost = true;
     }
 
-    /** Nothing came of this try; that is the outcome, unless an earlier try may have been carried out. */
+    /** Completes the request as refused, or as unknown if an earlier attempt may have been executed. */
     void decline(Refusal refusal) {
         if (replyLost) {
             loseTrack(Problem.of("lost.reply", refusal.problem()));
@@ -51,7 +57,9 @@ abstract sealed class Pending permits PendingAcquire, PendingRelease {
         return replyLost;
     }
 
-    /** The leader is not among the client's addresses. */
+    /**
+     * Completes a request whose leader is not among the client's addresses: as moved, or as unknown after a lost reply.
+     */
     void decline(HostPort leader) {
         if (replyLost) {
             loseTrack(Problem.of("lost.reply", Problem.of("leader.is", leader)));
@@ -60,30 +68,30 @@ abstract sealed class Pending permits PendingAcquire, PendingRelease {
         }
     }
 
-    /** Until when a connection is worth waiting for. */
+    /** Returns the instant at which the request stops waiting for a connection. */
     abstract long deadlineNanos();
 
     abstract KeySet keys();
 
-    /** The first key; the only one on wire 0.3. */
+    /** Returns the first key, which is the only key on wire 0.3. */
     Key key() {
         return keys().first();
     }
 
-    /** Sends it, or tells why the session's wire cannot carry it. */
+    /** Sends the request, or returns a refusal if the session's wire does not allow it. */
     abstract Optional<Refusal> sendOn(Session session, long nowNanos);
 
-    /** Whether a lost try is followed by another. */
+    /** Returns whether there is time left to resend the request after a lost connection. */
     abstract boolean isWorthAnotherTry(long nowNanos);
 
-    /** How long the server may take to reply, from now. */
+    /** Returns how long from now the server may take to reply, without the grace period. */
     abstract long replyWaitNanos(long nowNanos);
 
     abstract void refuse(Refusal refusal);
 
     abstract void move(HostPort leader);
 
-    /** Ends it as unknown. */
+    /** Completes the request with an unknown outcome. */
     abstract void loseTrack(Problem what);
 
     abstract CompletableFuture<?> future();

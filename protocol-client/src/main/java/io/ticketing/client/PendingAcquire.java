@@ -6,7 +6,7 @@ import io.ticketing.protocol.KeySet;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** An acquire without an outcome yet. */
+/** An acquire that has no outcome yet. */
 final class PendingAcquire extends Pending {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
@@ -37,7 +37,7 @@ final class PendingAcquire extends Pending {
         return session.send(this, nowNanos);
     }
 
-    /** What is left of the wait, in whole seconds rounded up. */
+    /** Returns the remaining wait, rounded up to whole seconds. */
     int remainingWaitSeconds(long nowNanos) {
         long left = Math.max(0, waitEndNanos - nowNanos);
         return (int) Math.min(request.waitSeconds(), (left + NANOS_PER_SECOND - 1) / NANOS_PER_SECOND);
@@ -57,7 +57,10 @@ final class PendingAcquire extends Pending {
         complete(new AcquireOutcome.Granted(fencingToken));
     }
 
-    /** After a lost reply the earlier try may be what holds the key. */
+    /**
+     * Completes the acquire as timed out. After a lost reply the outcome is unknown, because the earlier attempt may
+     * hold the key.
+     */
     void timeOut() {
         if (hasLostReply()) {
             loseTrack(Problem.of("lost.acquire", key()));
@@ -66,7 +69,10 @@ final class PendingAcquire extends Pending {
         }
     }
 
-    /** After a lost reply the earlier try may hold the key. */
+    /**
+     * Completes the acquire as busy. After a lost reply the outcome is unknown, because the earlier attempt may hold
+     * the key.
+     */
     void beBusy() {
         if (hasLostReply()) {
             loseTrack(Problem.of("lost.busy", key()));

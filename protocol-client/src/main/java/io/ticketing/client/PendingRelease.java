@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** A release without an outcome yet. */
+/** A release that has no outcome yet. */
 final class PendingRelease extends Pending {
     final ReleaseRequest request;
     final CompletableFuture<ReleaseOutcome> future = new CompletableFuture<>();
@@ -26,7 +26,9 @@ final class PendingRelease extends Pending {
         return deadlineNanos;
     }
 
-    /** Finding out that a connection is dead can take all of the patience, so the first loss renews it. */
+    /**
+     * Restarts the deadline at the first lost reply, because detecting a dead connection can use up all of the time.
+     */
     @Override
     void loseReply(long nowNanos) {
         if (!hasLostReply()) {
@@ -59,7 +61,10 @@ final class PendingRelease extends Pending {
         complete(new ReleaseOutcome.Released());
     }
 
-    /** After a lost reply "not current" may well mean that the first try released it. */
+    /**
+     * Completes the release as not current. After a lost reply the outcome is unknown, because the earlier attempt may
+     * have released the key.
+     */
     void notCurrent() {
         if (hasLostReply()) {
             loseTrack(Problem.of("lost.release", key()));

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps one connection up: connects, and connects again when it is lost. All on the client's loop. */
+/** Keeps one connection open, and reconnects when it is lost. Use it only on the client's event loop. */
 final class Reconnector implements SessionEvents {
     private static final Logger LOG = LoggerFactory.getLogger(Reconnector.class);
     private static final Problem CIRCLE = Problem.of("leader.circle");
@@ -44,7 +44,11 @@ final class Reconnector implements SessionEvents {
     private @Nullable Channel channel;
     private @Nullable ScheduledFuture<?> nextTry;
 
-    /** @param addresses those of the options that it connects to */
+    /**
+     * Creates a reconnector that is not connected yet.
+     *
+     * @param addresses the addresses to connect to, which are some or all of those in the options
+     */
     Reconnector(
             ClientRuntime runtime,
             ClientOptions options,
@@ -74,7 +78,7 @@ final class Reconnector implements SessionEvents {
         return session;
     }
 
-    /** Why a node was passed over, since the last session that lasted. */
+    /** Returns the refusal of a node that has rejected the client since the last stable session, if there is one. */
     Optional<Refusal> passedOver() {
         return rejections.any();
     }
@@ -102,14 +106,17 @@ final class Reconnector implements SessionEvents {
         var unused = dialled.addListener(result -> dialled(result, startNanos));
     }
 
-    /** It does not start again after a good session, so that the address that worked is the first to be tried. */
+    /**
+     * Returns how many rounds through all nodes have failed. The count selects which IP address of a host is tried
+     * first. A stable session does not reset it, so the address that worked stays first.
+     */
     private int failedRounds() {
         return earlierFailedRounds + (attempt - 1) / targets.size();
     }
 
     /**
-     * Another node of the list leads now: the one that is connected is left when it owes no answer, or soon; a pause before the
-     * next attempt ends, since it was for those that did not lead.
+     * Switches to a new leader if it is among the addresses. The current session ends when its answers have arrived, or
+     * after a short delay. A running backoff is cancelled, because it was caused by nodes that were not the leader.
      */
     void follow(String leader) {
         if (!targets.prefer(leader)) {
@@ -196,7 +203,7 @@ final class Reconnector implements SessionEvents {
         }
     }
 
-    /** A session of a second or more ends a row of failures. */
+    /** Resets the failure counts if the session lasted a second or more. */
     private void noteLength() {
         if (session != null && Backoff.isLong(sessionLength())) {
             earlierFailedRounds = failedRounds();
@@ -210,7 +217,10 @@ final class Reconnector implements SessionEvents {
         return Duration.ofNanos(runtime.now() - readyNanos);
     }
 
-    /** Nodes that send each other's clients round in circles are a failure after one round. */
+    /**
+     * Returns whether to follow the redirect at once. If nodes redirect in a circle, this returns false after one
+     * round.
+     */
     private boolean follows(String leader) {
         return targets.prefer(leader)
                 && ++redirectsInARow <= options.addresses().size();
@@ -238,17 +248,17 @@ final class Reconnector implements SessionEvents {
         }
     }
 
-    /** Whether the server has at least taken the connection. */
+    /** Returns whether the server has accepted the TCP connection, even if the handshake has not finished. */
     boolean isTaken() {
         return channel != null && channel.isActive();
     }
 
-    /** How often something came from the server, on all connections so far. */
+    /** Returns the number of socket reads on all connections so far. */
     long reads() {
         return reads;
     }
 
-    /** Ends a connection on which nothing came for so long, and connects again. */
+    /** Closes a connection that has been silent for this long, which causes a reconnect. */
     void leaveSilent(long silentNanos) {
         if (session != null) {
             session.leaveSilent(target.toString(), TimeUnit.NANOSECONDS.toSeconds(silentNanos));
@@ -260,12 +270,12 @@ final class Reconnector implements SessionEvents {
         try {
             options.onConnection().accept(next);
         } catch (RuntimeException ofListener) {
-            // Otherwise no next attempt would be planned, and no request would end.
+            // If the exception escaped, no reconnect would be scheduled and no request would complete.
             LOG.warn("The listener for connection changes failed at {}.", next, ofListener);
         }
     }
 
-    /** A new channel begins with the handshake. */
+    /** Sets up the pipeline of a new channel for the handshake. */
     private final class Initializer extends ChannelInitializer<Channel> {
         private final Duration timeout;
 
@@ -277,7 +287,8 @@ final class Reconnector implements SessionEvents {
         protected void initChannel(Channel opened) {
             channel = opened;
             opened.pipeline().addLast(new FirstBytes(), new ClientHandshake(options, timeout, Reconnector.this));
-            // TLS comes after these because it starts its handshake at once, and they must hear if that fails.
+            // TLS is added after these handlers, because it starts its handshake at once and they must see if that
+            // fails.
             if (tls instanceof TlsSetup.Ready ready) {
                 ready.secure(opened, target);
             }
@@ -285,7 +296,7 @@ final class Reconnector implements SessionEvents {
         }
     }
 
-    /** Below TLS, so that whatever comes counts. */
+    /** Counts socket reads. It comes before TLS in the pipeline, so that incomplete TLS records count too. */
     private final class ReadCounter extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {

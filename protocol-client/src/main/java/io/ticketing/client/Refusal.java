@@ -4,43 +4,49 @@ import io.ticketing.problem.Problem;
 import io.ticketing.problem.ProblemSentences;
 
 /**
- * Why a request did nothing.
+ * The reason why a request was not executed.
  *
- * @param reason for programs
- * @param sentence for people: what happened, to what, and the next move
+ * @param reason the kind of refusal, for the program to act on
+ * @param sentence an English message that says what happened and what to do next
  */
 public record Refusal(Reason reason, String sentence) {
-    /** With the problem in English. */
+    /** Creates an instance whose text is the English message of the problem. */
     public Refusal(Reason reason, Problem problem) {
         this(reason, ProblemSentences.sentenceOf(problem));
     }
 
-    /** With its code and parts, to be said in any language. */
+    /** Returns the reason as a code with parts, which can be formatted in English or German. */
     public Problem problem() {
         return ProblemSentences.problemOf(sentence);
     }
 
     /** The kinds of refusal. */
     public enum Reason {
-        /** No usable connection within the request's time. */
+        /** The client had no usable connection before the request's time ran out. A later retry may succeed. */
         NO_CONNECTION,
-        /** The server did not accept the client token. */
+        /** The client token was not accepted. A retry with the same token fails again. */
         AUTH_FAILED,
-        /** No TLS connection came about, or the server's certificate is not to be trusted. */
+        /**
+         * The TLS handshake failed, or the server's certificate is not trusted. Correct the TLS settings before you
+         * retry.
+         */
         TLS,
-        /** What answers at the address is no Ticketing server. */
+        /** The service at the address is not a Ticketing server. */
         NOT_TICKETING,
-        /** The server speaks another wire than the one that was asked for. */
+        /** The server uses a different wire version than the client's options require. */
         OTHER_WIRE,
-        /** The server is up but does not serve. */
+        /** The server is running but is not serving requests. A later retry may succeed. */
         NOT_ACTIVE,
-        /** The cluster has no leader at the moment. */
+        /** The cluster has no leader at the moment. A later retry may succeed. */
         NO_LEADER,
-        /** The request breaks a rule of the wire: key, wait, lease, set or token. */
+        /** The request's key, wait, lease, key set or token is not valid on this wire. The same request fails again. */
         BAD_REQUEST,
-        /** Too many requests wait for their replies on this client. */
+        /**
+         * The client already has {@link ClientOptions#maxInFlight()} unfinished acquires. Retry when one of them has
+         * completed.
+         */
         TOO_MANY_IN_FLIGHT,
-        /** An acquire with this owner on this key is still under way. */
+        /** An acquire with the same owner and key is still in flight. Use a new owner for each acquire. */
         OWNER_IN_USE,
         /** The client was closed. */
         CLOSED

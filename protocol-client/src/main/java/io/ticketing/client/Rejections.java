@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Which nodes reject the client. One with an expired certificate or another token does not speak for its cluster; most do. */
+/**
+ * Tracks which nodes have rejected the client. A single node may have an expired certificate or a wrong token, so the
+ * rejection is final only when a majority of the nodes agree.
+ */
 final class Rejections {
     private final int majority;
     private final Map<HostPort, Refusal> byNode = new LinkedHashMap<>();
@@ -16,7 +19,10 @@ final class Rejections {
         this.majority = Set.copyOf(nodes).size() / 2 + 1;
     }
 
-    /** Notes how a connection to this node ended, and returns what that means for the client. */
+    /**
+     * Records how a connection to this node ended. Returns the same ending, except that a rejection by a minority
+     * becomes {@link SessionEnd.PassedOver}.
+     */
     SessionEnd note(HostPort node, SessionEnd end) {
         if (!(end instanceof SessionEnd.Rejected)) {
             byNode.remove(node);
@@ -26,7 +32,7 @@ final class Rejections {
         return byNode.size() < majority ? new SessionEnd.PassedOver(end.refusal()) : end;
     }
 
-    /** Why a node rejects the client, if one does. */
+    /** Returns the refusal of one node that has rejected the client, if there is one. */
     Optional<Refusal> any() {
         return byNode.values().stream().findFirst();
     }

@@ -4,9 +4,12 @@ import io.ticketing.problem.Problem;
 import io.ticketing.problem.ProblemSentences;
 import io.ticketing.protocol.HostPort;
 
-/** How a release ended. Expected endings are values; a future of one never fails. */
+/**
+ * The result of a release request. Expected failures are values too, so a future of this type never completes
+ * exceptionally.
+ */
 public sealed interface ReleaseOutcome {
-    /** One for each record, for a switch that the compiler checks on Java 17. */
+    /** Has one constant for each record, so that the compiler can check a switch for completeness on Java 17. */
     enum Type {
         RELEASED,
         NOT_CURRENT,
@@ -16,10 +19,10 @@ public sealed interface ReleaseOutcome {
         UNKNOWN
     }
 
-    /** Which of the records this is. */
+    /** Returns the constant that identifies this record in a switch. */
     Type type();
 
-    /** The token was current; the key went to its head waiter or is gone. */
+    /** The lock was released. The key went to its first waiter, or is now free. */
     record Released() implements ReleaseOutcome {
         @Override
         public Type type() {
@@ -27,7 +30,10 @@ public sealed interface ReleaseOutcome {
         }
     }
 
-    /** The key is not held, or with another token; nothing was changed. */
+    /**
+     * The key is free or is held with another token, so nothing changed. The caller no longer held the lock, and a
+     * retry cannot help.
+     */
     record NotCurrent() implements ReleaseOutcome {
         @Override
         public Type type() {
@@ -35,7 +41,10 @@ public sealed interface ReleaseOutcome {
         }
     }
 
-    /** The token belongs to another set of keys; nothing was changed. Wire 0.4 only. */
+    /**
+     * The token belongs to a different set of keys, so nothing changed. Release exactly the keys that were granted.
+     * This occurs only on wire 0.4.
+     */
     record OtherKeySet() implements ReleaseOutcome {
         @Override
         public Type type() {
@@ -43,7 +52,10 @@ public sealed interface ReleaseOutcome {
         }
     }
 
-    /** The node that was asked is not the leader, and its leader is not among the client's addresses. */
+    /**
+     * The node is not the leader, and the leader is not among the client's addresses. Nothing was released, so it is
+     * safe to retry with a client that has the leader's address.
+     */
     record Moved(HostPort leader) implements ReleaseOutcome {
         @Override
         public Type type() {
@@ -51,7 +63,7 @@ public sealed interface ReleaseOutcome {
         }
     }
 
-    /** Nothing was released: the request was never sent, or the server declined it. */
+    /** The request was never sent, or the server declined it. Nothing was released, so a retry is safe. */
     record Refused(Refusal refusal) implements ReleaseOutcome {
         @Override
         public Type type() {
@@ -59,14 +71,17 @@ public sealed interface ReleaseOutcome {
         }
     }
 
-    /** The request was sent and no reply came: it may have been released. */
+    /**
+     * The request was sent, but its result is unknown, usually because the reply was lost. The lock may have been
+     * released. A retry is safe, because a release never affects a grant with another token.
+     */
     record Unknown(String what) implements ReleaseOutcome {
-        /** With the problem in English. */
+        /** Creates an instance whose text is the English message of the problem. */
         public Unknown(Problem problem) {
             this(ProblemSentences.sentenceOf(problem));
         }
 
-        /** With its code and parts, to be said in any language. */
+        /** Returns the reason as a code with parts, which can be formatted in English or German. */
         public Problem problem() {
             return ProblemSentences.problemOf(what);
         }

@@ -3,9 +3,9 @@ package io.ticketing.client;
 import io.ticketing.protocol.KeySet;
 
 /**
- * What a release asks for: a compare-and-release, which does nothing unless the token is the current one.
+ * A request to release a lock. It has no effect unless the token is that of the current holder.
  *
  * @param keys the key, or exactly the keys of the set that was granted
- * @param fencingToken unsigned
+ * @param fencingToken the unsigned token of the grant
  */
 public record ReleaseRequest(KeySet keys, long fencingToken) {}

@@ -5,14 +5,17 @@ import io.ticketing.protocol.KeySet;
 import io.ticketing.wire.v03.WireLimits;
 import java.util.Optional;
 
-/** What can be said on the wire, checked before it is sent. Source: {@code docs/wire.md}, requests of both wires. */
+/** Checks a request against the limits of the wire before it is sent. See {@code docs/wire.md}. */
 final class RequestRules {
     private static final int MAX_WAIT_SECONDS_04 = io.ticketing.wire.v04.WireLimits.MAX_WAIT_SECONDS;
     private static final int MAX_LEASE_SECONDS_04 = io.ticketing.wire.v04.WireLimits.MAX_LEASE_SECONDS;
 
     private RequestRules() {}
 
-    /** Whatever the wire: the wider limits, those of 0.3. */
+    /**
+     * Checks the request against the limits of wire 0.3, which are the wider ones. This check works before the wire is
+     * known.
+     */
     static Optional<Refusal> problemOf(AcquireRequest request) {
         return problemOf(request, WireLimits.MAX_SECONDS, WireLimits.MAX_SECONDS);
     }

@@ -5,7 +5,9 @@ import io.ticketing.protocol.HostPort;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 
-/** The other end of a connection in a sentence: as the user wrote it, where Java would write {@code host/127.0.0.1:5225}. */
+/**
+ * Formats the server's address for messages as the user wrote it, where Java would print {@code host/127.0.0.1:5225}.
+ */
 final class ServerName {
     private ServerName() {}
 

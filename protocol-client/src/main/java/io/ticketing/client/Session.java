@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One connection whose handshake is done: what is the same on both wires. Touched on the client's loop only. */
+/**
+ * A connection whose handshake has finished. This class has the logic that both wires share. Use it only on the
+ * client's event loop.
+ */
 abstract sealed class Session extends ChannelInboundHandlerAdapter permits Session03, Session04 {
     final Channel channel;
     final SessionEvents events;
@@ -33,39 +36,45 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
         this.nodeSwitch = new NodeSwitch(channel.eventLoop(), this::endWith);
     }
 
-    /** Sends an acquire; {@code nowNanos} decides what is left of its wait. Or tells why this wire cannot carry it. */
+    /**
+     * Sends an acquire with the wait that remains at {@code nowNanos}, or returns a refusal if this wire does not allow
+     * the request.
+     */
     abstract Optional<Refusal> send(PendingAcquire acquire, long nowNanos);
 
-    /** Sends a release, or tells why this wire cannot carry it. */
+    /** Sends a release, or returns a refusal if this wire does not allow the request. */
     abstract Optional<Refusal> send(PendingRelease release);
 
     /** Handles a message from the server. */
     abstract void receive(Object message);
 
-    /** Sends something that changes nothing, if this wire needs it now to keep the connection from looking idle. */
+    /** Sends a frame that has no effect, if this wire needs one now to keep the connection from looking idle. */
     abstract void sendKeepAlive();
 
-    /** Sends {@link KeepAliveTimer#PROBE}, which a server that is still there answers. */
+    /** Sends {@link KeepAliveTimer#PROBE}, which any live server answers. */
     abstract void sendProbe();
 
-    /** Whether a long silence of the server is a reason to probe it. */
+    /** Returns whether the server should be probed after a long silence. */
     abstract boolean expectsSignsOfLife();
 
-    /** Stops waiting for the reply; a grant that still comes is given back. */
+    /** Stops waiting for the request's reply. A grant that arrives later is released. */
     abstract void forget(Pending pending);
 
-    /** Whether somebody waits for a reply on this connection. */
+    /** Returns whether any request is waiting for a reply on this connection. */
     abstract boolean awaitsReply();
 
-    /** Takes out the requests that wait for a reply. */
+    /** Removes and returns the requests that are waiting for a reply. */
     abstract List<Pending> drain();
 
-    /** Whether it takes no further requests, since the leader is elsewhere. */
+    /** Returns whether the session accepts no more requests because the client is switching to another node. */
     boolean isLeaving() {
         return nodeSwitch.isLeaving();
     }
 
-    /** Leaves for the node at this address: takes no more requests, and ends when it is owed no answer, or soon. */
+    /**
+     * Starts to switch to the leader at this address. The session accepts no more requests, and ends when all answers
+     * have arrived or after a short delay.
+     */
     void leaveFor(String leader) {
         nodeSwitch.leaveSoon(new SessionEnd.Redirected(leader, true));
         leaveIfNothingIsOwed();
@@ -78,8 +87,8 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
     }
 
     /**
-     * Closes the connection; {@link SessionEvents#ended} follows. The first reason counts: closing fails what is still unwritten,
-     * which looks like another one.
+     * Closes the connection, which leads to {@link SessionEvents#ended}. Only the first reason is kept, because closing
+     * makes pending writes fail, and those failures are not the cause.
      */
     void endWith(SessionEnd reason) {
         if (end == null) {
@@ -89,15 +98,18 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
     }
 
     /**
-     * Ends a connection on which nothing came for so long. It ends by a reset, so that a server that was only slow cannot deliver its
-     * late grants and takes them back.
+     * Closes a connection that has been silent for too long. It sends a TCP reset, so that a server that was only slow
+     * fails to deliver its late grants and releases them.
      */
     void leaveSilent(String server, long silentSeconds) {
         channel.config().setOption(ChannelOption.SO_LINGER, 0);
         endWith(new SessionEnd.Lost(Problem.of("silent.again", server, silentSeconds)));
     }
 
-    /** A frame that decoded is the frame that its message encodes to, so the bytes need not be kept on the way. */
+    /**
+     * Passes a reply's bytes to the request's tap. Encoding the reply again gives the same bytes that were received, so
+     * the decoder does not have to keep them.
+     */
     static void showReply(Pending pending, Consumer<ByteBuf> encoder) {
         if (!pending.tap.equals(WireTap.NONE)) {
             ByteBuf frame = Unpooled.buffer();

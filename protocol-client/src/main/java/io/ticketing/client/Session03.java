@@ -25,11 +25,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The conversation of one wire 0.3 connection after its handshake. Source: {@code docs/wire.md}, wire 0.3. */
+/** A wire 0.3 connection after its handshake. See {@code docs/wire.md}. */
 final class Session03 extends Session {
     private static final Logger LOG = LoggerFactory.getLogger(Session03.class);
 
-    /** Well below the idle time-outs of proxies, and above the default grace, so that an answer does not hide an overdue reply. */
+    /**
+     * The interval is well below the idle timeouts of proxies. It is above the default reply grace, so that the answer
+     * to a keep-alive does not hide an overdue reply.
+     */
     private static final int KEEP_ALIVE_SECONDS = 6;
 
     private final InFlight03 inFlight = new InFlight03();
@@ -91,7 +94,10 @@ final class Session03 extends Session {
                 KeepAliveTimer.PROBE.fencingToken(), KeepAliveTimer.PROBE.keys().first());
     }
 
-    /** A server that does not answer keep-alives is rightly silent on an idle connection, and probes would only fill its events. */
+    /**
+     * Returns false for an idle connection to a server that does not answer keep-alives. Silence is normal there, and
+     * probes would only fill the server's event log.
+     */
     @Override
     boolean expectsSignsOfLife() {
         return serverSendsKeepAlives || awaitsReply();
@@ -117,7 +123,7 @@ final class Session03 extends Session {
         };
     }
 
-    /** Told once: a newer server may send such replies all the time. */
+    /** Logs only the first skipped reply, because a newer server may send such replies all the time. */
     private void skipped(Skipped skipped) {
         if (!hasSkipped) {
             hasSkipped = true;
@@ -131,7 +137,8 @@ final class Session03 extends Session {
     private void granted(Granted granted) {
         PendingAcquire acquire = takeAcquire(granted.owner(), granted.key(), granted);
         if (acquire == null) {
-            // A grant that nobody waits for any more would be held by nobody until its lease ends.
+            // Nobody is waiting for this grant any more. Without a release, the key would stay held until the lease
+            // ends.
             releaseUnwatched(granted.fencingToken(), granted.key());
         } else {
             acquire.grant(granted.fencingToken());
@@ -196,7 +203,7 @@ final class Session03 extends Session {
             case ErrorReply.NO_LEADER ->
                 endWith(declined(Refusal.Reason.NO_LEADER, Problem.of("node.leaderless", ServerName.of(channel))));
             default -> {
-                // Any other text names no request, so none can be ended with it.
+                // Other errors do not identify a request, so no request can be completed with them.
             }
         }
     }
@@ -205,7 +212,10 @@ final class Session03 extends Session {
         return new Refusal(Refusal.Reason.AUTH_FAILED, Problem.of("token.refused", ServerName.of(channel)));
     }
 
-    /** A node that has served on this connection may have carried out what it has not answered. */
+    /**
+     * Returns the ending for a node that is not serving. If it served earlier on this connection, it may have executed
+     * the unanswered requests.
+     */
     private SessionEnd declined(Refusal.Reason reason, Problem what) {
         return new SessionEnd.Declined(new Refusal(reason, what), hasServed);
     }

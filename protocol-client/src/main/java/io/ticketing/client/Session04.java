@@ -18,11 +18,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The conversation of one wire 0.4 connection after its handshake. Request ids rise from 1; a second answer, or one that
- * does not answer its request, ends the connection. Source: {@code docs/wire.md}, wire 0.4.
+ * A wire 0.4 connection after its handshake. Request ids count up from 1. A duplicate answer, or an answer that does
+ * not fit its request, closes the connection. See {@code docs/wire.md}.
  */
 final class Session04 extends Session {
-    /** Longer than on wire 0.3, because each keep-alive is a request that the server counts. Most waits are shorter and send none. */
+    /**
+     * The interval is longer than on wire 0.3, because the server counts each keep-alive as a request. Most waits end
+     * before the first keep-alive.
+     */
     private static final int KEEP_ALIVE_SECONDS = 10;
 
     private static final long NO_PROBE = 0;
@@ -71,7 +74,10 @@ final class Session04 extends Session {
         return inFlight.values().stream().anyMatch(pending -> !pending.future().isDone());
     }
 
-    /** Its id stays known, since its answer may still come; a server that owes too many answers is left. */
+    /**
+     * Keeps the request's id, because the answer may still arrive. Closes the connection if too many answers are
+     * outstanding.
+     */
     @Override
     void forget(Pending pending) {
         if (inFlight.size() > 2 * options.maxInFlight()) {
@@ -79,7 +85,10 @@ final class Session04 extends Session {
         }
     }
 
-    /** This wire has no keep-alive. A probe stands in for one, but only while a waiter has a place to lose. */
+    /**
+     * Sends a probe, because this wire has no keep-alive frame. It does so only while a request is waiting and could
+     * lose its position in a queue.
+     */
     @Override
     void sendKeepAlive() {
         if (awaitsReply()) {
@@ -118,7 +127,8 @@ final class Session04 extends Session {
 
     private void answer(Answer answer) {
         if (answer.requestId() == probeId) {
-            // Any answer will do. Acting on the refusal of an overloaded leader would cost the waiters their places.
+            // Any answer shows that the server is alive. Leaving an overloaded leader that refused the probe would cost
+            // the waiters their positions.
             probeId = NO_PROBE;
             return;
         }
@@ -134,7 +144,10 @@ final class Session04 extends Session {
         leaveIfNothingIsOwed();
     }
 
-    /** The others in flight have answers of their own coming, which would be lost if this ended at once. */
+    /**
+     * Handles a redirect. The session stays open briefly, so that the answers to the other requests in flight are not
+     * lost.
+     */
     private void moved(Pending pending, String leader) {
         nodeSwitch.leaveSoon(new SessionEnd.Redirected(leader, true));
         if (!pending.future().isDone()) {
@@ -165,7 +178,7 @@ final class Session04 extends Session {
         }
     }
 
-    /** A grant that nobody waits for any more would be held by nobody until its lease ends. */
+    /** Releases a grant that nobody is waiting for any more. Otherwise the key would stay held until the lease ends. */
     private void giveBack(PendingAcquire acquire, long fencingToken) {
         ReleaseRequest request = new ReleaseRequest(acquire.request.keys(), fencingToken);
         PendingRelease release = new PendingRelease(request, WireTap.NONE, 0, Duration.ZERO);

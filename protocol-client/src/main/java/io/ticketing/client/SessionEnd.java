@@ -4,9 +4,9 @@ import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
 import java.util.Optional;
 
-/** Why a connection ended, or never came to be. */
+/** The reason why a connection ended or could not be established. */
 sealed interface SessionEnd {
-    /** One for each record, for a switch that the compiler checks on Java 17. */
+    /** Has one constant for each record, so that the compiler can check a switch for completeness on Java 17. */
     enum Type {
         LOST,
         DECLINED,
@@ -15,21 +15,19 @@ sealed interface SessionEnd {
         REJECTED
     }
 
-    /** Which of the records this is. */
     Type type();
 
-    /** Whether a request that was sent on it and has no reply may have been carried out all the same. */
+    /** Returns whether the server may have executed a request that was sent on this connection and not answered. */
     boolean mayHaveActed();
 
-    /** What a request hears that did nothing and is not tried again. */
+    /** Returns the refusal for a request that was not executed and is not retried. */
     Refusal refusal();
 
-    /** For people. */
     default Problem problem() {
         return refusal().problem();
     }
 
-    /** It broke. */
+    /** The connection broke or could not be opened. */
     record Lost(Problem problem) implements SessionEnd {
         @Override
         public boolean mayHaveActed() {
@@ -47,7 +45,7 @@ sealed interface SessionEnd {
         }
     }
 
-    /** The node says that it does not serve at the moment. */
+    /** The node reported that it is not serving at the moment. */
     record Declined(Refusal refusal, boolean mayHaveActed) implements SessionEnd {
         @Override
         public Type type() {
@@ -55,7 +53,7 @@ sealed interface SessionEnd {
         }
     }
 
-    /** The node says that another one is the leader; going there is no failure. */
+    /** The node reported that another node is the leader. Following the redirect does not count as a failure. */
     record Redirected(String leader, boolean mayHaveActed) implements SessionEnd {
         @Override
         public Refusal refusal() {
@@ -66,7 +64,7 @@ sealed interface SessionEnd {
                             : Problem.of("leader.noaddress", leader));
         }
 
-        /** Where the leader is, or empty when that is no address. */
+        /** Returns the leader's address, or empty if the node's text is not a valid address. */
         Optional<HostPort> address() {
             try {
                 return Optional.of(HostPort.parse(leader, HostPort.DEFAULT_CLIENT_PORT));
@@ -81,7 +79,7 @@ sealed interface SessionEnd {
         }
     }
 
-    /** The node rejects the client, but others may serve it. */
+    /** The node rejected the client, but other nodes may still accept it. */
     record PassedOver(Refusal refusal) implements SessionEnd {
         @Override
         public boolean mayHaveActed() {
@@ -94,7 +92,7 @@ sealed interface SessionEnd {
         }
     }
 
-    /** Another attempt is pointless. */
+    /** The client was rejected permanently, so another attempt would fail too. */
     record Rejected(Refusal refusal) implements SessionEnd {
         @Override
         public boolean mayHaveActed() {

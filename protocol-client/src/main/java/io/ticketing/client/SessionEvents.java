@@ -3,26 +3,27 @@ package io.ticketing.client;
 import io.ticketing.protocol.WireVersion;
 import java.util.List;
 
-/** What a session tells its client, on the client's loop. */
+/** The callbacks from a session to its client. They run on the client's event loop. */
 interface SessionEvents {
-    /** The handshake is done. */
+    /** Called when the handshake has finished. */
     void ready(Session session, WireVersion wire);
 
     /**
-     * The node answered that it did not carry this request out, and does not serve at the moment: it is worth another try.
+     * Called when the node did not execute the request because it is not serving at the moment. The request can be
+     * retried.
      */
     void notServed(Pending pending, Refusal refusal);
 
-    /** The node answered that it did not carry this request out, and which node leads. */
+    /** Called when the node did not execute the request and named the leader instead. */
     void moved(Pending pending, SessionEnd.Redirected redirected);
 
-    /** The leader is elsewhere from now on; the session stays. */
+    /** Called when the node announces a new leader. The session stays open. */
     void leaderIs(String address);
 
     /**
-     * The connection is gone, or never came to be.
+     * Called when the connection has ended or could not be established.
      *
-     * @param unanswered requests that were sent and have no reply
+     * @param unanswered the requests that were sent and got no reply
      */
     void ended(SessionEnd end, List<Pending> unanswered);
 }

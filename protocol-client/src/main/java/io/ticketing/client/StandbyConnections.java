@@ -8,13 +8,17 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A connection to every node of a cluster, beside the one that is worked on, only to hear who leads: a leader that was
- * paused or cut off cannot tell that it leads no more, the others can. All on the client's loop.
+ * Keeps an extra connection to every node of a cluster, only to learn about leader changes. A leader that is paused or
+ * cut off cannot report that it was replaced, but the other nodes can. Use it only on the client's event loop.
  */
 final class StandbyConnections {
     private final List<Reconnector> reconnectors = new ArrayList<>();
 
-    /** @param changed told the address of each new leader */
+    /**
+     * Creates the connections without opening them.
+     *
+     * @param changed is called with the address of each new leader
+     */
     StandbyConnections(ClientRuntime runtime, ClientOptions options, TlsSetup tls, Consumer<String> changed) {
         ClientOptions quiet = options.withOnConnection(ignored -> {});
         for (HostPort node : options.addresses()) {
@@ -30,7 +34,9 @@ final class StandbyConnections {
         reconnectors.forEach(Reconnector::close);
     }
 
-    /** What a node says first is what it has known for long, and may be out of date; what it says next is news. */
+    /**
+     * Reports leader changes. It ignores the first announcement on each connection, which may be old and out of date.
+     */
     private static final class LeaderListener implements SessionEvents {
         private final Consumer<String> changed;
         private boolean hasSpoken;
@@ -64,7 +70,7 @@ final class StandbyConnections {
 
         @Override
         public void ended(SessionEnd end, List<Pending> unanswered) {
-            // The reconnector tries again by itself.
+            // The reconnector reconnects by itself.
         }
     }
 }

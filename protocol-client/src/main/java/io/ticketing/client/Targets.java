@@ -3,7 +3,7 @@ package io.ticketing.client;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
 
-/** Which address to try next: the leader where one is known, otherwise all in turn. */
+/** Chooses the next address to connect to: the leader if it is known, and otherwise each address in turn. */
 final class Targets {
     private final List<HostPort> addresses;
     private int next;
@@ -20,14 +20,14 @@ final class Targets {
         return addresses.get(next);
     }
 
-    /** Goes on to the next, unless another than the failed one is wanted already. */
+    /** Advances to the next address, unless an address other than the failed one is already selected. */
     void skip(HostPort failed) {
         if (current().equals(failed)) {
             next = (next + 1) % addresses.size();
         }
     }
 
-    /** Goes to the address that a server named, if it is one of the list. */
+    /** Selects the address that a server named. Returns false if that address is not in the list. */
     boolean prefer(String leader) {
         for (int i = 0; i < addresses.size(); i++) {
             if (addresses.get(i).isWrittenAs(leader)) {

@@ -3,31 +3,39 @@ package io.ticketing.client;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A client of one lock service. Many requests may be in flight; replies are matched whatever their order. Safe for any
- * thread; futures complete on the session's thread, so what depends on them must be short or go elsewhere. Cancelling
- * a future does not take its request back.
+ * A low-level, asynchronous client of one server or cluster. Many requests can be in flight, and their replies may
+ * arrive in any order. Cancelling a future does not withdraw its request.
+ *
+ * <p>Implementations are thread-safe. Futures complete on the client's I/O thread, so dependent stages must be short or
+ * run on another executor.
  */
 public interface TicketingClient extends AutoCloseable {
-    /** Asks for a lock. Inside its wait the request is sent again when a connection is lost before its reply. */
+    /**
+     * Requests a lock. If the connection is lost before the reply and retries are on, the request is resent as long as
+     * its wait lasts.
+     */
     default CompletableFuture<AcquireOutcome> acquire(AcquireRequest request) {
         return acquire(request, WireTap.NONE);
     }
 
-    /** As {@link #acquire(AcquireRequest)}, and shows the bytes to {@code tap}. */
+    /** Requests a lock like {@link #acquire(AcquireRequest)}, and passes the frames to {@code tap}. */
     CompletableFuture<AcquireOutcome> acquire(AcquireRequest request, WireTap tap);
 
-    /** Gives a lock back if the token is the current one. */
+    /** Releases a lock if the token is that of the current holder. */
     default CompletableFuture<ReleaseOutcome> release(ReleaseRequest request) {
         return release(request, WireTap.NONE);
     }
 
-    /** As {@link #release(ReleaseRequest)}, and shows the bytes to {@code tap}. */
+    /** Releases a lock like {@link #release(ReleaseRequest)}, and passes the frames to {@code tap}. */
     CompletableFuture<ReleaseOutcome> release(ReleaseRequest request, WireTap tap);
 
-    /** Where the connection stands now. */
+    /** Returns the current state of the connection. */
     ConnectionState connection();
 
-    /** Ends the connection; requests under way end as {@link Refusal.Reason#CLOSED} or unknown. */
+    /**
+     * Closes the connection. Requests that were not sent are refused with {@link Refusal.Reason#CLOSED}, and requests
+     * that were sent complete as unknown.
+     */
     @Override
     void close();
 }

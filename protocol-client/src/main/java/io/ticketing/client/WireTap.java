@@ -1,8 +1,11 @@
 package io.ticketing.client;
 
-/** Sees the exact bytes of one request and its replies. Called on the session's thread; must return at once. */
+/**
+ * Receives the exact bytes of one request and its replies. The methods are called on the client's I/O thread and must
+ * not block.
+ */
 public interface WireTap {
-    /** Sees nothing. */
+    /** A tap that ignores all frames. */
     WireTap NONE = new WireTap() {
         @Override
         public void sent(byte[] frame) {}
@@ -11,9 +14,9 @@ public interface WireTap {
         public void received(byte[] frame) {}
     };
 
-    /** The request's frame was written; once for each try. */
+    /** Called when the request's frame is written, once for each attempt. */
     void sent(byte[] frame);
 
-    /** A frame came that answers the request. */
+    /** Called when a reply to the request arrives. */
     void received(byte[] frame);
 }

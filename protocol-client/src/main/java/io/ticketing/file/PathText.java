@@ -8,15 +8,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads paths as people type them where no shell helps: in files, variables, fields, and behind the = of a flag. A {@code ~} at
- * the beginning is the home folder. What is no path is an {@link InvalidPathException} with a reason for people. On any thread.
+ * Parses paths that no shell has expanded: those in files, variables, text fields, and after the {@code =} of a flag. A
+ * leading {@code ~} means the home directory. An invalid path causes an {@link InvalidPathException} with a message for
+ * the user. This class is thread-safe.
  */
 public final class PathText {
     private static final Pattern HOME = Pattern.compile("~(?:$|([\\w.-]*)[/\\" + File.separator + "]+)");
 
     private PathText() {}
 
-    /** The path, relative if it was typed so. The disk is not asked. */
+    /** Parses a path without accessing the disk. A relative path stays relative. */
     public static Path read(String text) {
         return read(text, UserFolders.ofThisProcess());
     }
@@ -35,16 +36,19 @@ public final class PathText {
                 .resolve(text.substring(home.end()));
     }
 
-    /** As {@link #read}, without blanks around it and without the quotes that "Copy as path" of Windows adds. */
+    /**
+     * Parses a path like {@link #read}, after removing surrounding whitespace and the quotes that "Copy as path" adds
+     * on Windows.
+     */
     public static Path readPasted(String text) {
         return read(text.strip().replaceFirst("^\"(.*)\"$", "$1"));
     }
 
     /**
-     * As {@link #read}, but a directory that exists under the very name comes first: release 0.1.0 took ~ for a name, and a node
-     * must find the data that it stored there.
+     * Parses a path like {@link #read}, but prefers an existing directory whose name literally starts with {@code ~}.
+     * Version 0.1.0 did not expand {@code ~}, and a node must find the data that it stored there.
      *
-     * @param base where a relative path starts
+     * @param base the directory that a relative path is resolved against
      */
     public static Path readDataDirectory(String text, Path base) {
         Path literal = base.resolve(text);

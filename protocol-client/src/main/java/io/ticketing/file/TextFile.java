@@ -16,20 +16,20 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Reads text as editors and shells save it: UTF-8, UTF-16 or UTF-32, with or without a byte order mark, with the line ends of any
- * system. The text has no mark, and {@code \n} for each line end. Other encodings are refused: a wrong guess would make another
- * key or token. On any thread.
+ * Reads text files as editors and shells save them: in UTF-8, UTF-16 or UTF-32, with or without a byte order mark, and
+ * with any line endings. The result has no byte order mark and uses {@code \n}. Other encodings are refused, because a
+ * wrong guess would silently change a key or a token. This class is thread-safe.
  */
 public final class TextFile {
     private static final int KIBIBYTE = 1_024;
 
-    /** At the beginning of any line, since files get joined. */
+    /** Matches byte order marks at the start of any line, because files may have been concatenated. */
     private static final Pattern BYTE_ORDER_MARKS = Pattern.compile("(?md)^\\x{FEFF}+");
 
-    /** What "copy" of Windows puts behind files that it joins. */
+    /** The Ctrl-Z character that the Windows command {@code copy} appends when it concatenates files. */
     private static final String END_OF_FILE = "\032";
 
-    /** UTF-32 first: its first bytes would pass for UTF-16. */
+    /** UTF-32 is tested first, because its first bytes also look like UTF-16. */
     private static final List<Charset> WIDE = List.of(
             Charset.forName("UTF-32LE"),
             Charset.forName("UTF-32BE"),
@@ -39,19 +39,20 @@ public final class TextFile {
     private TextFile() {}
 
     /**
-     * The text of a file, a pipe or a device.
+     * Reads the text of a file, a pipe or a device.
      *
-     * @param maxBytes below {@link Integer#MAX_VALUE}; a longer file is refused without being read to its end
-     * @throws UnreadableText if it is missing, forbidden, too long or no text
+     * @param maxBytes the size limit, which must be below {@link Integer#MAX_VALUE}; a longer file is refused without
+     *     being read to its end
+     * @throws UnreadableText if the file is missing, not readable, too long or not text
      */
     public static String read(Path file, int maxBytes) throws UnreadableText {
         return decode(bytes(file, maxBytes));
     }
 
     /**
-     * The bytes that {@link #read} would decode.
+     * Reads the bytes that {@link #read} would decode.
      *
-     * @throws UnreadableText if the file is missing, forbidden or too long
+     * @throws UnreadableText if the file is missing, not readable or too long
      */
     public static byte[] bytes(Path file, int maxBytes) throws UnreadableText {
         byte[] bytes = firstBytes(file, maxBytes + 1);
@@ -84,9 +85,9 @@ public final class TextFile {
     }
 
     /**
-     * The text of a file's bytes.
+     * Decodes the bytes of a text file.
      *
-     * @throws UnreadableText with the line, if they are no text
+     * @throws UnreadableText if the bytes are not valid text; the message gives the line number
      */
     public static String decode(byte[] bytes) throws UnreadableText {
         Charset charset =
@@ -104,7 +105,10 @@ public final class TextFile {
         return BYTE_ORDER_MARKS.matcher(content).replaceAll("");
     }
 
-    /** With a mark or an ASCII character; either has bytes in a wide encoding that no UTF-8 text begins with. */
+    /**
+     * Returns whether the bytes start with a byte order mark or an ASCII character in this encoding. No UTF-8 text
+     * starts with such bytes.
+     */
     private static boolean beginsAs(Charset wide, byte[] bytes) {
         byte[] mark = "\uFEFF".getBytes(wide);
         if (bytes.length < mark.length) {

@@ -4,7 +4,10 @@ import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.util.function.Function;
 
-/** Why {@link TextFile} has no text. It never quotes the content, which may be a secret. */
+/**
+ * Thrown when {@link TextFile} cannot read or decode a file. The message never quotes the content, which may be a
+ * secret.
+ */
 public final class UnreadableText extends IOException implements Problem.Carrier {
     private static final Problem UNNAMED = Problem.of("text.file");
 
@@ -20,12 +23,12 @@ public final class UnreadableText extends IOException implements Problem.Carrier
         return ofName.apply(UNNAMED);
     }
 
-    /** The problem, with its next move, about a file of this name instead of "The file". */
+    /** Returns the problem with this name in place of "The file". */
     public Problem problem(Object name) {
         return ofName.apply(name);
     }
 
-    /** The same in English. */
+    /** Returns the English message of {@link #problem(Object)}. */
     public String sentence(String name) {
         return problem(name).toString();
     }

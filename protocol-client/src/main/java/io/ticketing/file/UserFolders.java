@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The folders of the user who runs this process. Each is empty for a user who has no home folder and names no other, as in a
- * container with a user number of its own. None is made, or known to exist. Immutable.
+ * Locates the directories of the user who runs this process. A result is empty if the user has no home directory and no
+ * variable names another one, as in a container with an arbitrary user id. The directories are not created and may not
+ * exist. This class is immutable.
  */
 public final class UserFolders {
     private static final String PRODUCT = "ticketing";
@@ -22,27 +23,29 @@ public final class UserFolders {
         this.environment = environment;
     }
 
-    /** With the environment of this process. */
+    /** Returns the directories according to the environment of this process. */
     public static UserFolders ofThisProcess() {
         return of(System.getenv());
     }
 
-    /** On this machine, with this environment. */
+    /** Returns the directories on this machine according to the given environment variables. */
     public static UserFolders of(Map<String, String> environment) {
         return new UserFolders(System.getProperty("os.name"), System.getProperty("user.home", ""), environment);
     }
 
-    /** What a shell means by {@code ~}: {@code $HOME}, or else the account's home folder. Absolute. */
+    /**
+     * Returns the absolute path that a shell uses for {@code ~}: {@code $HOME}, or else the account's home directory.
+     */
     public Optional<Path> home() {
         return variable("HOME").filter(Path::isAbsolute).or(this::ofAccount);
     }
 
-    /** Where a file is offered to be saved: the home folder, or else the working directory. */
+    /** Returns the directory to suggest for saving a file: the home directory, or else the working directory. */
     public Path forSaving() {
         return home().orElseGet(() -> Path.of("").toAbsolutePath());
     }
 
-    /** Of the console's settings, the audit file and the sealed tokens. */
+    /** Returns the directory for the console's settings, the audit file and the encrypted tokens. */
     public Optional<Path> settings() {
         return bySystem(
                 variable("APPDATA").or(() -> inAccount("AppData/Roaming")),
@@ -50,7 +53,7 @@ public final class UserFolders {
                 variable("XDG_CONFIG_HOME").or(() -> inAccount(".config")));
     }
 
-    /** Of what the console writes by itself: its log and past events. */
+    /** Returns the directory for the console's log and its stored events. */
     public Optional<Path> state() {
         return bySystem(
                 variable("LOCALAPPDATA").or(() -> inAccount("AppData/Local")),
@@ -58,7 +61,10 @@ public final class UserFolders {
                 variable("XDG_STATE_HOME").or(() -> inAccount(".local/state")));
     }
 
-    /** Of the data of cluster nodes, alike on every system. Absolute: a node must find its data from any working directory. */
+    /**
+     * Returns the directory for the data of cluster nodes, which follows the same rule on every operating system. It is
+     * absolute, because a node must find its data from any working directory.
+     */
     public Optional<Path> nodeData() {
         return variable("XDG_STATE_HOME")
                 .filter(Path::isAbsolute)
@@ -71,12 +77,15 @@ public final class UserFolders {
         return (system.startsWith("Windows") ? windows : unix).map(folder -> folder.resolve(PRODUCT));
     }
 
-    /** The account's home comes first, so that a script which sets HOME still sees which servers are read-only. */
+    /**
+     * Resolves a path in the account's home directory. That takes precedence over {@code HOME}, so that a script that
+     * sets {@code HOME} still sees which servers are marked read-only.
+     */
     private Optional<Path> inAccount(String below) {
         return ofAccount().or(this::home).map(home -> home.resolve(below));
     }
 
-    /** Java names it "?" where the system knows none. */
+    /** Returns the account's home directory. Java reports "?" if there is none, which the filter removes. */
     private Optional<Path> ofAccount() {
         return path(accountHome).filter(Path::isAbsolute);
     }

@@ -19,8 +19,9 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Writes a file beside its place, flushes it to the disk and moves it there, so that it is whole or as it was before. A write
- * that fails leaves nothing behind. Takes as long as the disk does; on any thread.
+ * Writes files atomically: it writes a temporary file in the same directory, flushes it to disk and renames it. The
+ * file is then either complete or unchanged, and a failed write leaves no temporary file. The methods block on disk I/O
+ * and can be called on any thread.
  */
 public final class WholeFile {
     private static final String PARTIAL = ".partial";
@@ -28,44 +29,53 @@ public final class WholeFile {
 
     private WholeFile() {}
 
-    /** Writes a file's bytes, and leaves the stream open. */
+    /** Writes the bytes of a file, and leaves the stream open. */
     @FunctionalInterface
     public interface Contents {
         void writeTo(OutputStream out) throws IOException;
 
-        /** This text in UTF-8. */
+        /** Returns contents that write this text in UTF-8. */
         static Contents of(String text) {
             return out -> out.write(text.getBytes(StandardCharsets.UTF_8));
         }
     }
 
-    /** Who may read a file, where the system knows such a thing. Windows keeps others out of a user's folder by itself. */
+    /**
+     * Specifies who may read a file on systems with POSIX permissions. Windows already keeps other users out of a
+     * user's directory.
+     */
     public enum Readers {
-        /** Whoever may read what this user writes. */
+        /** The file gets the default permissions of this user's new files. */
         AS_USUAL,
-        /** This user alone. */
+        /** Only this user may read the file. */
         OWNER
     }
 
-    /** For data that must last through a power cut once this returns. One writer of the file at a time. */
+    /**
+     * Writes the file durably, so that it survives a power failure once this method returns. Only one caller may write
+     * the file at a time.
+     */
     public static void write(Path file, Contents contents) throws IOException {
         replace(file, beside(file, PARTIAL), AS_USUAL, contents);
         flushDirectory(file.toAbsolutePath().resolveSibling("."));
     }
 
-    /** The same for a text, in UTF-8. */
+    /** Writes text in UTF-8, with the guarantees of {@link #write(Path, Contents)}. */
     public static void write(Path file, String text) throws IOException {
         write(file, Contents.of(text));
     }
 
-    /** For settings: makes the folder, and keeps what was there as {@link #backupOf}. One writer of the file at a time. */
+    /**
+     * Writes a settings file. It creates the directory and keeps the previous content at {@link #backupOf}. Only one
+     * caller may write the file at a time.
+     */
     public static void writeWithBackup(Path file, byte[] bytes, Readers readers) throws IOException {
         Files.createDirectories(file.toAbsolutePath().getParent());
         Set<PosixFilePermission> permissions =
                 readers == Readers.OWNER ? PosixFilePermissions.fromString("rw-------") : AS_USUAL;
         replace(file, beside(file, PARTIAL), permissions, out -> {
             out.write(bytes);
-            // A full disk is to show before the old backup is given up.
+            // Flush first, so that a full disk is detected before the old backup is overwritten.
             out.flush();
             if (Files.exists(file)) {
                 Files.copy(
@@ -74,16 +84,17 @@ public final class WholeFile {
         });
     }
 
-    /** Where the file before this one is. */
+    /** Returns the path at which the previous version of the file is kept. */
     public static Path backupOf(Path file) {
         return beside(file, ".backup");
     }
 
     /**
-     * For a file that the user named, such as an export or a report. A link goes on leading to it, it keeps its permissions, and
-     * several may write it at once. What cannot be replaced (a pipe, a device, a file in a read-only folder) is written in place.
+     * Writes a file that the user named, such as an export or a report. Symbolic links and permissions are preserved,
+     * and concurrent writers are allowed. A target that cannot be replaced (a pipe, a device, or a file in a read-only
+     * directory) is written in place.
      *
-     * @throws AccessDeniedException if it is read-only
+     * @throws AccessDeniedException if the file is read-only
      */
     public static void writeDocument(Path named, Contents contents) throws IOException {
         boolean exists = Files.exists(named);
@@ -97,7 +108,7 @@ public final class WholeFile {
             return;
         }
         Path file = exists ? named.toRealPath() : named;
-        // Nobody else who writes in that folder can know this name.
+        // The name is random, so that no other writer in the directory can predict it.
         Path partial = file.resolveSibling("." + UUID.randomUUID() + PARTIAL);
         replace(
                 file,
@@ -106,7 +117,10 @@ public final class WholeFile {
                 contents);
     }
 
-    /** A standard stream may lead to a regular file, which the process goes on writing. */
+    /**
+     * Returns whether a rename can replace the file. Standard streams are excluded, because one may be redirected to a
+     * regular file that the process keeps writing.
+     */
     private static boolean isReplaceable(Path file) throws IOException {
         return Files.isRegularFile(file)
                 && !file.toString().matches("/dev/(std...|fd/.*)")
@@ -121,7 +135,8 @@ public final class WholeFile {
                     StandardOpenOption.CREATE,
                     StandardOpenOption.WRITE,
                     StandardOpenOption.TRUNCATE_EXISTING)) {
-                // While there is still nothing in it. Some disks have one set for all files and refuse any change.
+                // Set the permissions while the file is still empty. Some file systems have fixed permissions and
+                // refuse any change.
                 if (!permissions.isEmpty()
                         && hasPermissions(partial)
                         && !permissions.equals(Files.getPosixFilePermissions(partial))) {
@@ -130,7 +145,7 @@ public final class WholeFile {
                 OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel));
                 contents.writeTo(out);
                 out.flush();
-                // Or a power cut could leave an empty file in the place of a whole one.
+                // Without this, a power failure could replace a complete file with an empty one.
                 channel.force(true);
             }
             Files.move(partial, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
@@ -152,16 +167,16 @@ public final class WholeFile {
         return file.resolveSibling(file.getFileName() + ending);
     }
 
-    /** Makes new names in this directory last through a power cut. */
+    /** Flushes a directory to disk, so that new file names in it survive a power failure. */
     public static void flushDirectory(Path directory) throws IOException {
         try (FileChannel channel = FileChannel.open(directory)) {
             channel.force(true);
         } catch (AccessDeniedException onWindows) {
-            // No directory can be opened there.
+            // Windows cannot open a directory as a channel.
         }
     }
 
-    /** Deletes what a process left in this directory that ended while it wrote. */
+    /** Deletes the temporary files that interrupted writes left in this directory. */
     public static void tidy(Path directory) throws IOException {
         try (DirectoryStream<Path> partials = Files.newDirectoryStream(directory, "*" + PARTIAL)) {
             for (Path partial : partials) {

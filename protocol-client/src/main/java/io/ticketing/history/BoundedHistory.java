@@ -6,15 +6,16 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Keeps operations in memory, the latest word on each, up to a number of them. From the first on that it cannot keep it only counts:
- * so what it has is all that was seen up to that moment, which can be checked by itself. Thread-safe.
+ * Keeps the latest version of each operation in memory, up to a fixed number of operations. Once it is full, it only
+ * counts further operations. It therefore holds everything up to that moment, which is a client history that can be
+ * checked on its own. This class is thread-safe.
  */
 public final class BoundedHistory implements Consumer<Operation> {
     private final int capacity;
     private final Map<Long, Operation> operations = new LinkedHashMap<>();
     private long missed;
 
-    /** Keeps up to so many operations. */
+    /** Creates an empty client history that keeps at most this many operations. */
     public BoundedHistory(int capacity) {
         this.capacity = capacity;
     }
@@ -29,7 +30,7 @@ public final class BoundedHistory implements Consumer<Operation> {
         }
     }
 
-    /** What it has now; a copy. */
+    /** Returns a copy of the operations kept so far. */
     public synchronized History history() {
         return new History(new ArrayList<>(operations.values()), missed);
     }

@@ -8,7 +8,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Parts operations that have no keys in common, not even through others: what happens to one says nothing of the other. */
+/**
+ * Splits operations into groups that share no keys, either directly or through key sets. Each group can be checked
+ * independently.
+ */
 final class Components {
     private final Map<Key, Key> parents = new HashMap<>();
 

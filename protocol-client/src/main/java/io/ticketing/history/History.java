@@ -3,10 +3,11 @@ package io.ticketing.history;
 import java.util.List;
 
 /**
- * Operations in no order. Whoever used the same keys must be in it: an unseen release would make its check cry wolf.
+ * A client history: the operations of some clients, in any order. It must include every client that used the same keys,
+ * because a missing release would make the checker report a false violation.
  *
- * @param missed operations that were called later than all of these, and not kept. What returned after the first of them stands as
- *     unknown here
+ * @param missed the number of later operations that were not kept. An operation that returned after the first of those
+ *     was called has an unknown outcome here
  */
 public record History(List<Operation> operations, long missed) {
     /** Copies the list. */
@@ -14,7 +15,7 @@ public record History(List<Operation> operations, long missed) {
         operations = List.copyOf(operations);
     }
 
-    /** A history that lacks nothing. */
+    /** Returns a complete client history, in which no operation was missed. */
     public static History of(List<Operation> operations) {
         return new History(operations, 0);
     }

@@ -10,17 +10,18 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Checks histories: first what two or three operations show by themselves, then whether the operations on each set of
- * connected keys fit into any order at all.
+ * Checks whether a correct lock service could have produced a client history. It first applies rules that need only two
+ * or three operations. It then searches for a valid order of the operations on each group of connected keys.
  *
- * @param slackNanos how much earlier than its lease a grant may end, for clocks that differ in speed; 0 for one machine
- * @param maxSteps how far the search for an order goes, for each set of connected keys
+ * @param slackNanos how much earlier than its lease a grant may end, to allow for clocks that run at different speeds;
+ *     use 0 on one machine
+ * @param maxSteps the maximum number of search steps for each group of connected keys
  */
 public record HistoryChecker(long slackNanos, long maxSteps) {
-    /** No slack, and as many steps as fit into a few seconds and some hundred megabytes. */
+    /** A checker without slack, whose search takes at most a few seconds and a few hundred megabytes. */
     public static final HistoryChecker STRICT = new HistoryChecker(0, 500_000);
 
-    /** Whether a correct lock service could have answered so. */
+    /** Checks whether a correct lock service could have given these answers. */
     public Verdict check(History history) {
         Verdict ofKept = checkKept(history.operations());
         return history.missed() == 0 || ofKept instanceof Verdict.Broken
@@ -48,7 +49,7 @@ public record HistoryChecker(long slackNanos, long maxSteps) {
         return violations;
     }
 
-    /** Keys that already have a violation need no search. */
+    /** Searches for an order in each group of keys that has no violation yet. */
     private void searchOthers(List<Operation> operations, List<Violation> violations, List<String> unsearched) {
         Set<Operation> explained = new HashSet<>();
         violations.forEach(violation -> explained.addAll(violation.evidence()));

@@ -5,10 +5,10 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Writes down operations as they are called and as they return. Thread-safe; it keeps nothing itself.
+ * Records operations when they are called and when they return, and passes them to a sink. This class is thread-safe.
  *
- * <p>Each operation is given to the sink twice, under the same id: when it is called, as one of unknown outcome, and when
- * it returns. So whatever has been taken by the sink is a true history at any moment, also after a crash.
+ * <p>The sink receives each operation twice with the same id: with an unknown outcome when it is called, and again when
+ * it returns. What the sink has received is therefore a valid client history at any moment, even after a crash.
  */
 public final class HistoryRecorder {
     private final LongSupplier nanoTime;
@@ -17,17 +17,17 @@ public final class HistoryRecorder {
     private long lastId;
 
     /**
-     * A recorder.
+     * Creates a recorder.
      *
-     * @param nanoTime a monotonic clock that all clients of the history share
-     * @param sink takes each operation, one at a time; it should be quick
+     * @param nanoTime a monotonic clock that all recorded clients share
+     * @param sink receives the operations one at a time, and should return quickly
      */
     public HistoryRecorder(LongSupplier nanoTime, Consumer<? super Operation> sink) {
         this.nanoTime = nanoTime;
         this.sink = sink;
     }
 
-    /** A request is about to be sent; tell the returned call how it went. */
+    /** Records that a request is about to be sent. Report its outcome to the returned call. */
     public Call called(String client, Request request) {
         synchronized (turn) {
             Operation operation = Operation.open(++lastId, client, request, nanoTime.getAsLong());
@@ -36,7 +36,7 @@ public final class HistoryRecorder {
         }
     }
 
-    /** A request that was sent. */
+    /** A recorded request whose outcome is still to be reported. */
     public final class Call {
         private final Operation operation;
         private final AtomicBoolean returned = new AtomicBoolean();
@@ -45,7 +45,7 @@ public final class HistoryRecorder {
             this.operation = operation;
         }
 
-        /** Its outcome is there. Only the first counts. From any thread. */
+        /** Records the outcome. Only the first call counts, and any thread may make it. */
         public void returned(Outcome outcome) {
             if (returned.compareAndSet(false, true)) {
                 long now = nanoTime.getAsLong();

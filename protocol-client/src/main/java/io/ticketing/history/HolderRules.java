@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What can be told from a grant and one other operation. A holder ends at the earliest when one of its releases is called,
- * or one lease after its acquire was called; who takes its keys, or is told that its token is not current, before that,
- * shows a fault.
+ * Finds the violations that a grant and one other operation prove. A grant lasts at least until a release of it is
+ * called, or until one lease after its acquire was called. Before then, its keys must not be granted again, and its
+ * token must not be reported as not current.
  */
 final class HolderRules {
     private final Index index;

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A history sorted by what is looked for. */
+/** Indexes the operations of a client history by key, by token and by outcome. */
 final class Index {
     private final List<RecordedGrant> grants = new ArrayList<>();
     private final Map<Long, List<Operation>> releasesByToken = new HashMap<>();
@@ -46,7 +46,7 @@ final class Index {
                 acquire, releases(token, keys, Outcome.Released.class), releases(token, keys, Outcome.Unknown.class));
     }
 
-    /** The releases of these very keys with this token that ended so. */
+    /** Returns the releases that have this token, exactly these keys, and this kind of outcome. */
     List<Operation> releases(long token, KeySet keys, Class<? extends Outcome> outcome) {
         return releasesByToken.getOrDefault(token, List.of()).stream()
                 .filter(release -> outcome.isInstance(release.outcome()))
@@ -66,7 +66,7 @@ final class Index {
         return timedOut;
     }
 
-    /** Every acquire that names this key. */
+    /** Returns all acquires that include this key. */
     List<Operation> acquiresOf(Key key) {
         return acquiresByKey.getOrDefault(key, List.of());
     }

@@ -3,21 +3,19 @@ package io.ticketing.history;
 import io.ticketing.protocol.KeySet;
 
 /**
- * What an operation must have done to the lock table for its outcome to be true.
+ * The effect that an operation must have had on the lock table, given its outcome.
  *
- * @param kind which way it acts
- * @param operation that it is
- * @param token unsigned
- * @param rank of a grant, its place among the grants in the order of tokens
- * @param doubtfulFrom of a grant, from when a release of unknown outcome may end it
+ * @param token the unsigned fencing token
+ * @param rank for a grant, its position among all grants in the order of their tokens
+ * @param doubtfulFrom for a grant, the earliest instant at which a release with an unknown outcome may have ended it
  */
 record Move(Kind kind, Operation operation, long token, int rank, long doubtfulFrom) {
     enum Kind {
-        /** The keys have a new holder. */
+        /** The keys were granted to a new holder. */
         BEGIN,
-        /** The holder released them. */
+        /** The holder released the keys. */
         END,
-        /** The token was not that of the holder. */
+        /** A release was refused because its token was not the holder's. */
         REFUSED
     }
 

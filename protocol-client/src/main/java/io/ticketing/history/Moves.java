@@ -10,9 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The operations that an order must be found for, by their calls. Left out is what fits into any order: refusals (T, B),
- * what did nothing, acquires of unknown outcome (they help nobody and need not have happened), and releases of tokens that
- * are not among the grants. A release of unknown outcome is part of the grant that it may have ended.
+ * Converts operations to the moves that the search must order, sorted by call time. It omits operations that fit into
+ * any order: timed-out and busy acquires, requests that had no effect, acquires with an unknown outcome (which need not
+ * have happened), and releases of tokens that no recorded grant has. A release with an unknown outcome becomes part of
+ * the grant that it may have ended.
  */
 final class Moves {
     private Moves() {}

@@ -1,19 +1,23 @@
 package io.ticketing.history;
 
 /**
- * One request, sent once, and what became of it. A client that sends again makes an operation of each attempt: the first
- * may have happened though its reply was lost.
+ * One attempt at a request, with its outcome. Each retry is a separate operation, because an earlier attempt may have
+ * been executed although its reply was lost.
  *
- * @param id of its own within the history, above 0
- * @param client who asked, for the reader only
- * @param callNanos when the request left the client, by the one clock of the history
- * @param returnNanos when its outcome was there, not before the call; {@link #OPEN} while it is not
+ * @param id a positive number that is unique within the client history
+ * @param client the name of the client, which is used only in reports
+ * @param callNanos when the client sent the request, by the clock that all recorded clients share
+ * @param returnNanos when the outcome arrived, which is not before the call; {@link #OPEN} if it has not arrived
  */
 public record Operation(long id, String client, Request request, long callNanos, long returnNanos, Outcome outcome) {
-    /** The return of what has not returned. */
+    /** The return time of an operation that has not returned. */
     public static final long OPEN = Long.MAX_VALUE;
 
-    /** Checks that it returns after its call, with an outcome that answers its request. */
+    /**
+     * Validates the operation.
+     *
+     * @throws IllegalArgumentException if it returns before its call, or the outcome does not fit the request
+     */
     public Operation {
         if (returnNanos < callNanos) {
             throw new IllegalArgumentException("Operation " + id + " returns before its call.");
@@ -23,12 +27,12 @@ public record Operation(long id, String client, Request request, long callNanos,
         }
     }
 
-    /** A request that has just been sent: whatever comes of it is unknown. */
+    /** Returns an operation that has just been sent and whose outcome is still unknown. */
     public static Operation open(long id, String client, Request request, long callNanos) {
         return new Operation(id, client, request, callNanos, OPEN, new Outcome.Unknown());
     }
 
-    /** The same with its outcome. */
+    /** Returns a copy with this outcome and return time. */
     public Operation returned(Outcome what, long atNanos) {
         return new Operation(id, client, request, callNanos, atNanos, what);
     }
@@ -41,12 +45,12 @@ public record Operation(long id, String client, Request request, long callNanos,
         };
     }
 
-    /** Whether it may have had an effect that nobody reported. */
+    /** Returns whether the outcome is unknown, so that the operation may or may not have taken effect. */
     public boolean isUnknown() {
         return outcome instanceof Outcome.Unknown;
     }
 
-    /** Whether it had returned when the other one was called. */
+    /** Returns whether this operation returned before the other one was called. */
     public boolean isBefore(Operation other) {
         return returnNanos < other.callNanos;
     }

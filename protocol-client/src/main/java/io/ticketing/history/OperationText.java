@@ -7,16 +7,16 @@ import io.ticketing.protocol.KeyText;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Operations as lines to read. */
+/** Formats operations as lines of text for reports. */
 public final class OperationText {
     private OperationText() {}
 
-    /** One line in English; instants in seconds since the origin. */
+    /** Formats the operation as one line in English, with times in seconds since {@code originNanos}. */
     public static String line(Operation operation, long originNanos) {
         return line(operation, originNanos, Locale.ROOT);
     }
 
-    /** The same in German for a German locale. */
+    /** Formats the operation as one line, in German for a German locale and otherwise in English. */
     public static String line(Operation operation, long originNanos, Locale language) {
         Problem returned = operation.returnNanos() == Operation.OPEN
                 ? Problem.of("operation.never")

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Looks for an order of operations that the lock table could have carried them out in: each between its call and its
- * return. Depth first, and never twice from the same point, after Wing, Gong and Lowe.
+ * Searches for an order in which a lock table could have executed the operations, each between its call and its return.
+ * This is the linearizability search of Wing, Gong and Lowe: it is depth-first and never visits a state twice.
  *
- * <p>Every move takes effect as early as the ones before it allow, since the instants before which something must have
- * happened are the returns alone: so an order is possible if it is possible that way.
+ * <p>Each move takes effect as early as the preceding moves allow. This misses no valid order, because the return times
+ * are the only upper bounds.
  */
 final class OrderSearch {
     private final List<Move> moves;
@@ -73,7 +73,7 @@ final class OrderSearch {
         return next;
     }
 
-    /** The moves that may come next: none of the others had returned when they were called. */
+    /** Returns the moves that may come next, which are those called before any remaining move returned. */
     private List<Integer> candidates(Point point) {
         List<Integer> candidates = new ArrayList<>();
         long firstReturn = Long.MAX_VALUE;

@@ -1,8 +1,8 @@
 package io.ticketing.history;
 
-/** What a client knows of what became of its request. */
+/** The outcome of a request, as far as the client knows it. */
 public sealed interface Outcome {
-    /** One for each record, to switch over. */
+    /** Has one constant for each record, so that the compiler can check a switch for completeness on Java 17. */
     enum Type {
         GRANTED,
         TIMED_OUT,
@@ -13,10 +13,10 @@ public sealed interface Outcome {
         UNKNOWN
     }
 
-    /** Which of the records this is. */
+    /** Returns the constant that identifies this record in a switch. */
     Type type();
 
-    /** The keys were granted under this token, unsigned. */
+    /** The keys were granted with this unsigned fencing token. */
     record Granted(long fencingToken) implements Outcome {
         @Override
         public Type type() {
@@ -24,7 +24,7 @@ public sealed interface Outcome {
         }
     }
 
-    /** T. */
+    /** The acquire timed out (reply {@code T}). */
     record TimedOut() implements Outcome {
         @Override
         public Type type() {
@@ -32,7 +32,7 @@ public sealed interface Outcome {
         }
     }
 
-    /** B. */
+    /** The acquire was refused because a queue or the server was full (reply {@code B}). */
     record Busy() implements Outcome {
         @Override
         public Type type() {
@@ -40,7 +40,7 @@ public sealed interface Outcome {
         }
     }
 
-    /** R. */
+    /** The keys were released (reply {@code R}). */
     record Released() implements Outcome {
         @Override
         public Type type() {
@@ -48,7 +48,7 @@ public sealed interface Outcome {
         }
     }
 
-    /** N. */
+    /** The release was refused because its token was not current (reply {@code N}). */
     record NotCurrent() implements Outcome {
         @Override
         public Type type() {
@@ -56,7 +56,7 @@ public sealed interface Outcome {
         }
     }
 
-    /** The request certainly did nothing: refused, redirected, or never sent. */
+    /** The request certainly had no effect, because it was refused, redirected or never sent. */
     record NothingDone() implements Outcome {
         @Override
         public Type type() {
@@ -64,7 +64,10 @@ public sealed interface Outcome {
         }
     }
 
-    /** No word: it may have happened at any time after the call, may still happen, or never. */
+    /**
+     * No reply arrived. The request may have taken effect at any time after the call, may still do so, or may never do
+     * so.
+     */
     record Unknown() implements Outcome {
         @Override
         public Type type() {

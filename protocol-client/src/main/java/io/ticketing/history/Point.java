@@ -8,22 +8,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far an order has come: which moves are in it, when the last of them took effect at the earliest, and who holds what
- * then. Immutable.
+ * An immutable state of the search: the moves that are ordered so far, and the time and the holders after those moves.
  *
- * @param base all moves before this one are in it
- * @param done which of those from there on are, counted from there
- * @param timeNanos no later move can take effect earlier
- * @param grants how many grants are in it
- * @param holders who may still hold; one whose lease is over stays until its end must be
+ * @param base all moves with a lower index are ordered
+ * @param done which further moves are ordered, indexed from {@code base}
+ * @param timeNanos the earliest instant at which the next move can take effect
+ * @param grants the number of ordered grants
+ * @param holders the grants that may still be held; an expired grant stays until a move requires it to have ended
  */
 record Point(int base, BitSet done, long timeNanos, int grants, List<Holder> holders) {
     static final Point START = new Point(0, new BitSet(), Long.MIN_VALUE, 0, List.of());
 
     /**
-     * A holder.
+     * A grant that may still be held.
      *
-     * @param endsFrom from when it may end by itself
+     * @param endsFrom the earliest instant at which it may end without a confirmed release
      */
     record Holder(long token, KeySet keys, long endsFrom) {}
 
@@ -31,7 +30,10 @@ record Point(int base, BitSet done, long timeNanos, int grants, List<Holder> hol
         return move < base || done.get(move - base);
     }
 
-    /** Whether the move may come next at no cost: it takes no time, and is in the way of nothing else. */
+    /**
+     * Returns whether the move can come next without trying alternatives, because it neither advances the time nor
+     * blocks another move.
+     */
     boolean isFree(Move move) {
         return move.callNanos() <= timeNanos
                 && switch (move.kind()) {
@@ -41,7 +43,7 @@ record Point(int base, BitSet done, long timeNanos, int grants, List<Holder> hol
                 };
     }
 
-    /** After this move, or null if it cannot come next. */
+    /** Returns the state after this move, or null if the move cannot come next. */
     @Nullable
     Point after(Move move, int index, long slackNanos) {
         Point next =
@@ -88,7 +90,7 @@ record Point(int base, BitSet done, long timeNanos, int grants, List<Holder> hol
                 : without(holder, Math.max(time, holder.endsFrom()));
     }
 
-    @SuppressWarnings("ReferenceEquality") // That very holder is meant.
+    @SuppressWarnings("ReferenceEquality") // Holders are compared by identity on purpose.
     private Point without(Holder gone, long time) {
         return new Point(
                 base,

@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A key is refused as held (T) only while somebody may hold it or wait for it. That is: from the call of an acquire until
- * it returned without a grant, or until it is certain that the grant has ended; for ever if its outcome is unknown.
+ * Checks that an acquire times out only while another client may hold the key or wait for it. Another acquire counts
+ * from its call until it returns without a grant, or until its grant has certainly ended. If its outcome is unknown, it
+ * counts forever.
  */
 final class Presence {
     private final Index index;
@@ -49,7 +50,7 @@ final class Presence {
         return end(grant).map(Operation::returnNanos).orElse(Operation.OPEN);
     }
 
-    /** The first operation whose return proves that the grant has ended. */
+    /** Returns the first operation whose return proves that the grant has ended. */
     private Optional<Operation> end(RecordedGrant grant) {
         List<Operation> ends = new ArrayList<>(grant.released());
         index.releases(grant.token(), grant.keys(), Outcome.NotCurrent.class).stream()
@@ -58,7 +59,7 @@ final class Presence {
         return ends.stream().min(Comparator.comparingLong(Operation::returnNanos));
     }
 
-    /** With the last holder and its end, where there was one. */
+    /** Creates the violation. Its evidence includes the last grant of the key and that grant's end, if they exist. */
     private Violation violation(Operation refused) {
         List<Operation> evidence = new ArrayList<>(List.of(refused));
         lastHolder(refused).ifPresent(grant -> {

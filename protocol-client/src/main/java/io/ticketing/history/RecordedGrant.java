@@ -4,11 +4,11 @@ import io.ticketing.protocol.KeySet;
 import java.util.List;
 
 /**
- * A grant of a history, and every release that may have ended it.
+ * A grant in a client history, with every release that may have ended it.
  *
  * @param acquire the operation that was granted
- * @param released its acknowledged releases
- * @param doubtful its releases of unknown outcome
+ * @param released the grant's confirmed releases
+ * @param doubtful the grant's releases whose outcome is unknown
  */
 record RecordedGrant(Operation acquire, List<Operation> released, List<Operation> doubtful) {
     long token() {
@@ -23,14 +23,17 @@ record RecordedGrant(Operation acquire, List<Operation> released, List<Operation
         return ((Request.Acquire) acquire.request()).leaseNanos();
     }
 
-    /** Nobody can have taken the keys away before this instant: it may be early, never late. */
+    /** Returns a lower bound for the instant at which the grant ended. */
     long endsNotBefore(long slackNanos) {
         return Math.min(
                 saturatingAdd(acquire.callNanos(), leaseNanos() - slackNanos),
                 Math.min(firstCall(released), firstCall(doubtful)));
     }
 
-    /** When a release of unknown outcome may first have ended it, {@link Operation#OPEN} for never. */
+    /**
+     * Returns the earliest instant at which a release with an unknown outcome may have ended the grant, or
+     * {@link Operation#OPEN} if there is no such release.
+     */
     long doubtfulFrom() {
         return firstCall(doubtful);
     }

@@ -2,20 +2,20 @@ package io.ticketing.history;
 
 import io.ticketing.protocol.KeySet;
 
-/** What a client asked. */
+/** A request in a client history. */
 public sealed interface Request {
-    /** The keys concerned. */
+    /** Returns the keys that the request is for. */
     KeySet keys();
 
     /**
-     * For these keys.
+     * A request to acquire the keys.
      *
-     * @param owner unsigned
-     * @param waitNanos 0 or more
-     * @param leaseNanos more than 0
+     * @param owner the unsigned owner id
+     * @param waitNanos the requested wait, 0 or more
+     * @param leaseNanos the requested lease, more than 0
      */
     record Acquire(KeySet keys, long owner, long waitNanos, long leaseNanos) implements Request {}
 
-    /** To give these keys back. The token is unsigned. */
+    /** A request to release the keys. The token is unsigned. */
     record Release(KeySet keys, long fencingToken) implements Request {}
 }

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Leaves out operations while what is left is still impossible, until nothing more can be left out. A grant goes together
- * with all its releases, and those never without it: else what is left would lack the end of a holder, or the beginning.
- * A refused release goes by itself.
+ * Minimises a counterexample by removing operations as long as the rest is still impossible. A grant and its releases
+ * are only removed together, because otherwise a holder would lose its start or its end. A refused release can be
+ * removed alone.
  */
 final class Shrinker {
     private final Predicate<List<Operation>> isImpossible;
@@ -19,7 +19,7 @@ final class Shrinker {
         this.isImpossible = isImpossible;
     }
 
-    /** Takes operations that are impossible together. */
+    /** Returns a minimal impossible subset of the operations, which must be impossible as a whole. */
     List<Operation> shrunk(Collection<Operation> operations) {
         List<List<Operation>> units = new ArrayList<>(units(operations));
         for (int size = units.size() / 2; size >= 1; size = size / 2) {
@@ -43,7 +43,10 @@ final class Shrinker {
         return mayEnd && operation.request() instanceof Request.Release release ? release.fencingToken() : operation;
     }
 
-    /** Drops runs of this many units where it can; whether it could. */
+    /**
+     * Removes runs of {@code size} units wherever the rest stays impossible. Returns whether another pass may remove
+     * more.
+     */
     private boolean dropped(List<List<Operation>> units, int size) {
         boolean any = false;
         for (int from = 0; from < units.size(); ) {

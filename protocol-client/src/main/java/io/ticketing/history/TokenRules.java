@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Tokens are never 0, never used twice, and rise: a grant that was called after another returned has the higher one. */
+/**
+ * Checks that fencing tokens are never 0, are never reused, and increase: an acquire that was called after another
+ * grant returned must get a higher token.
+ */
 final class TokenRules {
     private final List<RecordedGrant> grants;
     private final List<Violation> found = new ArrayList<>();
@@ -44,7 +47,7 @@ final class TokenRules {
         }
     }
 
-    /** Walks along the calls, with the highest token of what had returned by then. */
+    /** Visits the grants in call order, and compares each with the highest token that had been returned by then. */
     private void alwaysRising() {
         List<RecordedGrant> returns = sortedBy(grant -> grant.acquire().returnNanos());
         RecordedGrant highest = null;

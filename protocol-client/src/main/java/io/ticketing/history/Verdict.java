@@ -4,22 +4,22 @@ import io.ticketing.problem.Problem;
 import io.ticketing.problem.ProblemSentences;
 import java.util.List;
 
-/** What the check of a history found. */
+/** The result of checking a client history. */
 public sealed interface Verdict {
-    /** A correct service could have answered so. */
+    /** A correct service could have given these answers. */
     record Possible(int operations) implements Verdict {}
 
-    /** No correct service could have: at least one violation. */
+    /** No correct service could have given these answers. There is at least one violation. */
     record Broken(List<Violation> violations) implements Verdict {}
 
-    /** Nothing wrong was found, but not all could be looked at. */
+    /** The checker found no violation, but could not check everything. */
     record GaveUp(String reason) implements Verdict {
-        /** With the problem in English. */
+        /** Creates an instance whose text is the English message of the problem. */
         public GaveUp(Problem problem) {
             this(ProblemSentences.sentenceOf(problem));
         }
 
-        /** With its code and parts, to be said in any language. */
+        /** Returns the reason as a code with parts, which can be formatted in English or German. */
         public Problem problem() {
             return ProblemSentences.problemOf(reason);
         }

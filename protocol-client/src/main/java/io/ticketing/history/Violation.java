@@ -6,23 +6,23 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Something that no correct lock service does.
+ * Behaviour that a correct lock service never shows.
  *
- * @param sentence what happened, to what
- * @param evidence the operations that show it, by their calls; none of them can be left out
+ * @param sentence an English description of what happened
+ * @param evidence a minimal set of operations that proves the violation, sorted by call time
  */
 public record Violation(Rule rule, String sentence, List<Operation> evidence) {
-    /** With the problem in English. */
+    /** Creates an instance whose text is the English message of the problem. */
     public Violation(Rule rule, Problem problem, List<Operation> evidence) {
         this(rule, ProblemSentences.sentenceOf(problem), evidence);
     }
 
-    /** With its code and parts, to be said in any language. */
+    /** Returns the reason as a code with parts, which can be formatted in English or German. */
     public Problem problem() {
         return ProblemSentences.problemOf(sentence);
     }
 
-    /** Puts the evidence in order. */
+    /** Sorts the evidence by call time and removes duplicates. */
     public Violation {
         evidence = evidence.stream()
                 .distinct()
@@ -30,7 +30,7 @@ public record Violation(Rule rule, String sentence, List<Operation> evidence) {
                 .toList();
     }
 
-    /** Which rule was broken. */
+    /** The rules that a client history can violate. */
     public enum Rule {
         /** A token is 0. */
         TOKEN_ZERO(Problem.of("check.rule.token.zero")),
@@ -38,32 +38,38 @@ public record Violation(Rule rule, String sentence, List<Operation> evidence) {
         TOKEN_TWICE(Problem.of("check.rule.token.twice")),
         /** A later grant has a lower token. */
         TOKEN_FELL(Problem.of("check.rule.token.fell")),
-        /** A key was granted while its holder's lease ran and nobody had asked to release it. */
+        /** A key was granted again although its holder's lease had not ended and no release had been sent. */
         TWO_HOLDERS(Problem.of("check.rule.two.holders")),
-        /** A holder was told that its token is not current, though its lease ran and nobody else had released it. */
+        /**
+         * A holder's token was reported as not current, although its lease had not ended and no other release had been
+         * sent.
+         */
         GRANT_LOST(Problem.of("check.rule.grant.lost")),
-        /** A token was released that nobody was granted. */
+        /** A token was released that was never granted. */
         RELEASED_UNGRANTED(Problem.of("check.rule.released.ungranted")),
         /** A token was released twice. */
         RELEASED_TWICE(Problem.of("check.rule.released.twice")),
-        /** A key was refused as held though nobody can have held it: a release was lost, or a grant that nobody was told of. */
+        /**
+         * An acquire timed out although nobody can have held the key. The service lost a release, or made a grant that
+         * it did not report.
+         */
         HELD_BY_NOBODY(Problem.of("check.rule.held.by.nobody")),
-        /** Each looks possible alone, but no order of these operations fits. */
+        /** Each operation is possible by itself, but no order of them is valid. */
         NO_ORDER(Problem.of("check.rule.no.order"));
 
-        @SuppressWarnings("ImmutableEnumChecker") // It is, without the annotation that says so.
+        @SuppressWarnings("ImmutableEnumChecker") // Problem is immutable, but lacks Error Prone's annotation.
         private final Problem title;
 
         Rule(Problem title) {
             this.title = title;
         }
 
-        /** A few words for people. */
+        /** Returns a short English title for the rule. */
         public String title() {
             return title.toString();
         }
 
-        /** The same, to be said in any language. */
+        /** Returns the title as a problem, which can be formatted in English or German. */
         public Problem problem() {
             return title;
         }

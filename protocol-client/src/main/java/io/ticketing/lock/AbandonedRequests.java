@@ -9,13 +9,17 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Requests that stay queued though their callers have left. The next caller who would ask the same takes one over: otherwise a few
- * threads that try a held key every 10 ms would fill the client's limit of requests, and the key's queue. Any thread.
+ * Tracks requests that are still queued at the server although their callers have given up. The next caller with the
+ * same terms takes over such a request. Otherwise a few threads that try a held key every 10 ms would exhaust the
+ * client's request limit and fill the key's queue. This class is thread-safe.
  */
 final class AbandonedRequests {
     private final Map<LockRequest.Terms, Set<LockRequest>> byTerms = new HashMap<>();
 
-    /** One that does not wait is of no use to others: its answer would be older than their question. */
+    /**
+     * Offers the request to later callers. A request without a wait is not offered, because its answer would predate
+     * their calls.
+     */
     synchronized void add(LockRequest request) {
         if (request.terms.waits() && !request.hasEnded()) {
             byTerms.computeIfAbsent(request.terms, terms -> new LinkedHashSet<>())
@@ -23,7 +27,7 @@ final class AbandonedRequests {
         }
     }
 
-    /** To be called for each request after it has ended. */
+    /** Removes the request. Call this for every request after it has ended. */
     synchronized void remove(LockRequest request) {
         Set<LockRequest> alike = byTerms.get(request.terms);
         if (alike != null && alike.remove(request) && alike.isEmpty()) {
@@ -31,7 +35,7 @@ final class AbandonedRequests {
         }
     }
 
-    /** The one with these terms that was left first, whose outcome now goes to this receiver. */
+    /** Takes the oldest abandoned request with these terms, and redirects its outcome to the receiver. */
     synchronized Optional<LockRequest> takeOver(LockRequest.Terms terms, CompletableFuture<AcquireOutcome> receiver) {
         for (LockRequest request : byTerms.getOrDefault(terms, Set.of())) {
             if (request.handTo(receiver)) {

@@ -19,20 +19,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One wait for a lock, of any length, made of requests that wait whole seconds and 255 at most. The wire cannot take a request back, so
- * a grant that comes after the caller has left is released, unless another has {@linkplain AbandonedRequests taken its place}.
+ * One caller's wait for a lock. The wait can have any length, and consists of requests that each wait up to 255 whole
+ * seconds. The wire cannot cancel a request. A grant that arrives after the caller has given up is therefore released,
+ * unless another caller has {@linkplain AbandonedRequests taken over the request}.
  */
 final class Acquisition {
     private static final Logger LOG = LoggerFactory.getLogger(Locks.class);
     private static final Set<Refusal.Reason> OUTAGES =
             EnumSet.of(Refusal.Reason.NO_CONNECTION, Refusal.Reason.NOT_ACTIVE, Refusal.Reason.NO_LEADER);
     private static final long LONGEST_REQUEST_NANOS = WireLimits.MAX_WAIT_SECONDS * SECOND_NANOS;
-    /** A caller without a wait bears an outage this long in the local queue, as the client does by default. */
+    /**
+     * The minimum time that a caller without a wait stays in the local queue during an outage. It equals the client's
+     * default {@code connectPatience}.
+     */
     private static final long MIN_OUTAGE_NANOS = 2 * SECOND_NANOS;
 
     private static final Duration LONGEST_LEASE = Duration.ofSeconds(io.ticketing.wire.v03.WireLimits.MAX_SECONDS);
 
-    /** Empty when the wait ended; fails with a {@link LockException}. Completes on a thread that must not be held up. */
+    /**
+     * The lock, or empty if the wait ended. It fails with a {@link LockException}, and completes on a thread that must
+     * not be blocked.
+     */
     final CompletableFuture<Optional<HeldLock>> result = new CompletableFuture<>();
 
     private final LockConnection connection;
@@ -44,7 +51,11 @@ final class Acquisition {
 
     private volatile boolean hasAskedAfterWait;
 
-    /** @param caller the thread that blocks for the lock, if one does */
+    /**
+     * Creates an acquisition that has not started yet.
+     *
+     * @param caller the thread that blocks for the lock, or empty for an asynchronous acquire
+     */
     Acquisition(LockConnection connection, Key key, Duration wait, Duration lease, Optional<Thread> caller) {
         this.connection = connection;
         this.key = key;
@@ -63,8 +74,8 @@ final class Acquisition {
     }
 
     /**
-     * Two kinds of wait first ask whether the key is free: one under a second, which may be over before any reply, and one that would
-     * have to queue here behind the waiters for other keys.
+     * Starts the acquisition. In two cases it first sends a request without a wait: if the wait is under a second and
+     * could end before any reply, and if the request would queue locally behind the waiters for other keys.
      */
     void start() {
         if (!connection.admit(this)) {
@@ -80,7 +91,7 @@ final class Acquisition {
         result.completeExceptionally(failure(SharedClient.CLOSED));
     }
 
-    /** The caller has left, whether before the grant or just after it. */
+    /** Ends the wait because the caller has given up, and releases the lock if it has just been granted. */
     void abandon() {
         result.complete(Optional.empty());
         var unused = result.thenAccept(held -> held.ifPresent(HeldLock::giveBack));
@@ -100,7 +111,10 @@ final class Acquisition {
         inSlot(slot, () -> follow(connection.send(terms, outcome), outcome, isLast, false));
     }
 
-    /** While the service answers, requests without a wait move up quickly, and only the server can say whether the key is free. */
+    /**
+     * Removes a request without a wait from the local queue, but only during an outage. While the service is available,
+     * the queue moves quickly, and only the server knows whether the key is free.
+     */
     private void leaveInOutage(CompletableFuture<?> slot, long afterNanos) {
         Future<?> timer = connection.scheduler.after(afterNanos, () -> {
             if (connection.isServiceAvailable()) {
@@ -168,14 +182,20 @@ final class Acquisition {
         }
     }
 
-    /** A request that waits for the service, not for the key, ends by itself and says why. */
+    /**
+     * Ends the wait if the request is queued for the key. A request that is waiting for the service completes by
+     * itself, with the reason.
+     */
     private void endWait(LockRequest request) {
         if (connection.isConnected() && !request.hasReply() && !request.hasEnded()) {
             result.complete(Optional.empty());
         }
     }
 
-    /** A request that was taken over from an earlier caller can end before this wait does, so this caller may then ask again. */
+    /**
+     * Handles the request's outcome when it arrives. A request that was taken over from an earlier caller can end
+     * before this wait does, so this caller may then ask again.
+     */
     private void follow(
             LockRequest request, CompletableFuture<AcquireOutcome> outcome, boolean isLast, boolean isTakenOver) {
         var unusedLeaving = result.whenComplete((held, failure) -> connection.abandoned.add(request));
@@ -189,7 +209,10 @@ final class Acquisition {
         return null;
     }
 
-    /** A refusal that comes before the request's wait is over is final, because the client's options then forbid retries. */
+    /**
+     * Returns whether to send another request. A refusal before the end of the request's wait is final, because it
+     * means that the client's options forbid retries.
+     */
     private static boolean isWorthAnother(LockRequest request, AcquireOutcome outcome, boolean isLast) {
         if (outcome instanceof AcquireOutcome.Refused refused) {
             return !isLast && OUTAGES.contains(refused.refusal().reason()) && request.isWaitOver();
@@ -224,8 +247,8 @@ final class Acquisition {
     }
 
     /**
-     * Asks again after a grant that was too old to use. If the wait is over, it asks once whether the key is free, because a time-out would
-     * wrongly tell the caller that somebody else holds the key.
+     * Asks again after a grant that was too old to use. If the wait is over, it sends one more request without a wait,
+     * because a timeout would wrongly tell the caller that another client holds the key.
      */
     private void replaceStale(HeldLock stale) {
         if (result.isDone()) {

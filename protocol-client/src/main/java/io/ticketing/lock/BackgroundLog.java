@@ -5,11 +5,12 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes log messages in order on a callback thread. A logger can block, for example on a full pipe. On the connection's thread that
- * would let grants grow old unnoticed, and on the timer's thread it would hold up the news of a lost lease. Safe for any thread.
+ * Writes log messages in order on a callback thread, because a logger can block, for example on a full pipe. Blocking
+ * the I/O thread would let grants age unnoticed, and blocking the timer thread would delay the callbacks for lost
+ * leases. This class is thread-safe.
  */
 final class BackgroundLog {
-    /** While the logger blocks, further messages are dropped. */
+    /** Limits the queue while the logger blocks. Further messages are dropped. */
     private static final int MAX_QUEUED = 1_024;
 
     private final Scheduler scheduler;
@@ -38,7 +39,7 @@ final class BackgroundLog {
                 statement = next();
             }
         } finally {
-            // A logger that has thrown must not silence the messages after it.
+            // If the logger threw an exception, continue with the remaining messages.
             if (statement != null) {
                 scheduler.callBack(this::writeQueued);
             }

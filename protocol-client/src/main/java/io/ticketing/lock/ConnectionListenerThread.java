@@ -10,15 +10,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes the changes of a connection off its thread, on which a listener that waits for the server would wait for itself. The thread
- * ends when idle, and is never shut down: closing is a change too.
+ * Calls the connection listener on a separate thread. On the I/O thread, a listener that waits for the server would
+ * deadlock. The thread ends when it is idle. It is never shut down, because it must also report that the client was
+ * closed.
  */
 final class ConnectionListenerThread implements Consumer<ConnectionState> {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionListenerThread.class);
     private static final int MOST_KEPT = 64;
 
     private final Consumer<ConnectionState> listener;
-    /** Without a core thread each task goes through the queue, and so none passes another. */
+    /** With no core thread, every task goes through the queue, which keeps the tasks in order. */
     private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
             0,
             1,

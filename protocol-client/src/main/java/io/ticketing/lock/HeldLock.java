@@ -12,12 +12,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A lock from its grant until it is released or lost. Any thread may use and close it. Callbacks run at most once, on threads of the
- * library, and may block.
+ * A granted lock, which lasts until it is released or lost. Any thread may use and close it. Callbacks run at most
+ * once, on threads of the library, and may block.
  *
- * <p>A server tells a holder nothing unasked. The end of the lease is counted here; a forced release, or the restart of a server that
- * keeps no locks on disk, shows only at the release. Only a store that checks the {@linkplain #fencingToken() fencing token} is safe
- * from a holder that has lost its lock. A lock can still be released after its {@link Locks} were closed.
+ * <p>The server never notifies a holder. This class tracks the end of the lease locally. A forced release, or the
+ * restart of a server that keeps no locks on disk, is detected only when you release the lock. Only a store that checks
+ * the {@linkplain #fencingToken() fencing token} is safe from a holder that has lost its lock. A lock can still be
+ * released after its {@link Locks} instance was closed.
  */
 public final class HeldLock implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HeldLock.class);
@@ -32,7 +33,7 @@ public final class HeldLock implements AutoCloseable {
     private final Duration lease;
     private final LeaseEstimate estimate;
     private final long monotonicEndNanos;
-    /** Complete from the moment the holder lets go. */
+    /** Completes when the holder starts to release the lock. */
     private final CompletableFuture<@Nullable Void> closed = new CompletableFuture<>();
 
     private final CompletableFuture<@Nullable Void> lost = new CompletableFuture<>();
@@ -47,44 +48,55 @@ public final class HeldLock implements AutoCloseable {
         this.monotonicEndNanos = scheduler.nanoTime() + estimate.remaining().toNanos();
     }
 
-    /** The key as it was asked for. */
+    /** Returns the key that was requested. */
     public String key() {
         return key.text();
     }
 
     /**
-     * An unsigned 64-bit number, never 0, and higher than the token of every earlier holder. The protected store should refuse a token
-     * that is lower than one it has seen.
+     * Returns the fencing token: an unsigned 64-bit number that is never 0 and is higher than the token of every
+     * earlier holder. The protected store should refuse a token that is lower than one it has seen.
      */
     public long fencingToken() {
         return fencingToken;
     }
 
-    /** The whole lease: what was asked for, rounded up to seconds. */
+    /** Returns the full length of the lease, which is the requested length rounded up to seconds. */
     public Duration lease() {
         return lease;
     }
 
     /**
-     * What is left of the lease, or zero once the lock is released or lost. {@link LeaseEstimate} says from when the lease is counted.
-     * Time in which the machine is suspended counts, and so does setting its clock forward.
+     * Returns the remaining lease, or zero once the lock is released or lost. {@link LeaseEstimate} explains when the
+     * lease is assumed to start. Time in which the machine is suspended counts as elapsed, and so does setting its
+     * clock forward.
      */
     public Duration remainingLease() {
         return Duration.ofNanos(closed.isDone() ? 0 : nanosLeft());
     }
 
-    /** Whether some {@linkplain #remainingLease() lease remains}. Does not ask the server. */
+    /** Returns whether some {@linkplain #remainingLease() lease remains}. It does not contact the server. */
     public boolean isHeld() {
         return !remainingLease().isZero();
     }
 
-    /** Runs the action this long before the lease ends, at once if less is left; not if the lock is released before. */
+    /**
+     * Runs the action this long before the lease ends, or at once if less time remains. The action does not run if the
+     * lock is released first.
+     *
+     * @return this lock
+     */
     public HeldLock onLeaseEnding(Duration before, Runnable action) {
         new Alarm(Math.max(0, TimeUnit.NANOSECONDS.convert(before)), () -> scheduler.callBack(action)).start();
         return this;
     }
 
-    /** Runs the action when the lease ends unreleased, or the release finds the lock gone; at once if that has happened. */
+    /**
+     * Runs the action when the lease ends without a release, or when the release finds that the lock was lost. If that
+     * has already happened, the action runs at once.
+     *
+     * @return this lock
+     */
     public HeldLock onLost(Runnable action) {
         var unused = lost.thenRun(() -> scheduler.callBack(action));
         new Alarm(0, () -> lost.complete(null)).start();
@@ -95,29 +107,40 @@ public final class HeldLock implements AutoCloseable {
         return estimate.remaining().toNanos();
     }
 
-    /** What is left of the lease if every jump in the time of day since the grant was a clock being set, and not a suspension. */
+    /**
+     * Returns the remaining lease by the monotonic clock, which is correct if the machine was not suspended since the
+     * grant.
+     */
     long monotonicNanosLeft() {
         return Math.max(0, monotonicEndNanos - scheduler.nanoTime());
     }
 
-    /** Whether the server may still hold this grant, even if {@link #isHeld} is false after a jump in the time of day. */
+    /**
+     * Returns whether the server may still hold this grant, even if {@link #isHeld} is false after a jump of the wall
+     * clock.
+     */
     boolean mayBeHeld() {
         return !closed.isDone() && monotonicNanosLeft() > 0;
     }
 
     /**
-     * Releases the lock and waits for the server's answer, also on an interrupted thread. Does nothing the second time. If the server
-     * cannot be reached within the times of the client's options, that is logged, and the key is free when the lease ends.
+     * Releases the lock and waits for the server's answer, even on an interrupted thread. A second call does nothing.
+     * If the server cannot be reached within the timeouts of the client's options, a warning is logged, and the key
+     * becomes free when the lease ends.
      *
-     * @throws LockException with {@code LOST} if the lock had ended before. If only a jump in the time of day ended the lease, and the
-     *     server confirms the release, nobody else has held the lock and nothing is thrown.
+     * @throws LockException with {@code LOST} if the lock had already ended. Nothing is thrown if the lease only seemed
+     *     to end because the wall clock jumped and the server confirms the release, because then nobody else has held
+     *     the lock.
      */
     @Override
     public void close() {
         report(release().join());
     }
 
-    /** As {@link #close()}, without blocking; the future fails where that throws. */
+    /**
+     * Releases the lock like {@link #close()}, but without blocking. The future fails in the cases in which
+     * {@code close} throws.
+     */
     public CompletableFuture<Void> closeAsync() {
         return release().thenAcceptAsync(this::report, scheduler::callBack);
     }
@@ -128,10 +151,17 @@ public final class HeldLock implements AutoCloseable {
                 .ifPresent(outcome -> connection.log.write(() -> warnOfUnconfirmed(outcome))));
     }
 
-    /** @param unconfirmed the outcome of the release, if it does not say whether the key is free */
+    /**
+     * The result of releasing the lock.
+     *
+     * @param unconfirmed the outcome of the release, if it leaves open whether the key is free
+     */
     private record Ending(boolean wasLost, Optional<ReleaseOutcome> unconfirmed) {}
 
-    /** The release is sent after the lease too, because the lease ends a little later at the server. */
+    /**
+     * Sends the release. It does so even after the lease has ended here, because the lease ends slightly later on the
+     * server.
+     */
     private CompletableFuture<Ending> release() {
         if (!closed.complete(null)) {
             return CompletableFuture.completedFuture(new Ending(false, Optional.empty()));
@@ -182,8 +212,8 @@ public final class HeldLock implements AutoCloseable {
     }
 
     /**
-     * Runs a task when only so much of the lease is left, unless the lock is released before. Timers stop while the machine is
-     * suspended, so it looks at the lease each second.
+     * Runs a task when the remaining lease drops to a given time, unless the lock is released first. It checks the
+     * lease every second, because timers stop while the machine is suspended.
      */
     private final class Alarm {
         private final long leftNanos;

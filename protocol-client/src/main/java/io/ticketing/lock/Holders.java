@@ -6,17 +6,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The locks that have not been released yet, so that closing can give their holders time to finish. Safe for any thread. */
+/**
+ * Tracks the locks that are not released yet, so that closing can give their holders time to finish. This class is
+ * thread-safe.
+ */
 final class Holders {
     private static final int MIN_SWEEP_SIZE = 64;
 
-    /** The thread is the one that blocked for the lock; an asynchronous acquire has none. */
+    /** Maps each lock to the thread that blocked for it. An asynchronous acquire has no thread. */
     private final Map<HeldLock, Optional<Thread>> locks = new HashMap<>();
 
     private int sweepSize = MIN_SWEEP_SIZE;
 
     synchronized void add(HeldLock lock, Optional<Thread> thread) {
-        // Some programs let their leases end and never release.
+        // Remove expired locks, because some programs let their leases end and never release them.
         if (locks.size() >= sweepSize) {
             locks.keySet().removeIf(known -> known.monotonicNanosLeft() == 0);
             sweepSize = Math.max(MIN_SWEEP_SIZE, 2 * locks.size());
@@ -28,7 +31,9 @@ final class Holders {
         locks.remove(lock);
     }
 
-    /** Leaves out the locks of this thread, because it cannot release them while it waits. */
+    /**
+     * Returns the unexpired locks except those of the current thread, which cannot release its locks while it waits.
+     */
     synchronized List<HeldLock> ofOtherThreads() {
         Optional<Thread> current = Optional.of(Thread.currentThread());
         List<HeldLock> others = new ArrayList<>();

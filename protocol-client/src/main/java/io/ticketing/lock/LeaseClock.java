@@ -3,12 +3,13 @@ package io.ticketing.lock;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A clock that never goes back and that also counts the time in which the machine is suspended. The monotonic clock stops then, while
- * leases go on at the server, so this clock adds every forward jump of the time of day. Somebody who sets the time of day forward
- * causes such a jump too; leases then seem to end early, which is the safe mistake. Safe for any thread.
+ * A clock that never goes back and that includes the time in which the machine is suspended. The monotonic clock stops
+ * during a suspension while leases keep running on the server, so this clock adds every forward jump of the wall clock.
+ * Setting the wall clock forward also causes such a jump. Leases then seem to end early, which is safe. This class is
+ * thread-safe.
  */
 final class LeaseClock {
-    /** Smaller differences come from the resolution of the two clocks. */
+    /** Smaller jumps are ignored, because they come from the resolution of the two clocks. */
     private static final long MIN_JUMP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Scheduler scheduler;

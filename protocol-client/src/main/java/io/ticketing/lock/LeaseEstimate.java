@@ -13,18 +13,20 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Estimates how much of a grant's lease is left. One estimate belongs to one acquire. {@link Locks} makes its own estimates. If you use a
- * {@link TicketingClient} directly, call {@link #start}, pass the estimate as the {@link WireTap} of the acquire, and call {@link #stop}
- * as soon as the outcome arrives. Safe for any thread.
+ * Estimates how much of a grant's lease remains. Each acquire needs its own estimate, and {@link Locks} creates them
+ * for you. If you use a {@link TicketingClient} directly, call {@link #start}, pass the estimate as the {@link WireTap}
+ * of the acquire, and call {@link #stop} as soon as the outcome arrives. This class is thread-safe.
  *
- * <p>A reply does not say when the server granted the lock. That was no earlier than the request was sent, and no later than the end
- * of its wait. Within these bounds the lease is counted from 250 ms before the grant arrived or, if this process was paused shortly
- * before, from the start of that pause. Three things cannot be seen from here, and make the estimate too long: a network that delays a
- * waiter's grant by more than 250 ms, a pause during which all clocks of the machine stand still, and a stall of the client's I/O thread
- * alone, as when a callback or a logger blocks it.
+ * <p>A reply does not say when the server granted the lock. The grant happened between the sending of the request and
+ * the end of its wait. Within these bounds, the lease is assumed to start 250 ms before the grant arrived. If this
+ * process was paused shortly before, the lease is counted from the start of that pause instead.
+ *
+ * <p>Three things cannot be detected and make the estimate too long: a network that delays a waiter's grant by more
+ * than 250 ms, a pause during which all clocks of the machine stand still, and a stall of only the client's I/O thread,
+ * for example in a callback or a logger.
  */
 public final class LeaseEstimate implements WireTap {
-    /** What is allowed for a grant's way from the server. It also covers a pause that is too short to be noticed. */
+    /** The time allowed for a grant to travel from the server. It also covers a pause that is too short to detect. */
     private static final long TRANSIT_NANOS = PauseWatch.MIN_PAUSE_NANOS;
 
     /** The longest time between two retransmissions of TCP on Linux. */
@@ -35,16 +37,18 @@ public final class LeaseEstimate implements WireTap {
     private final long leaseNanos;
     private final long waitEndNanos;
 
-    /** A grant that arrives until the end of the doubt may have been made during the pause. */
+    /**
+     * A pause of this process. A grant that arrives before {@code doubtEndNanos} may have been made during the pause.
+     */
     private record Pause(long startNanos, long doubtEndNanos) {}
 
-    /** The oldest comes first, and the doubt of each ends later than that of the one before. */
+    /** The pauses, oldest first. Each has a later {@code doubtEndNanos} than the one before it. */
     private final List<Pause> recentPauses = new ArrayList<>();
 
     private long sentNanos;
     private boolean isStopped;
     private long leaseStartNanos;
-    /** When the pause began that the lease is counted from, if there is one. */
+    /** The start of the pause from which the lease is counted, if there is such a pause. */
     private OptionalLong pausedSinceNanos = OptionalLong.empty();
 
     private LeaseEstimate(PauseWatch pauses, int waitSeconds, int leaseSeconds) {
@@ -55,7 +59,10 @@ public final class LeaseEstimate implements WireTap {
         this.leaseStartNanos = sentNanos;
     }
 
-    /** Starts to watch for pauses, on a daemon thread. Call it just before the request is handed to the client. */
+    /**
+     * Creates an estimate and starts to watch for pauses on a daemon thread. Call it just before you pass the request
+     * to the client.
+     */
     public static LeaseEstimate start(AcquireRequest request) {
         return start(SharedWatch.PAUSES, request.waitSeconds(), request.leaseSeconds());
     }
@@ -79,9 +86,10 @@ public final class LeaseEstimate implements WireTap {
     public void received(byte[] frame) {}
 
     /**
-     * A suspended machine receives nothing, and the server's TCP doubles the time between its retransmissions. So a grant from the
-     * pause can arrive as long after the pause as the pause has lasted. Only time in which the process runs uses up that doubt. A later
-     * pause therefore postpones the end of an earlier doubt but does not renew it, and a series of short pauses does not add up.
+     * Records a pause. A suspended machine receives nothing, and the server's TCP doubles the interval between
+     * retransmissions. A grant made during the pause can therefore be delayed after the pause by up to the pause's
+     * length. Only time in which the process runs counts towards that delay. A later pause therefore postpones the
+     * {@code doubtEndNanos} of earlier pauses by its own length only, so a series of short pauses does not add up.
      */
     private synchronized void paused(long fromNanos, long toNanos) {
         long lengthNanos = toNanos - fromNanos;
@@ -97,7 +105,10 @@ public final class LeaseEstimate implements WireTap {
         recentPauses.removeIf(pause -> pause.doubtEndNanos() - nanos < 0);
     }
 
-    /** Notes that the outcome has just come, whatever it is, and stops watching for pauses. Further calls do nothing. */
+    /**
+     * Records that the outcome has just arrived, and stops watching for pauses. Call it for every kind of outcome.
+     * Further calls do nothing.
+     */
     public void stop() {
         long now = pauses.check();
         pauses.remove(listener);
@@ -115,27 +126,30 @@ public final class LeaseEstimate implements WireTap {
         }
     }
 
-    /** The nearest time at which the server can have granted the request. */
+    /** Clamps the instant to the period in which the server can have granted the request. */
     private long withinWait(long nanos) {
         long longestWaitNanos = secondsRoundedUp(Math.max(0, waitEndNanos - sentNanos)) * SECOND_NANOS;
         return sentNanos + Math.min(Math.max(0, nanos - sentNanos), longestWaitNanos);
     }
 
-    /** What is left of the lease now, or zero. Until {@link #stop} is called, the lease is counted from {@link #start}. */
+    /**
+     * Returns the remaining lease, or zero if it has ended. Until {@link #stop} is called, the lease is counted from
+     * {@link #start}.
+     */
     public synchronized Duration remaining() {
         return Duration.ofNanos(Math.max(0, leaseStartNanos + leaseNanos - pauses.clock.nanoTime()));
     }
 
     /**
-     * Whether work may begin under the grant. It may not if the lease has ended, or if a pause may have used up more than half of it.
-     * Release such a grant, and ask again.
+     * Returns whether it is safe to begin work under the grant. It returns false if the lease has ended, or if a pause
+     * may have used up more than half of the lease. Release such a grant and acquire the lock again.
      */
     public synchronized boolean isUsable() {
         long now = pauses.clock.nanoTime();
         return !remaining().isZero() && now - pausedSinceNanos.orElse(now) <= leaseNanos / 2;
     }
 
-    /** Is loaded only by programs that make estimates themselves. */
+    /** Holds the shared watch, which is created only when a program calls the public {@code start} method. */
     private static final class SharedWatch {
         static final PauseWatch PAUSES = new PauseWatch(new SystemScheduler());
     }

@@ -19,9 +19,15 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** What the locks of one {@link Locks} share, and the order in which it is closed. Safe for any thread. */
+/**
+ * Holds the state that all locks of one {@link Locks} instance share, and shuts it down in the right order. This class
+ * is thread-safe.
+ */
 final class LockConnection {
-    /** An acquire that has no answer after this time is queued at the server, and may stay there for minutes. */
+    /**
+     * How long closing waits for the answer to an acquire. An acquire that takes longer is queued at the server, and
+     * may stay there for minutes.
+     */
     private static final long MAX_ANSWER_NANOS = 2 * SECOND_NANOS;
 
     final AbandonedRequests abandoned = new AbandonedRequests();
@@ -50,7 +56,7 @@ final class LockConnection {
         this.outages = new OutageLog(scheduler, log);
     }
 
-    /** Notes a caller whom closing has to turn away. Returns false if closing has begun already. */
+    /** Registers a waiting caller, so that closing can refuse it. Returns false if closing has already begun. */
     boolean admit(Acquisition acquisition) {
         waiting.add(acquisition);
         var unused = acquisition.result.whenComplete((held, failure) -> waiting.remove(acquisition));
@@ -102,8 +108,9 @@ final class LockConnection {
     }
 
     /**
-     * Turns all waiting callers away. The future completes when the answers to their requests have come and other threads have
-     * released their locks, or else after the grace period; and in both cases only when the releases in flight have ended.
+     * Refuses all waiting callers and returns a future for the remaining work. The future first waits, for at most the
+     * grace period, until their requests are answered and other threads have released their locks. It then waits until
+     * the releases in flight have ended.
      */
     CompletableFuture<Void> drain(long graceNanos) {
         if (isClosing.compareAndSet(false, true)) {
@@ -113,21 +120,21 @@ final class LockConnection {
         return graceOver.thenCompose(over -> allOf(client.releases()));
     }
 
-    @SuppressWarnings("UndefinedEquals") // A future is equal only to itself, which is what is meant.
+    @SuppressWarnings("UndefinedEquals") // Futures are compared by identity on purpose.
     private CompletableFuture<Void> endOfWork() {
         List<CompletableFuture<?>> acquires = client.answerableAcquires();
         List<CompletableFuture<?>> awaited = new ArrayList<>();
         awaited.add(atMost(MAX_ANSWER_NANOS, allOf(acquires)));
         holders.ofOtherThreads().forEach(lock -> awaited.add(atMost(lock.monotonicNanosLeft(), lock.releaseBegun)));
         return allOf(awaited).thenCompose(ended -> allOf(client.releases())).thenCompose(released -> {
-            // A connection that has come back meanwhile has sent acquires that could not be answered at first.
+            // If the client has reconnected in the meantime, it has sent further acquires that can now be answered.
             List<CompletableFuture<?>> later = new ArrayList<>(client.answerableAcquires());
             later.removeAll(acquires);
             return atMost(MAX_ANSWER_NANOS, allOf(later));
         });
     }
 
-    /** Completes when the event does, or after this time. */
+    /** Returns a future that completes when the event does, or after this time at the latest. */
     private CompletableFuture<Void> atMost(long nanos, CompletableFuture<?> event) {
         CompletableFuture<Boolean> over = new CompletableFuture<>();
         Future<?> timer = scheduler.after(nanos, () -> over.complete(true));

@@ -1,23 +1,33 @@
 package io.ticketing.lock;
 
-/** A lock was not granted, or was lost. The message names the key and the next move. */
+/**
+ * Thrown when a lock was not granted or was lost. {@link #reason()} shows whether a retry is safe, and the message
+ * names the key and says what to do next.
+ */
 public final class LockException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** What happened, for programs. */
+    /** The reasons why a lock was not granted or was lost. */
     public enum Reason {
-        /** The wait ended without a grant. */
+        /** The wait ended without a grant. The caller holds nothing, so a retry is safe. */
         TIMED_OUT,
-        /** The key's queue or the server is at its limit. */
+        /** The key's queue or the server is full. The caller holds nothing, so it is safe to retry later. */
         BUSY,
         /**
-         * Nothing was acquired: there was no connection or no leader until the wait ended, the client token is wrong, the lease is too
-         * long for the wire or shorter than the reply took, or the {@link Locks} were closed.
+         * Nothing was acquired, so a retry is safe. It may succeed if there was no connection or no leader until the
+         * wait ended, or if the reply took longer than the lease. It fails again if the client token is wrong, the
+         * lease is too long for the wire, or the {@link Locks} instance was closed.
          */
         REFUSED,
-        /** The reply was lost. The caller holds nothing, but the key may stay taken for one lease. */
+        /**
+         * The reply was lost. The caller holds nothing, but the key may stay held for one lease. A retry is safe, but
+         * may have to wait for that lease to end.
+         */
         UNKNOWN,
-        /** The lock ended before its holder released it, so somebody else may have held it meanwhile. */
+        /**
+         * The lock ended before its holder released it, so another client may have held it in the meantime. Do not
+         * simply retry: check the work that was done under the lock.
+         */
         LOST
     }
 
@@ -28,12 +38,12 @@ public final class LockException extends RuntimeException {
         this.reason = reason;
     }
 
-    /** What happened. */
+    /** Returns why the lock was not granted or was lost. */
     public Reason reason() {
         return reason;
     }
 
-    /** What a future of this package failed with, anew, so that its stack trace is that of the caller. */
+    /** Unwraps the failure of a future into a new exception, so that the stack trace is that of the caller. */
     static LockException from(Exception wrapper) {
         if (wrapper.getCause() instanceof LockException failure) {
             return new LockException(failure.reason, String.valueOf(failure.getMessage()));

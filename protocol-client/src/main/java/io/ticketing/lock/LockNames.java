@@ -6,15 +6,16 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Keys for the names that frameworks hand in, which may be of any length and have spaces. */
+/** Converts the lock names of frameworks, which may have any length and contain spaces, to valid keys. */
 public final class LockNames {
     private static final int READABLE_CHARACTERS = 60;
 
     private LockNames() {}
 
     /**
-     * The name itself if it is a key; otherwise a readable beginning of it, {@code #} and its SHA-256. The same in all versions, since
-     * programs of different versions must exclude each other.
+     * Returns the name itself if it is a valid key. Otherwise it returns a readable prefix of the name, {@code #}, and
+     * the name's SHA-256 hash. This mapping never changes, because programs with different versions of the library must
+     * exclude each other.
      */
     public static String toKey(String name) {
         if (Key.problemOf(name).isEmpty()) {

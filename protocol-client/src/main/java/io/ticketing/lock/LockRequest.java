@@ -8,7 +8,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** One acquire on the wire: how old its grant may be, and who gets its outcome. Safe for any thread. */
+/**
+ * One acquire request on the wire, with its lease estimate and the receiver of its outcome. This class is thread-safe.
+ */
 final class LockRequest implements WireTap {
     static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -18,13 +20,12 @@ final class LockRequest implements WireTap {
     private final LeaseClock clock;
     private final Runnable onResend;
     private final long waitEndNanos;
-    /** Null from when the outcome has come. */
+    /** Holds null once the outcome has arrived. */
     private final AtomicReference<@Nullable CompletableFuture<AcquireOutcome>> receiver;
 
     private volatile boolean wasSent;
     private volatile boolean hasReply;
 
-    /** What is asked for. */
     record Terms(Key key, int waitSeconds, int leaseSeconds) {
         boolean waits() {
             return waitSeconds > 0;
@@ -40,7 +41,7 @@ final class LockRequest implements WireTap {
         this.lease = LeaseEstimate.start(pauses, terms.waitSeconds(), terms.leaseSeconds());
     }
 
-    /** False if the outcome has come already. */
+    /** Redirects the outcome to another receiver. Returns false if the outcome has already arrived. */
     boolean handTo(CompletableFuture<AcquireOutcome> next) {
         return receiver.updateAndGet(now -> now == null ? null : next) != null;
     }
@@ -57,7 +58,7 @@ final class LockRequest implements WireTap {
         }
     }
 
-    /** Whether its latest try was answered: with its outcome, or by a node that does not serve. */
+    /** Returns whether the latest attempt got any reply, including one from a node that is not serving. */
     boolean hasReply() {
         return hasReply;
     }

@@ -45,19 +45,23 @@ public final class Locks implements AutoCloseable {
     }
 
     /**
-     * Without client token and TLS. Returns at once, and keeps connecting until closed.
+     * Connects without a client token and without TLS. It returns at once, and keeps reconnecting in the background
+     * until it is closed or rejected.
      *
-     * @param addresses {@code host:port} of the server, or of all nodes with commas between them
-     * @throws IllegalArgumentException if these are no addresses
+     * @param addresses the server's {@code host:port}, or a comma-separated list of all nodes of a cluster
+     * @throws IllegalArgumentException if an address is not valid
      */
     public static Locks connect(String addresses) {
         return connect(ClientOptions.to(HostPort.DEFAULT).withAddresses(AddressText.clients(addresses)));
     }
 
     /**
-     * With these options. Returns at once, and keeps connecting until it is closed or rejected. The options' listener is told
-     * in order on a thread of its own, so it may acquire and {@link #close}; while it blocks, the last 64 changes are kept for it. It may
-     * hear of the end after {@code close} has returned.
+     * Connects with these options. It returns at once, and keeps reconnecting in the background until it is closed or
+     * rejected.
+     *
+     * <p>The connection listener of the options is called in order on a separate thread, so it may acquire locks and
+     * call {@link #close}. While it blocks, the last 64 changes are queued for it. Its last call may come after
+     * {@code close} has returned.
      */
     public static Locks connect(ClientOptions options) {
         SharedClient client = new SharedClient(
@@ -68,30 +72,40 @@ public final class Locks implements AutoCloseable {
     }
 
     /**
-     * Blocks until the lock is granted. Not reentrant: a holder that asks again waits for itself.
+     * Blocks until the lock is granted. It is not reentrant: a holder that acquires the same key again waits for
+     * itself.
      *
-     * @throws LockException with {@code TIMED_OUT} when the wait ends
-     * @throws InterruptedException before or while it waits; a grant that still comes is released
+     * @param wait how long to wait if the key is held
+     * @param lease how long the lock lasts unless it is released earlier
+     * @throws LockException with {@code TIMED_OUT} if the wait ends without a grant, or with another reason if the
+     *     request fails
+     * @throws InterruptedException if the thread is interrupted before or during the wait; a grant that arrives later
+     *     is released
      */
     public HeldLock acquire(String key, Duration wait, Duration lease) throws InterruptedException {
         Acquisition acquisition = acquisition(key, wait, lease);
         return runInterruptibly(acquisition).orElseThrow(acquisition::timedOut);
     }
 
-    /** As {@link #acquire}, but empty when the wait ends. */
+    /** Acquires the lock like {@link #acquire}, but returns empty if the wait ends without a grant. */
     public Optional<HeldLock> tryAcquire(String key, Duration wait, Duration lease) throws InterruptedException {
         return runInterruptibly(acquisition(key, wait, lease));
     }
 
-    /** The lock if it is free now. Blocks for the server's answer only, and ignores interruption. */
+    /**
+     * Acquires the lock if it is free now, and otherwise returns empty. It blocks only for the server's answer, and
+     * ignores interruption.
+     *
+     * @throws LockException if the request fails, for example because the service is unavailable
+     */
     public Optional<HeldLock> tryAcquire(String key, Duration lease) {
         return acquireUninterruptibly(key, Duration.ZERO, lease);
     }
 
     /**
-     * As {@link #acquire}, without blocking. The future completes on a thread of the library, and the stages that you attach to it
-     * may block that thread. If you cancel or complete the returned future yourself, a grant that still comes is released. Cancelling a
-     * later stage has no such effect.
+     * Acquires the lock like {@link #acquire}, but without blocking. The future completes on a thread of the library,
+     * and the stages that you attach to it may block that thread. If you cancel or complete the returned future
+     * yourself, a grant that arrives later is released. Cancelling a dependent stage has no such effect.
      */
     public CompletableFuture<HeldLock> acquireAsync(String key, Duration wait, Duration lease) {
         Acquisition acquisition = new Acquisition(connection, Key.of(key), wait, lease, Optional.empty());
@@ -112,7 +126,10 @@ public final class Locks implements AutoCloseable {
         return future;
     }
 
-    /** The key as a {@link Lock}, each grant of which has this lease. Sends nothing, and need not be kept. */
+    /**
+     * Returns a {@link Lock} for the key, whose grants each have this lease. It sends no request, and you do not need
+     * to cache the result.
+     */
     public TicketingLock asLock(String key, Duration lease) {
         return new TicketingLock(this, holds, Key.of(key), Acquisition.checkedLease(lease));
     }
@@ -146,28 +163,31 @@ public final class Locks implements AutoCloseable {
         return new Acquisition(connection, Key.of(key), wait, lease, Optional.of(Thread.currentThread()));
     }
 
-    /** As {@link #close(Duration)}, with a grace period of two seconds. */
+    /** Closes this instance like {@link #close(Duration)}, with a grace period of two seconds. */
     @Override
     public void close() {
         close(DEFAULT_GRACE);
     }
 
     /**
-     * Refuses all waiting and later acquires with {@code REFUSED}, and ends the connection. Ignores interruption.
+     * Refuses all waiting and later acquires with {@code REFUSED}, and closes the connection. It ignores interruption.
      *
-     * <p>The program may exit as soon as this method returns. So it first waits, for the grace period at most, until the locks of
-     * other threads have been released or their leases have ended. Within that period it also waits up to two seconds for the answers to
-     * the acquires in flight, whose grants it releases. Then it waits for the releases in flight. If nothing is held or asked for, it
-     * returns at once.
+     * <p>The program may exit as soon as this method returns. So it first waits, for at most the grace period, until
+     * the locks of other threads have been released or their leases have ended. Within that period it also waits up to
+     * two seconds for the answers to the acquires in flight, and releases their grants. Then it waits for the releases
+     * in flight. If no lock is held or requested, it returns at once.
      *
-     * <p>It does not wait for a lock that the calling thread itself blocked for, even if that thread has handed the lock to a worker. Wait
-     * for such a worker first, or take its lock with {@link #acquireAsync}, whose locks belong to no thread.
+     * <p>It does not wait for a lock that the calling thread acquired, even if that thread has passed the lock to a
+     * worker. Wait for such a worker first, or acquire its lock with {@link #acquireAsync}, whose locks belong to no
+     * thread.
      *
-     * <p>It never releases a lock that a caller holds, because the work under it may still go on. While the program lives, the holder
-     * can release it later, over a new connection. An acquire that is still queued at the server keeps the old connection open in the
-     * background, for 255 seconds at most, so that its grant can be released too.
+     * <p>It never releases a lock that a caller holds, because the work under the lock may still be running. While the
+     * program runs, the holder can release the lock later, over a new connection. An acquire that is still queued at
+     * the server keeps the old connection open in the background, for at most 255 seconds, so that its grant can be
+     * released too.
      *
-     * @param grace none if it is zero or less; of several calls, the first one sets it
+     * @param grace the grace period; zero or less means none. If this method is called several times, the first value
+     *     applies
      */
     public void close(Duration grace) {
         connection.close(Math.max(0, TimeUnit.NANOSECONDS.convert(grace)));

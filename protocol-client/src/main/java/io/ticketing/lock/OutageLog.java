@@ -7,8 +7,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs that the service is unavailable, because callers who wait through an outage hear nothing else of it. It gets one sample of the
- * connection each second, from one thread at a time. A reconnect or a failover that is over within half a second is not logged.
+ * Logs outages of the service, which callers that are waiting for a lock would otherwise not notice. It is given one
+ * sample of the connection state each second, by one thread at a time. A reconnect or a failover that takes less than
+ * half a second is not logged.
  */
 final class OutageLog {
     private static final Logger LOG = LoggerFactory.getLogger(Locks.class);
@@ -35,20 +36,23 @@ final class OutageLog {
         this.log = log;
     }
 
-    /** A cluster without a leader accepts connections, so its outage shows only in requests that are sent again. Any thread. */
+    /**
+     * Records that a request was resent. A cluster without a leader still accepts connections, so resends are the only
+     * sign of that outage. Any thread may call this method.
+     */
     void noteResend() {
         lastResendNanos = scheduler.nanoTime();
         wasResent.set(true);
     }
 
-    /** Returns whether an outage may be going on, so that more samples are needed. */
+    /** Processes one sample. Returns whether there may be an outage, in which case sampling must continue. */
     boolean sample(ConnectionState state, int waitingCallers) {
         boolean isResending = wasResent.getAndSet(false);
         boolean isConnected = state instanceof ConnectionState.Connected;
         boolean isReconnected = isConnected && !wasConnected;
         wasConnected = isConnected;
         if (isConnected && isResending && (isReconnected || isEndOfFailover())) {
-            // Every reconnect sends its requests again, so this sample tells nothing either way.
+            // Every reconnect resends its requests, so this sample neither confirms nor rules out an outage.
             return true;
         }
         if (state instanceof ConnectionState.Closed || state instanceof ConnectionState.Rejected) {
@@ -67,7 +71,7 @@ final class OutageLog {
         return badSamples > 0;
     }
 
-    /** Whether the last sample confirmed an outage. Any thread. */
+    /** Returns whether the last sample confirmed an outage. Any thread may call this method. */
     boolean isOngoing() {
         return isOngoing;
     }

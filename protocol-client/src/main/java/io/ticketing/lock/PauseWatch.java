@@ -5,16 +5,17 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Notices that this process did not run for a while: it was stopped, its machine was suspended, or it collected garbage. A timer ticks
- * while anybody listens, and a long gap between two ticks is a pause. Safe for any thread.
+ * Detects that this process did not run for a while, because it was stopped, its machine was suspended, or it collected
+ * garbage. A timer ticks while there are listeners, and a long gap between two ticks counts as a pause. This class is
+ * thread-safe.
  */
 final class PauseWatch {
-    /** A shorter pause goes unnoticed. */
+    /** Shorter pauses are not detected. */
     static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** Is called under the watch's monitor, and so must not call the watch. */
+    /** Receives pauses. It is called while the watch's monitor is held, so it must not call the watch. */
     interface Listener {
         void paused(long fromNanos, long toNanos);
     }
@@ -47,8 +48,8 @@ final class PauseWatch {
     }
 
     /**
-     * Tells the listeners of a pause that has just ended, and returns the time. After a pause, the thread that reads the socket may
-     * well run before the timer does.
+     * Notifies the listeners if a pause has just ended, and returns the current time. Other threads call it too,
+     * because after a pause the I/O thread may run before the timer does.
      */
     synchronized long check() {
         long now = clock.nanoTime();

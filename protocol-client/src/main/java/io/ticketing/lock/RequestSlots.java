@@ -11,11 +11,12 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shares out the client's limit of acquires in flight, and queues the callers for whom no slot is free. Safe for any thread.
+ * Divides the client's limit of acquires in flight among the callers, and queues callers when no slot is free. This
+ * class is thread-safe.
  *
- * <p>A request that waits keeps its slot for minutes, so busy keys must not get all slots. A key that has a waiting request gets
- * another only while half of the slots are free. The last eighth is kept for requests that do not wait. Waiters for one key get their
- * slots in order, and keys take turns.
+ * <p>A waiting request can keep its slot for minutes, so contended keys must not get all slots. A key that already has
+ * a waiting request gets another slot only while half of the slots are free. The last eighth is reserved for requests
+ * that do not wait. Waiters for one key get their slots in order, and keys take turns.
  */
 final class RequestSlots {
     /** Completes when the caller may send one request. Cancelling it leaves the queue. */
@@ -51,7 +52,10 @@ final class RequestSlots {
         this.limitForFurtherOfKey = limit / 2;
     }
 
-    /** The future is complete at once if a slot is free. If it completes normally, the slot must be given back with {@link #free}. */
+    /**
+     * Requests a slot. The future is already complete if a slot is free. If it completes normally, the caller must
+     * return the slot with {@link #free}.
+     */
     CompletableFuture<@Nullable Void> take(Key key, boolean waits) {
         Turn turn = new Turn(key, waits);
         var unused = turn.exceptionally(cancelled -> {
@@ -66,12 +70,14 @@ final class RequestSlots {
         start(giveBack(key, waits));
     }
 
-    /** Whether a waiting request for this key would be queued here although nobody in this program waits for the key. */
+    /**
+     * Returns whether a waiting request for this key would be queued locally only because other keys use all the slots.
+     */
     synchronized boolean isFilledByOtherKeys(Key key) {
         return taken >= limitForFirstOfKey && !lines.containsKey(key);
     }
 
-    /** Runs outside the monitor, because completing a turn sends its request. */
+    /** Completes the turns. Call it outside the monitor, because completing a turn sends its request. */
     private void start(List<Turn> turns) {
         for (Turn turn : turns) {
             if (!turn.complete(null)) {
@@ -135,7 +141,10 @@ final class RequestSlots {
         return turn;
     }
 
-    /** Puts a line that has changed where it belongs. A line that stays in its set keeps its position there. */
+    /**
+     * Updates which of the two sets contains a line that has changed. A line that stays in its set keeps its position
+     * there.
+     */
     private void file(Key key, Line line) {
         setMember(needFirst, line, !line.queued.isEmpty() && line.inFlight == 0);
         setMember(needFurther, line, !line.queued.isEmpty() && line.inFlight > 0);

@@ -2,17 +2,17 @@ package io.ticketing.lock;
 
 import java.util.concurrent.Future;
 
-/** The clock and the threads of {@link Locks}, passed in so that tests can be their own. */
+/** The clocks and the threads that {@link Locks} uses, which tests can replace. */
 interface Scheduler {
-    /** Monotonic. */
+    /** Returns the time of a monotonic clock. */
     long nanoTime();
 
-    /** The time of day, which can jump. */
+    /** Returns the time of the wall clock, which can jump. */
     long currentTimeMillis();
 
-    /** Runs a short task of the library after this time, unless it is cancelled. */
+    /** Runs a short task of the library after this delay, unless it is cancelled. */
     Future<?> after(long nanos, Runnable task);
 
-    /** Runs code of the library's user, which may block, and so must hold up neither the connection nor the timers. */
+    /** Runs application code. That code may block, so it runs on neither the I/O thread nor the timer thread. */
     void callBack(Runnable action);
 }

@@ -20,10 +20,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client of one {@link Locks}, with the requests that are in flight on it. Safe for any thread.
+ * The client of one {@link Locks} instance, with its requests in flight. This class is thread-safe.
  *
- * <p>Once it is retired, it sends no more acquires and is closed as soon as nothing is in flight. To close it earlier could strand a
- * lock: the server counts a grant as delivered when it has written it. A release that comes still later opens a new client.
+ * <p>After {@link #retire}, it sends no more acquires, and closes the client as soon as nothing is in flight. Closing
+ * earlier could leave a key held until its lease ends, because the server treats a grant as delivered once it has
+ * written it. A release after that opens a new client.
  */
 final class SharedClient {
     static final AcquireOutcome CLOSED =
@@ -40,7 +41,10 @@ final class SharedClient {
         this.reopen = reopen;
     }
 
-    /** The acquire counts as in flight until the receiver has returned, and so until the release of an unwanted grant has begun. */
+    /**
+     * Sends an acquire. It counts as in flight until the receiver returns, by which time the release of an unwanted
+     * grant has begun.
+     */
     void acquire(AcquireRequest request, WireTap tap, BiConsumer<AcquireOutcome, Throwable> receiver) {
         CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
         TicketingClient open = beginAcquire(ended);
@@ -87,7 +91,9 @@ final class SharedClient {
         return state() instanceof ConnectionState.Connected;
     }
 
-    /** The ends of the acquires whose grants can still arrive. Without a connection, none can. */
+    /**
+     * Returns a future for each acquire whose grant can still arrive. The list is empty while there is no connection.
+     */
     synchronized List<CompletableFuture<?>> answerableAcquires() {
         return isConnected() ? new ArrayList<>(acquires) : List.of();
     }
@@ -96,7 +102,7 @@ final class SharedClient {
         return !acquires.isEmpty();
     }
 
-    /** The ends of the releases that are in flight. */
+    /** Returns a future for each release in flight. */
     synchronized List<CompletableFuture<?>> releases() {
         return new ArrayList<>(releases);
     }
@@ -112,7 +118,10 @@ final class SharedClient {
         closeIfUnused();
     }
 
-    /** May block while the client's thread ends, unless it is called on that thread. */
+    /**
+     * Closes the client if it is retired and idle. This may block until the I/O thread ends, unless it is called on
+     * that thread.
+     */
     void closeIfUnused() {
         TicketingClient unused = takeIfUnused();
         if (unused != null) {

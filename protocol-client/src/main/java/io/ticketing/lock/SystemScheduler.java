@@ -7,11 +7,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** Daemon threads that end when idle. It is never shut down, since leases still end after their {@link Locks} are closed. */
+/**
+ * A scheduler whose daemon threads end when they are idle. It is never shut down, because lease callbacks must still
+ * run after {@link Locks} is closed.
+ */
 final class SystemScheduler implements Scheduler {
     private final ScheduledThreadPoolExecutor timers =
             new ScheduledThreadPoolExecutor(1, new DefaultThreadFactory("ticketing-lock-timer", true));
-    /** A thread for each callback that is running: in a queue the news of a loss could wait behind somebody's work. */
+    /** Each running callback has its own thread, so that a slow callback cannot delay the report of a lost lock. */
     private final Executor callbacks =
             Executors.newCachedThreadPool(new DefaultThreadFactory("ticketing-lock-callback", true));
 

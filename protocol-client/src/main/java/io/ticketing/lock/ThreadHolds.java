@@ -5,16 +5,21 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What each thread has locked through a {@link TicketingLock} and has not unlocked yet. Safe for any thread. */
+/**
+ * Tracks which keys each thread has locked through a {@link TicketingLock} and not unlocked yet. This class is
+ * thread-safe.
+ */
 final class ThreadHolds {
     private static final int MIN_SWEEP_SIZE = 64;
 
     record Holder(Thread thread, Key key) {}
 
     /**
-     * @param count the calls of unlock that are still to come
-     * @param outer an earlier hold of the thread whose lease ended before it was unlocked
-     * @param isLossReported whether an attempt to enter this hold again has thrown {@code LOST}
+     * One thread's hold on one key.
+     *
+     * @param count the number of {@code unlock} calls that are still expected
+     * @param outer an earlier hold of the thread, whose lease ended before it was unlocked
+     * @param isLossReported whether an attempt to re-enter this hold has thrown {@code LOST}
      */
     record Hold(HeldLock lock, long count, @Nullable Hold outer, boolean isLossReported) {
         Hold plus(long calls) {
@@ -25,7 +30,9 @@ final class ThreadHolds {
             return new Hold(lock, count, outer, true);
         }
 
-        /** All ended holds become one, so that a thread that never unlocks does not pile them up. */
+        /**
+         * Merges this expired hold with its outer hold, so that a thread that never unlocks does not accumulate holds.
+         */
         Hold asOuter() {
             return new Hold(lock, count + (outer == null ? 0 : outer.count()), null, isLossReported);
         }
@@ -38,9 +45,9 @@ final class ThreadHolds {
         return holds.get(holder);
     }
 
-    /** Null removes the hold. */
+    /** Stores the hold, or removes the entry if the hold is null. */
     synchronized void set(Holder holder, @Nullable Hold hold) {
-        // A thread that has ended without unlocking cannot remove its own entry.
+        // Remove the entries of threads that ended without unlocking.
         if (holds.size() >= sweepSize) {
             holds.keySet().removeIf(known -> !known.thread().isAlive());
             sweepSize = Math.max(MIN_SWEEP_SIZE, 2 * holds.size());

@@ -10,21 +10,24 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 
 /**
- * A key as a {@link Lock}. It belongs to the thread that locked it, and is reentrant for that thread among all locks of this key from the
- * same {@link Locks}. Entering again is counted here and does not lengthen the lease.
+ * A {@link Lock} for one key. It belongs to the thread that locked it, and is reentrant for that thread across all
+ * locks for this key from the same {@link Locks} instance. Re-entering is counted locally and does not extend the
+ * lease.
  *
- * <p>If a thread locks again after its lease has ended, that call throws {@link LockException} with {@code LOST}, because a new token
- * would let the thread write what it read under the old one. The call after that asks for a new grant, so that a pooled thread that once
- * missed an unlock recovers. The library cannot tell such a thread from a nested section that tries again. So <b>never retry after
- * {@code LOST} inside an outer section</b>: leave that section, and read your data again under the new grant. The last {@link #unlock}
- * of the ended grant throws {@code LOST} too.
+ * <p>If a thread locks again after its lease has ended, that call throws {@link LockException} with {@code LOST},
+ * because a new token would let the thread write data that it read under the old one. The next call requests a new
+ * grant, so that a pooled thread that once missed an unlock can recover. The library cannot distinguish such a thread
+ * from a nested section that retries. So <b>never retry after {@code LOST} inside an outer section</b>: leave that
+ * section, and read your data again under the new grant. The last {@link #unlock} of the expired grant throws
+ * {@code LOST} too.
  *
- * <p>If only a jump in the time of day has ended the lease, the server may still hold the grant. Every attempt to lock again then throws
- * {@code LOST}, until the thread unlocks or the lease has also ended by the monotonic clock.
+ * <p>If the lease ended only because the wall clock jumped, the server may still hold the grant. Every attempt to lock
+ * again then throws {@code LOST}, until the thread unlocks or the lease has also ended by the monotonic clock.
  *
- * <p>{@link #lock} and {@link #lockInterruptibly} have no time limit: they wait through an outage of the service, which is logged, until
- * the service is back. {@code tryLock} throws {@link LockException} if the service is unavailable when its time is over. All of them
- * throw it where waiting cannot help, such as for a wrong client token or closed {@link Locks}, and when the server is full.
+ * <p>{@link #lock} and {@link #lockInterruptibly} have no time limit: during an outage, which is logged, they wait
+ * until the service is back. {@code tryLock} throws {@link LockException} if the service is unavailable when its time
+ * is over. All of these methods throw it when the server is full, and when waiting cannot help, for example because the
+ * client token is wrong or the {@link Locks} instance is closed.
  */
 public final class TicketingLock implements Lock {
     private static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);
@@ -67,10 +70,11 @@ public final class TicketingLock implements Lock {
     }
 
     /**
-     * Releases the key when it was called as often as the thread locked.
+     * Releases the key once the thread has unlocked as many times as it locked.
      *
-     * @throws IllegalMonitorStateException if this thread has not locked it
-     * @throws LockException with {@code LOST} from the last call, if the lock had ended before; it can be locked anew
+     * @throws IllegalMonitorStateException if this thread has not locked the key
+     * @throws LockException with {@code LOST} from the last call, if the lock had already ended; the thread can lock
+     *     the key again afterwards
      */
     @Override
     public void unlock() {
@@ -84,9 +88,10 @@ public final class TicketingLock implements Lock {
     }
 
     /**
-     * This thread's grant, for its token, lease and callbacks; {@link #unlock} closes it.
+     * Returns this thread's grant, which provides the fencing token, the lease and the callbacks. {@link #unlock}
+     * closes it.
      *
-     * @throws IllegalMonitorStateException if this thread has not locked it
+     * @throws IllegalMonitorStateException if this thread has not locked the key
      */
     public HeldLock held() {
         return ownHold().lock();
@@ -106,7 +111,7 @@ public final class TicketingLock implements Lock {
         return grant.isPresent();
     }
 
-    /** Returns false if the thread has to ask the server. */
+    /** Re-enters this thread's hold. Returns false if the thread must request a grant from the server. */
     private boolean reenter() {
         Hold hold = holds.get(holder());
         if (hold == null) {
