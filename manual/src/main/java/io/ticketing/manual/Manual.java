@@ -32,9 +32,9 @@ final class Manual {
         return manual;
     }
 
-    private List<Path> files(String suffix) throws IOException {
+    private List<Path> files(String... extensions) throws IOException {
         try (Stream<Path> files = Files.walk(root)) {
-            return files.filter(file -> file.toString().endsWith(suffix))
+            return files.filter(file -> Stream.of(extensions).anyMatch(file.toString()::endsWith))
                     .map(root::relativize)
                     .sorted()
                     .toList();
@@ -77,7 +77,7 @@ final class Manual {
             Files.writeString(file, layout.render(page, readmeOf(page), inOtherLanguage(page)));
         }
         Files.writeString(site.resolve("style.css"), PageLayout.resource("style.css"));
-        for (Path image : files(".png")) {
+        for (Path image : files(".png", ".svg")) {
             Path file = site.resolve(image.toString());
             Files.createDirectories(file.getParent());
             Files.copy(root.resolve(image), file, StandardCopyOption.REPLACE_EXISTING);

@@ -91,9 +91,11 @@ class ManualTest {
     void imagesAreCopied() throws IOException {
         page("README.md", "# Start\n\n## List\n\n![it](images/it.png)");
         page("images/it.png", "picture");
+        page("images/chart.svg", "chart");
         write();
 
         assertThat(html("images/it.png")).isEqualTo("picture");
+        assertThat(html("images/chart.svg")).isEqualTo("chart");
     }
 
     @Test
