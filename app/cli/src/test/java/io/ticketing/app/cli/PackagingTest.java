@@ -1,23 +1,43 @@
 package io.ticketing.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.console.ConsoleApp;
+import io.ticketing.app.sandbox.Servers;
+import io.ticketing.server.TicketingServer;
+import io.ticketing.testing.TestPorts;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.w3c.dom.Element;
 
-/** Checks that the commands, flags, variables and paths in the service files really exist. */
+/**
+ * Runs the {@code package} script and the commands in the systemd unit and the container file, and checks the desktop files
+ * against the program. {@code installer/smoke-test} tests a real package.
+ */
 class PackagingTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
-    private static final String PROGRAM = "/opt/ticketing/bin/ticketing ";
+    private static final String PROGRAM = "/opt/ticketing/bin/ticketing";
+    private static final String LOOPBACK_ONLY = " --listen 0.3=127.0.0.1:0 --observer off";
 
+    @TempDir
+    private Path folder;
+
+    /** Returns the lines of a file, in which a line that ends with a backslash is joined with the next one. */
     private static List<String> lines(String file) throws IOException {
-        return Files.readAllLines(ROOT.resolve(file)).stream()
-                .map(String::strip)
-                .filter(line -> !line.isEmpty())
+        return Files.readString(ROOT.resolve(file))
+                .replaceAll("\\\\\\R\\s*", "")
+                .lines()
                 .toList();
     }
 
@@ -29,80 +49,212 @@ class PackagingTest {
                 .orElseThrow(() -> new AssertionError("No line starts with " + start));
     }
 
+    /** Converts the JSON array at the end of a container instruction into a shell command. */
+    private static String command(List<String> containerFile, String instruction) {
+        return after(containerFile, instruction).replaceAll(".*\\[|[\\]\",]", "");
+    }
+
     private static void parse(String arguments) {
         CommandLines.describe().parseArgs(arguments.split(" "));
     }
 
     @Test
-    void theUnitStartsACommandThatThereIs() throws Exception {
+    void theUnitsCommandAcceptsTheSampleConfigurationAndIsNotRestartedForAWrongOne() throws Exception {
         List<String> unit = lines("installer/systemd/ticketing.service");
-        parse(after(unit, "ExecStart=" + PROGRAM));
-        assertThat(unit)
-                .contains("Type=exec", "DynamicUser=yes", "NoNewPrivileges=yes", "ProtectSystem=strict")
-                .contains("RestartPreventExitStatus=" + ExitCode.USAGE.number())
-                .doesNotContain("Type=notify");
+        String command =
+                "ticketing" + after(unit, "ExecStart=" + PROGRAM).replace("/etc/ticketing/", "") + LOOPBACK_ONLY;
+        Shell shell = new Shell(folder);
+
+        Files.copy(ROOT.resolve("installer/linux/server.yaml"), folder.resolve("server.yaml"));
+        assertThat(shell.run(command + " --check; echo exit $?")).endsWith("exit 0\n");
+
+        Files.writeString(folder.resolve("server.yaml"), "keep-locks: perhaps\n");
+        assertThat(shell.run(command + "; echo exit $?"))
+                .contains("perhaps")
+                .endsWith("exit " + after(unit, "RestartPreventExitStatus=") + "\n");
     }
 
     @Test
     void theVariablesOfTheUnitAndItsEnvironmentFileAreDocumented() throws Exception {
-        String docs = Files.readString(ROOT.resolve("docs/configuration.md"));
-        List<String> set = lines("installer/systemd/ticketing.env").stream()
-                .filter(line -> line.startsWith("#TICKETING_"))
+        List<String> variables = Stream.concat(
+                        lines("installer/systemd/ticketing.env").stream(),
+                        lines("installer/systemd/ticketing.service").stream())
+                .filter(line -> line.matches("(#|Environment=)TICKETING_\\w+=.*"))
+                .map(line -> line.replaceAll(".*(TICKETING_\\w+)=.*", "$1"))
                 .toList();
-        assertThat(set).isNotEmpty();
-        assertThat(set).allSatisfy(line -> assertThat(docs).contains(line.substring(1, line.indexOf('='))));
-        assertThat(docs).contains("TICKETING_CLIENT_TOKEN_FILE").contains("TICKETING_LOG_FORMAT");
+
+        assertThat(variables).isNotEmpty();
+        assertThat(ROOT.resolve("docs/configuration.md")).content().contains(variables);
     }
 
     @Test
-    void theContainerCopiesWhatTheInstallerMakesAndRunsItAsNobody() throws Exception {
+    void theContainersCommandBecomesHealthyAndKeepsItsLocksInTheVolume() throws Exception {
         List<String> file = lines("installer/container/Containerfile");
-        String installer = Files.readString(ROOT.resolve("installer/pom.xml"));
-        assertThat(after(file, "COPY ")).isEqualTo("installer/target/dist/ticketing /opt/ticketing");
-        assertThat(installer).contains("<name>ticketing</name>", "${project.build.directory}/dist");
-        assertThat(after(file, "USER ")).isEqualTo("10001:10001");
-        assertThat(after(file, "ENTRYPOINT ")).isEqualTo("[\"" + PROGRAM.strip() + "\"]");
-        parse(after(file, "CMD ").replaceAll("[\\[\\]\"]", ""));
-        assertThat(after(file, "VOLUME ")).isEqualTo("/var/lib/ticketing");
+        // The server gets a free loopback port, and the test's directory instead of the container's root.
+        String environment = "export "
+                + after(file, "ENV ")
+                        .replace("=/", "=" + folder + "/")
+                        .replace("0.0.0.0", "127.0.0.1")
+                        .replaceAll(
+                                "(TICKETING_METRICS=)\\d+",
+                                "$1" + TestPorts.next().port())
+                + "\n";
+        String healthCheck = environment + "'"
+                + ROOT.resolve("installer/container").resolve(command(file, "HEALTHCHECK ")) + "'; echo exit $?";
+        Shell shell = new Shell(folder);
+        Shell probe = new Shell(Files.createDirectory(folder.resolve("probe")));
+        assertThat(probe.run(healthCheck)).endsWith("exit 1\n");
+
+        Process server = shell.start(environment
+                + command(file, "ENTRYPOINT ").replace(PROGRAM, "exec ticketing ")
+                + command(file, "CMD ")
+                + LOOPBACK_ONLY);
+        try {
+            await().untilAsserted(() ->
+                    assertThat(probe.run(healthCheck)).as("%s", shell.output()).isEqualTo("exit 0\n"));
+            assertThat(Path.of(folder + after(file, "VOLUME "), "single")).isNotEmptyDirectory();
+        } finally {
+            Shell.kill(server);
+            server.waitFor();
+        }
     }
 
     @Test
-    void theContainerHasAPinnedBaseTheProgramsVersionAndItsHealthCheck() throws Exception {
+    void theContainerRunsAsTheUnprivilegedOwnerOfItsVolume() throws Exception {
         List<String> file = lines("installer/container/Containerfile");
-        String version = after(lines("installer/pom.xml"), "<version>").replace("</version>", "");
+        String user = after(file, "USER ");
+
+        assertThat(user).matches("[1-9]\\d*:[1-9]\\d*");
+        assertThat(after(file, "RUN ")).contains("chown " + user + " " + after(file, "VOLUME "));
+    }
+
+    @Test
+    void theContainerHasAPinnedBaseAndTheProgramsVersion() throws Exception {
+        List<String> file = lines("installer/container/Containerfile");
+        String version = firstElement("pom.xml", "version").getTextContent();
+
         assertThat(after(file, "FROM ")).matches(".+@sha256:[0-9a-f]{64}");
-        assertThat(after(file, "org.opencontainers.image.version=")).startsWith('"' + version + '"');
-        assertThat(after(file, "HEALTHCHECK ")).endsWith("[\"ticketing-ready\"]");
-        assertThat(file)
-                .contains("COPY installer/container/ticketing-ready /usr/local/bin/", "TICKETING_METRICS=9464 \\");
+        assertThat(after(file, "LABEL ")).contains("org.opencontainers.image.version=\"" + version + '"');
     }
 
     @Test
-    void theMenuEntryStartsTheConsoleWithALinkOrWithout() throws Exception {
+    void theMenuEntryStartsTheConsoleWithOrWithoutALink() throws Exception {
         List<String> entry = lines("installer/linux/ticketing.desktop");
         String command = after(entry, "Exec=ticketing ");
+        String scheme = after(entry, "MimeType=x-scheme-handler/").replace(";", "");
+
         parse(command.replace(" %u", ""));
-        parse(command.replace("%u", "ticketing://db7:5225"));
-        assertThat(after(entry, "MimeType=")).isEqualTo("x-scheme-handler/ticketing;");
+        parse(command.replace("%u", scheme + "://db7:5225"));
+        assertThat(scheme).isEqualTo("ticketing");
         assertThat(after(entry, "StartupWMClass=")).isEqualTo(ConsoleApp.class.getName());
     }
 
     @Test
-    void recordingsAreKnownByWhatTheyBeginWith() throws Exception {
-        List<String> type = lines("installer/linux/ticketing-mime.xml");
-        assertThat(type).contains("<match type=\"string\" offset=\"0\" value=\"TCKTREC\\n\"/>");
+    void theDesktopRecognizesANewRecordingAndOpensItInTheConsole() throws Exception {
+        Path recording = folder.resolve("monday.rec");
+        try (TicketingServer server = Servers.start()) {
+            new RunningCommand(
+                            "record",
+                            "--server=" + server.addresses().getFirst().address(),
+                            "--observer=" + server.observerAddress().orElseThrow(),
+                            "--seconds=1",
+                            recording.toString())
+                    .endedWith(0);
+        }
+        String types = "installer/linux/ticketing-mime.xml";
+        Element magic = firstElement(types, "match");
         List<String> entry = lines("installer/linux/ticketing-recording.desktop");
-        assertThat(after(entry, "MimeType=")).isEqualTo("application/x-ticketing-recording;");
-        assertThat(after(entry, "Exec=")).isEqualTo("ticketing console %f");
-        parse("console monday.rec");
+
+        assertThat(Files.readString(recording, StandardCharsets.ISO_8859_1)
+                        .substring(Integer.parseInt(magic.getAttribute("offset"))))
+                .startsWith(magic.getAttribute("value").translateEscapes());
+        assertThat(after(entry, "MimeType="))
+                .isEqualTo(firstElement(types, "mime-type").getAttribute("type") + ";");
+        parse(after(entry, "Exec=ticketing ").replace("%f", "monday.rec"));
+    }
+
+    private static Element firstElement(String file, String tag) throws Exception {
+        return (Element) DocumentBuilderFactory.newInstance()
+                .newDocumentBuilder()
+                .parse(ROOT.resolve(file).toFile())
+                .getElementsByTagName(tag)
+                .item(0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "deb, built deb",
+        "rpm, built rpm",
+        "dmg, built dmg",
+        "msi, built msi",
+        "zip --for linux-x64 --for macos-x64, built zip linux-x64|built zip macos-x64"
+    })
+    void thePackageScriptRunsMavenAndThenTheBuilderOfThatKind(String arguments, String expected) throws Exception {
+        String output = fakeCheckout().run("./package " + arguments + "; echo exit $?");
+
+        assertThat(steps(output)).isEqualTo("built program|" + expected + "|exit 0");
     }
 
     @Test
-    void everyKindOfPackageHasWhatBuildsIt() throws Exception {
-        String script = Files.readString(ROOT.resolve("package"));
-        assertThat(script).contains("image | deb | rpm | dmg | msi)");
-        assertThat(List.of("deb", "rpm", "dmg", "msi")).allSatisfy(kind -> assertThat(
-                        ROOT.resolve("installer").resolve(kind).resolve("build"))
-                .isExecutable());
+    void theContainerCopiesTheImageThatThePackageScriptBuilds() throws Exception {
+        String source =
+                after(lines("installer/container/Containerfile"), "COPY ").split(" ", 2)[0];
+
+        assertThat(fakeCheckout().run("./package image"))
+                .endsWith(folder.toRealPath().resolve(source).getParent() + "\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"tar, tar", "deb --for linux-x64, --for", "zip --for amiga, amiga"})
+    void thePackageScriptRejectsAWrongArgumentBeforeItBuilds(String arguments, String wrong) throws Exception {
+        String output = fakeCheckout().run("./package " + arguments + "; echo exit $?");
+
+        assertThat(output).contains('"' + wrong + '"');
+        assertThat(steps(output)).isEqualTo("exit 2");
+    }
+
+    @Test
+    void thePackageScriptStopsWhenMavenFails() throws Exception {
+        Shell shell = fakeCheckout();
+        shell.program("mvnw", "mkdir -p installer/target/share/doc/ticketing; exit 1");
+
+        assertThat(steps(shell.run("./package deb; echo exit $?"))).isEqualTo("exit 2");
+    }
+
+    private static String steps(String output) {
+        return output.lines().filter(line -> line.matches("(built|exit) .*")).collect(Collectors.joining("|"));
+    }
+
+    /** Creates a checkout with the real {@code package} script and sample files, whose slow tools only print that they ran. */
+    private Shell fakeCheckout() throws IOException, InterruptedException {
+        Shell shell = new Shell(folder);
+        shell.run(
+                """
+                mkdir -p .mvn/bin docs installer resources manual/target/site
+                cp '%1$s/package' .
+                cp '%1$s'/docs/*.md docs
+                cp -R '%1$s/resources/monitoring' resources
+                cp -R '%1$s/installer/linux' installer
+                """
+                        .formatted(ROOT));
+        shell.program("mvnw", "mkdir -p installer/target/share/doc/ticketing; echo built program");
+        shell.program("xvfb-run", "shift; exec \"$@\"");
+        for (String tool : List.of(
+                ".mvn/bin/find-jdk",
+                ".mvn/bin/install-test-display",
+                "docs/build",
+                "dpkg-deb",
+                "rpmbuild",
+                "codesign",
+                "wix")) {
+            shell.program(tool, "");
+        }
+        for (String kind : List.of("deb", "rpm", "dmg", "msi", "zip")) {
+            String builder = "installer/" + kind + "/build";
+            assertThat(ROOT.resolve(builder)).isExecutable();
+            Files.createDirectory(folder.resolve("installer").resolve(kind));
+            shell.program(builder, "echo built " + kind + " \"$@\"");
+        }
+        return shell;
     }
 }
