@@ -19,15 +19,16 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects to whichever address of a host accepts first ("Happy Eyeballs"). The next address is tried as soon as one fails or takes
- * longer than its head start, so an address that drops packets does not use up a request's time. Used on the loop only.
+ * Connects to whichever address of a host accepts first ("Happy Eyeballs"). The next address is tried as soon as one
+ * fails or exceeds its head start, so an address that drops packets does not use up a request's time. Use it only on
+ * the event loop.
  */
 final class AddressRace {
     private static final Duration HEAD_START = Duration.ofMillis(250);
 
     /**
-     * How long silent addresses are still waited for when another address has refused. The server is probably restarting, and the
-     * address that refused should be tried again soon.
+     * How long to keep waiting for silent addresses after another address has refused. It is short, because the server
+     * is probably restarting and the address that refused should be retried soon.
      */
     private static final Duration WAIT_AFTER_REFUSAL = Duration.ofSeconds(1);
 
@@ -47,7 +48,11 @@ final class AddressRace {
         ChannelFuture connect(SocketAddress address, ChannelHandler handler);
     }
 
-    /** @param result succeeds with the channel that won; cancelling it ends the race */
+    /**
+     * Creates a race that has not started yet.
+     *
+     * @param result succeeds with the first channel that connects; cancelling it ends the race
+     */
     AddressRace(EventLoop loop, Connector connector, ChannelHandler conversation, Promise<Object> result) {
         this.loop = loop;
         this.connector = connector;
@@ -55,7 +60,10 @@ final class AddressRace {
         this.result = result;
     }
 
-    /** Starts an attempt at each of the addresses, of which there is at least one, within this time. */
+    /**
+     * Starts the race. The attempts are staggered so that all of them start within the given time. There must be at
+     * least one address.
+     */
     void start(List<? extends SocketAddress> addresses, Duration within) {
         untried.addAll(addresses);
         Duration share = within.dividedBy(addresses.size());
@@ -71,7 +79,7 @@ final class AddressRace {
         ChannelFuture attempt = connector.connect(untried.remove(), new Finish());
         connecting.add(attempt.channel());
         planNextStep();
-        // When no socket can be opened at all, Netty calls the listener on a thread of its own.
+        // If no socket can be opened at all, Netty calls the listener on another thread.
         var unused = attempt.addListener(done -> {
             if (!done.isSuccess() && !result.isDone()) {
                 loop.execute(() -> failed(attempt.channel(), done.cause()));
@@ -119,7 +127,7 @@ final class AddressRace {
         }
     }
 
-    /** Hands the first channel that connects to the conversation, which never sees the others. */
+    /** Adds the conversation handler to the first channel that connects, and closes any later channel. */
     private final class Finish extends ChannelInboundHandlerAdapter {
         @Override
         public void channelActive(ChannelHandlerContext context) {

@@ -11,13 +11,16 @@ import java.util.List;
 import java.util.concurrent.Executor;
 
 /**
- * Looks host names up outside the event loop. Netty's own resolver blocks the loop, so a slow name server that is asked for a node
- * that is gone would hold up every reply of the leader.
+ * Resolves host names outside the event loop. Netty's own resolver blocks the loop, so a slow lookup of a node that is
+ * gone would delay every reply from the leader.
  */
 final class BackgroundResolver {
     private final Executor threads;
 
-    /** Starts a thread for each lookup. A connection waits for one lookup at a time, which bounds their number. */
+    /**
+     * Creates a resolver that starts a thread for each lookup. Each connection has one lookup at a time, which limits
+     * the number of threads.
+     */
     BackgroundResolver() {
         this(lookup -> new DefaultThreadFactory("ticketing-lookup", true)
                 .newThread(lookup)
@@ -40,7 +43,7 @@ final class BackgroundResolver {
             } catch (UnknownHostException unknown) {
                 tell = () -> promise.tryFailure(unknown);
             }
-            // A client that was closed meanwhile has nobody to tell, which Netty would log as an error.
+            // If the client was closed in the meantime, completing the promise would make Netty log an error.
             if (!loop.isShuttingDown()) {
                 tell.run();
             }

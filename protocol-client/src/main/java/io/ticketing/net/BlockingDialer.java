@@ -7,24 +7,27 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
-/** Tries the addresses of a host one after the other, for code that uses blocking sockets. Any thread may use it. */
+/**
+ * Tries the addresses of a host one after the other, for code that uses blocking sockets. This class is thread-safe.
+ */
 public final class BlockingDialer {
     private BlockingDialer() {}
 
     /** Connects to one address, and closes its own socket if that fails. */
     @FunctionalInterface
     public interface Connector<T> {
-        /** Returns the connection, or throws if there is none within this many milliseconds, which are at least 1. */
+        /** Returns the connection, or throws if none is established within the timeout, which is at least 1 ms. */
         T connect(InetSocketAddress address, int timeoutMillis) throws IOException;
     }
 
     /**
      * Returns the connection to the first address that accepts one.
      *
-     * @param addresses at least one, as {@link InetAddress#getAllByName} returns them
-     * @param timeout for all addresses together; each gets an equal share
-     * @throws IOException if no address accepts: a refusal if there was one, because it says most, and otherwise the first error.
-     *     An interrupted thread gets the error of the address that it was trying
+     * @param addresses at least one address, as {@link InetAddress#getAllByName} returns them
+     * @param timeout the time limit for all addresses together; each gets an equal share
+     * @throws IOException if no address accepts. It is a refused connection if there was one, because that is the most
+     *     informative error, and otherwise the first error. An interrupted thread gets the error of the address that it
+     *     was trying
      */
     public static <T> T connect(List<InetAddress> addresses, int port, Duration timeout, Connector<T> connector)
             throws IOException {

@@ -5,17 +5,24 @@ import java.net.ConnectException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Tells failures to connect apart without reading their text, which is in the system's language. Any thread. */
+/**
+ * Classifies connection failures without reading their messages, which are in the operating system's language. This
+ * class is thread-safe.
+ */
 public final class ConnectFailure {
-    /** A refusal takes a round trip, on Windows three; no system gives up on a silent host sooner than this. */
+    /**
+     * Separates refusals from timeouts. A refusal takes one round trip, or three on Windows, and no operating system
+     * times out sooner than this.
+     */
     private static final Duration LONGEST_REFUSAL = Duration.ofSeconds(15);
 
     private ConnectFailure() {}
 
     /**
-     * Whether the host answered that nothing listens on the port.
+     * Returns whether the host answered that nothing is listening on the port.
      *
-     * @param elapsedNanos how long the attempt took: Java has one type for a refusal and for the system's own time-out
+     * @param elapsedNanos how long the attempt took, which is needed because Java throws the same type for a refusal
+     *     and for the operating system's timeout
      */
     public static boolean isRefusal(Throwable failure, long elapsedNanos) {
         return failure instanceof ConnectException
@@ -23,7 +30,7 @@ public final class ConnectFailure {
                 && elapsedNanos < LONGEST_REFUSAL.toNanos();
     }
 
-    /** Chooses which error of two addresses to report: a refusal shows that the host is there, so it wins over any other. */
+    /** Chooses which of two errors to report. A refusal is preferred, because it shows that the host is reachable. */
     static <T extends Throwable> T moreTelling(@Nullable T earlier, T later) {
         return earlier == null || (isRefusal(later, 0) && !isRefusal(earlier, 0)) ? later : earlier;
     }

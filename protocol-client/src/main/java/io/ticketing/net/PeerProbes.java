@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import jdk.net.ExtendedSocketOptions;
 
 /**
- * Has the system ask the other end of an idle connection whether it is still there. One whose machine lost its power or its network is
- * given up after a minute, where systems by themselves take two hours; and firewalls do not forget a connection that is idle.
+ * Configures TCP keep-alive probes for idle connections. A peer that lost its power or its network is then detected
+ * after a minute instead of the default two hours. The probes also keep firewalls from dropping an idle connection.
  */
 public final class PeerProbes {
     private static final Map<SocketOption<Integer>, Integer> TIMES = Map.of(
@@ -22,7 +22,10 @@ public final class PeerProbes {
 
     private PeerProbes() {}
 
-    /** When it asks, for a bootstrap beside {@link ChannelOption#SO_KEEPALIVE}; nothing where the system leaves no choice. */
+    /**
+     * Returns the timing options to set on a bootstrap together with {@link ChannelOption#SO_KEEPALIVE}. It omits
+     * options that the operating system does not support.
+     */
     public static Map<ChannelOption<Integer>, Integer> times() {
         Set<SocketOption<?>> known = known();
         return TIMES.entrySet().stream()

@@ -15,12 +15,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** Opens TCP connections on an event loop, and tries every address of a host name. Any thread may use it. */
+/** Opens TCP connections on an event loop, and tries every address of a host name. This class is thread-safe. */
 public final class TcpDialer {
     private final BackgroundResolver resolver = new BackgroundResolver();
     private final Bootstrap template;
 
-    /** Creates a dialer whose connections have the {@linkplain PeerProbes system's probes} switched on. */
+    /** Creates a dialer whose connections use {@linkplain PeerProbes TCP keep-alive probes}. */
     public TcpDialer() {
         ChannelFactory<NumberedSocketChannel> channels = NumberedSocketChannel::new;
         template = new Bootstrap()

@@ -1,11 +1,11 @@
 package io.ticketing.observer;
 
 /**
- * Watches whether this machine's monotonic clock and the server's go on together. They part when one machine sleeps, as its
- * clock stands still meanwhile; then all instants that were made of remaining durations are wrong by that time.
+ * Detects when the local monotonic clock and the server's have diverged. This happens when one machine sleeps, because
+ * its clock stops. All instants that were computed from remaining durations are then wrong by the length of the sleep.
  */
 final class ClockPair {
-    /** More than any network's whims leave unexplained. */
+    /** The tolerance is larger than any error that network jitter could cause. */
     private static final long TOLERATED_NANOS = 1_000_000_000L;
 
     private boolean isKnown;
@@ -13,10 +13,10 @@ final class ClockPair {
     private long errorNanos;
 
     /**
-     * Takes a measurement; true when the clocks have parted since the one before.
+     * Records a measurement, and returns whether the clocks have diverged since the previous one.
      *
-     * @param serverNanos of the server when it answered
-     * @param nowNanos of this machine when the answer came
+     * @param serverNanos the server's clock when it answered
+     * @param nowNanos the local clock when the answer arrived
      */
     boolean haveParted(long serverNanos, long nowNanos, long roundTripNanos) {
         long error = roundTripNanos / 2;

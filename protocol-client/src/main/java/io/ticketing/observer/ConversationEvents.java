@@ -4,18 +4,20 @@ import io.ticketing.observer.proto.HistoryPart;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
 
-/** What a conversation tells its session, on the session's loop. */
+/** The callbacks from one connection to its observer session. They run on the session's event loop. */
 interface ConversationEvents {
     void welcomed(Welcome welcome);
 
     void signal(Signal signal);
 
-    /** Comes only to those who asked for it. */
+    /** Called with each part of the history, if the session has requested it. */
     default void history(HistoryPart part) {}
 
-    /** The server refused for good, or is no observer port; another attempt would end alike. */
+    /**
+     * Called when the server refuses permanently or the port is not an observer port, so that a retry would fail too.
+     */
     void refused(Problem problem);
 
-    /** The connection is gone; {@code hadWelcome} tells whether it had worked. */
+    /** Called when the connection is lost. {@code hadWelcome} is true if the server had accepted the session. */
     void lost(Problem reason, boolean hadWelcome);
 }

@@ -2,12 +2,18 @@ package io.ticketing.observer;
 
 import io.ticketing.observer.proto.EventBatch;
 
-/** Follows the numbers of events, also across reconnects to the same server, and counts those that never came. */
+/**
+ * Tracks the sequence numbers of events, also across reconnects to the same server, and counts the events that were
+ * missed.
+ */
 final class EventSequence {
     private String serverId = "";
     private long next;
 
-    /** A server that was started anew under our eyes has events of its own, and all of them are wanted. */
+    /**
+     * Records the server's id. A changed id means that the server has restarted, so its events are requested from
+     * number 1.
+     */
     void serverIs(String id) {
         if (!serverId.equals(id)) {
             next = serverId.isEmpty() ? 0 : 1;
@@ -15,12 +21,12 @@ final class EventSequence {
         }
     }
 
-    /** Where a subscription continues; 0 when nothing was seen of this server yet. */
+    /** Returns the sequence number at which a subscription continues, or 0 if nothing has been received yet. */
     long next() {
         return next;
     }
 
-    /** How many events are missing before this batch. */
+    /** Returns how many events are missing before this batch, and advances past the batch. */
     long missedBefore(EventBatch batch) {
         long missed = batch.getMissed();
         if (next != 0 && batch.getEventsCount() > 0) {

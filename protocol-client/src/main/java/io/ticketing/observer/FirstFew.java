@@ -5,14 +5,17 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.stream.Stream;
 
-/** The first rows of a table by some order, without sorting the others. For both ends of the observer protocol; any thread. */
+/**
+ * Selects the first rows in some order without sorting all rows. Both ends of the observer protocol use it. This class
+ * is thread-safe.
+ */
 public final class FirstFew {
     private FirstFew() {}
 
     /**
-     * In their order. Most rows of a large table take one comparison.
+     * Returns the first rows, sorted. Most rows of a large table need only one comparison.
      *
-     * @param most 0 or more
+     * @param most the maximum number of rows to return, 0 or more
      */
     public static <T> List<T> of(Stream<T> rows, int most, Comparator<? super T> order) {
         if (most == 0) {

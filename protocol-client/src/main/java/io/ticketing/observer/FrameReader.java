@@ -5,7 +5,7 @@ import io.ticketing.observer.proto.Event;
 import io.ticketing.observer.proto.KeyState;
 
 /**
- * Does what {@link MessageDecoder} does, but returns the records of version 0.1.0.
+ * Converts keys and events like {@link MessageDecoder}, but returns the records of version 0.1.0.
  *
  * @param clock the server's clock when it made the frame
  * @param arrivedNanos when the frame arrived, by the local monotonic clock

@@ -152,7 +152,10 @@ public record MessageDecoder(Clock clock, long arrivedNanos) {
         };
     }
 
-    /** A row that only a newer server knows is shown as an expiry, which is not tied to a request either. */
+    /**
+     * Converts a row. A row that only a newer server knows is shown as an expiry, which is not tied to a request
+     * either.
+     */
     private static MatrixRow row(Row row) {
         MatrixRow known = rowOrNull(row);
         return known == null ? MatrixRow.EXPIRY : known;

@@ -7,18 +7,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request or an outcome, as the server reported it. Figures that do not belong to its kind are 0.
+ * A request or an outcome, as a server reported it. Numbers that do not apply to the event's kind are 0. This record is
+ * frozen as version 0.1.0 released it; {@link ReportedEvent} also has the newer fields.
  *
- * @param sequence from 1, without holes at the server
- * @param row of the request that it belongs to; null for the request itself, whose outcome is still to come
- * @param cause of a grant from the queue: what freed the key; otherwise null
- * @param atNanos local monotonic instant
- * @param wallMillis by the server's wall clock, since 1970
- * @param keys one, or those of a set
- * @param fencingToken granted, released, expired or offered
- * @param previousToken of a grant: the token before it on this key, 0 for none
- * @param queuePosition of QUEUED: 1 is the head
- * @param currentToken of NOT_CURRENT: the token that holds the key, 0 for none
+ * @param sequence the event's number; the server counts from 1 without gaps
+ * @param row the row of the specification that applied; null for a request, whose outcome is a later event
+ * @param cause what freed the key, for a grant from the queue; otherwise null
+ * @param atNanos when it happened, by the local monotonic clock
+ * @param wallMillis when it happened, by the server's wall clock, in milliseconds since 1970
+ * @param keys the key, or all keys of a set
+ * @param fencingToken the token that was granted, released, expired or offered
+ * @param previousToken for a grant, the key's previous token, or 0 if it had none
+ * @param queuePosition for a queued request, its position; the first waiter has 1
+ * @param currentToken for a release that was not current, the token that holds the key, or 0 if none does
  */
 public record ObservedEvent(
         long sequence,
@@ -41,7 +42,7 @@ public record ObservedEvent(
         long currentToken,
         long currentOwner,
         WireVersion wire) {
-    /** What happened. */
+    /** The kinds of events. */
     public enum Kind {
         ACQUIRE_REQUESTED,
         RELEASE_REQUESTED,

@@ -3,15 +3,15 @@ package io.ticketing.observer;
 import io.ticketing.protocol.WireVersion;
 
 /**
- * Who holds a key.
+ * The holder of a key, as a server reported it.
  *
- * @param fencingToken unsigned, never 0
- * @param owner unsigned
- * @param connection the server's number for the client's connection; 0 when it has none, see {@link #presence}
- * @param address of the client, {@code host:port}; empty where the server does not know it
- * @param leaseMillis as granted
- * @param leaseEndsNanos local monotonic instant
- * @param grantedNanos local monotonic instant
+ * @param fencingToken the unsigned token of the grant, never 0
+ * @param owner the unsigned owner id
+ * @param connection the server's number for the client's connection, or 0 if there is none; see {@link #presence}
+ * @param address the client's {@code host:port}, or empty if the server does not know it
+ * @param leaseMillis the full length of the lease
+ * @param leaseEndsNanos when the lease ends, by the local monotonic clock
+ * @param grantedNanos when the lock was granted, by the local monotonic clock
  */
 public record ObservedHolder(
         long fencingToken,
@@ -22,17 +22,20 @@ public record ObservedHolder(
         long leaseEndsNanos,
         long grantedNanos,
         WireVersion wire) {
-    /** What a server knows of a holder's client. */
+    /** What a server knows about the connection of a holder's client. */
     public enum Presence {
-        /** Its connection is open. */
+        /** The client's connection is open. */
         CONNECTED,
-        /** Its connection has closed. */
+        /** The client's connection has closed. */
         GONE,
-        /** Another leader granted the lock, and this node has not recognised the client since. It may well be alive. */
+        /**
+         * An earlier leader granted the lock, and this node has not recognised the client since. The client may still
+         * be alive.
+         */
         NOT_SEEN
     }
 
-    /** Whether its client is connected, as far as the server knows. */
+    /** Returns whether the holder's client is connected, as far as the server knows. */
     public Presence presence() {
         if (connection != 0) {
             return Presence.CONNECTED;

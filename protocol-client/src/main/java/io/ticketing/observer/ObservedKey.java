@@ -7,17 +7,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One key as a server last showed it. Instants are of the local monotonic clock; they were worked out from the ages and
- * remaining durations of the frame when it came.
+ * The state of one key as a server last reported it. Instants are of the local monotonic clock, computed from the ages
+ * and remaining durations in the message when it arrived. This record is frozen as version 0.1.0 released it;
+ * {@link ReportedKey} also has the newer fields.
  *
- * @param holding whether somebody holds it
- * @param holder who, or null when {@link Holding#FREE}
- * @param waiters waiters in all, also those that {@code queue} leaves out
- * @param oldestWaiterSinceNanos when the longest waiter began to wait; meaningless without waiters
- * @param changedNanos when it last changed at the server
- * @param lastRow the matrix row of that change
+ * @param holder the holder, or null if the key is {@link Holding#FREE}
+ * @param waiters the number of all waiters, including those that {@code queue} leaves out
+ * @param oldestWaiterSinceNanos when the longest waiter began to wait; meaningless if nobody waits
+ * @param changedNanos when the key last changed on the server
+ * @param lastRow the row of the specification that made the last change
  * @param queue the waiters in order; empty unless the subscription asked for this key's queue
- * @param setKeys of a key held as part of a set, all the set's keys; otherwise empty
+ * @param setKeys all keys of the set if the key is held as part of a set, otherwise empty
  */
 public record ObservedKey(
         Key key,
@@ -29,23 +29,25 @@ public record ObservedKey(
         MatrixRow lastRow,
         List<ObservedWaiter> queue,
         List<Key> setKeys) {
-    /** All keys that its holder's grant covers: the key alone, or its set. */
+    /** Returns all keys that the holder's grant covers: this key alone, or its set. */
     public KeySet grantedKeys() {
         return setKeys.isEmpty() ? KeySet.of(key) : new KeySet(setKeys);
     }
 
-    /** Whether it has a holder whose lease has ended by this instant, even if the server has not said so yet. */
+    /**
+     * Returns whether the holder's lease has ended by the given instant, even if the server has not reported that yet.
+     */
     public boolean isExpiredAt(long nanos) {
         return holder != null && (holding == Holding.EXPIRED || nanos - holder.leaseEndsNanos() >= 0);
     }
 
-    /** Whether somebody holds a key. */
+    /** Describes whether a key is held. */
     public enum Holding {
-        /** Held, and its lease runs, as far as the server has said. */
+        /** The key is held, and the server has not reported that the lease has ended. */
         HELD,
-        /** The server says that the lease has ended; the key is not yet taken over or swept. */
+        /** The lease has ended, but the server has not yet removed the key or granted it again. */
         EXPIRED,
-        /** Nobody holds it; its waiters wait for other keys of their sets. */
+        /** Nobody holds the key. Its waiters are waiting for other keys of their sets. */
         FREE
     }
 }

@@ -5,15 +5,15 @@ import io.ticketing.protocol.WireVersion;
 import java.util.List;
 
 /**
- * One place in a wait queue.
+ * A request that is waiting in a key's queue, as a server reported it.
  *
- * @param owner unsigned
+ * @param owner the unsigned owner id
  * @param connection the server's number for the client's connection
- * @param address of the client, {@code host:port}
- * @param queuedNanos local monotonic instant
- * @param waitEndsNanos local monotonic instant
- * @param leaseMillis asked for, counted from the grant
- * @param setKeys of a waiter for a set, all the set's keys; otherwise empty
+ * @param address the client's {@code host:port}
+ * @param queuedNanos when the request was queued, by the local monotonic clock
+ * @param waitEndsNanos when the wait ends, by the local monotonic clock
+ * @param leaseMillis the requested lease, which starts at the grant
+ * @param setKeys all keys of the set if the request is for a set, otherwise empty
  */
 public record ObservedWaiter(
         long owner,

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** An {@link ObserverSession} over TCP on one event loop of its own; its signals come on that loop's thread. */
+/** An {@link ObserverSession} over TCP. It has its own event loop, and delivers its signals on that loop's thread. */
 public final class ObserverClient implements ObserverSession {
     private static final Logger LOG = LoggerFactory.getLogger(ObserverClient.class);
 
@@ -104,7 +104,7 @@ public final class ObserverClient implements ObserverSession {
                 ObserverFrames.addTo(
                         opened.pipeline(), ObserverReply.getDefaultInstance(), ObserverFrames.MAX_REPLY_BYTES);
                 opened.pipeline().addLast(next);
-                // TLS comes last because it starts its handshake at once, and the other handlers must hear if that
+                // TLS is added last, because it starts its handshake at once and the other handlers must see if that
                 // fails.
                 if (tls instanceof TlsSetup.Ready ready) {
                     ready.secure(opened, options.address());
@@ -137,13 +137,19 @@ public final class ObserverClient implements ObserverSession {
         }
     }
 
-    /** Whether the peer of the latest attempt has answered as an observer port does, if only to refuse. Any thread. */
+    /**
+     * Returns whether the peer of the latest attempt has answered in the observer protocol, even with a refusal. Any
+     * thread may call this method.
+     */
     public boolean hasAnswered() {
         ObserverConversation latest = conversation;
         return latest != null && latest.hasAnswered();
     }
 
-    /** Asks the server that has welcomed this session; the parts come on the session's thread. */
+    /**
+     * Requests history from the server, which must have accepted this session. The parts are delivered on the session's
+     * thread.
+     */
     void readHistory(ReadHistory wanted, Consumer<HistoryPart> parts) {
         loop.execute(() -> {
             historyParts = parts;
@@ -162,7 +168,7 @@ public final class ObserverClient implements ObserverSession {
     @Override
     public void close() {
         end();
-        // On the session's own thread no other signal can be under way, and waiting for it would wait for itself.
+        // On the session's own thread, no other signal can be in progress, and waiting would deadlock.
         if (!loop.inEventLoop()) {
             group.terminationFuture().awaitUninterruptibly(3, TimeUnit.SECONDS);
         }
@@ -185,7 +191,7 @@ public final class ObserverClient implements ObserverSession {
         }
     }
 
-    /** What the conversation reports becomes signals, and the next attempt. */
+    /** Converts the callbacks of a connection to signals, and schedules reconnects. */
     private final class Events implements ConversationEvents {
         @Override
         public void welcomed(Welcome welcome) {
@@ -201,7 +207,7 @@ public final class ObserverClient implements ObserverSession {
                 }
             } catch (RuntimeException ofListener) {
                 LOG.warn("The listener of the observer session with {} failed.", options.address(), ofListener);
-                // It may have missed a change, so it gets the whole table again on a new connection.
+                // The listener may have missed a change, so reconnect to give it a full snapshot.
                 if (channel != null && channel.isActive()) {
                     channel.pipeline().fireExceptionCaught(ofListener);
                 }

@@ -18,7 +18,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** One connection to an observer port, from Hello to its end. On the session's loop. Source: {@code docs/observer.md}. */
+/**
+ * Handles one connection to an observer port, from the {@code Hello} message until it closes. Use it only on the
+ * session's event loop. See {@code docs/observer.md}.
+ */
 final class ObserverConversation extends SimpleChannelInboundHandler<ObserverReply> {
     private final ObserverOptions options;
     private final ConversationEvents events;
@@ -89,7 +92,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
                 roundTrips
                         .pong(reply.getPong().getId(), reply.getPong().getClock())
                         .ifPresent(trip -> measured(trip, reply.getPong().getClock()));
-            // A newer server may say more; what is not known here is skipped.
+            // Skip the kinds of messages that only a newer server knows.
             case KIND_NOT_SET -> {
                 if (reply.hasHistory()) {
                     events.history(reply.getHistory());
@@ -105,7 +108,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
         }
     }
 
-    /** Whether a welcome or a refusal came. Any thread. */
+    /** Returns whether a welcome or a refusal has arrived. Any thread may call this method. */
     boolean hasAnswered() {
         return hasAnswered;
     }
@@ -120,7 +123,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
 
     private void welcomed(ChannelHandlerContext active, Welcome message) {
         if (welcome != null) {
-            // Each further one would start the timers once more.
+            // Ignore a repeated welcome, which would start the timers again.
             return;
         }
         hasAnswered = true;
@@ -160,7 +163,10 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
         }
     }
 
-    /** A path that died without a word, after a change of networks for example, is never heard of again. */
+    /**
+     * Returns how long a silence may last before the connection is closed. A connection can die without any error, for
+     * example after a change of networks.
+     */
     private long giveUpNanos() {
         return Math.max(options.handshakeTimeout().toNanos(), 5 * TimeUnit.MILLISECONDS.toNanos(heartbeatMillis()));
     }
@@ -180,8 +186,8 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     }
 
     /**
-     * Changes what is looked at, or reads the same anew; frames of the earlier subscription are dropped from now on. Other queues
-     * alone leave it as it is.
+     * Changes the subscription, or requests a new snapshot if it is unchanged. Frames of the earlier subscription are
+     * dropped from now on. If only the watched queues differ, the current stream continues.
      */
     void subscribe(ObserverSubscription next) {
         boolean sameStream = !next.equals(subscription)
@@ -198,7 +204,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     }
 
     private void send(ObserverSubscription wanted) {
-        // First, so that the snapshot has these keys also where the filter leaves them out.
+        // Send this first, so that the snapshot includes the watched keys even if the filter excludes them.
         write(ObserverRequests.watchQueues(wanted));
         write(ObserverRequests.subscribe(stream.begin(), wanted, firstEvent(wanted)));
     }
@@ -222,7 +228,8 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
         if (cause instanceof NotAnObserverPort other) {
             refuse(other.problem());
         } else if (cause instanceof OutOfMemoryError) {
-            // Another try would end the same way. The half-read snapshot goes first, to make room for saying so.
+            // A retry would run out of memory too. Drop the partial snapshot first, to free memory for reporting the
+            // error.
             var unusedGeneration = stream.begin();
             refuse(Problem.of("observer.heap", options.address()));
         } else {
@@ -233,12 +240,14 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
         var unused = active.close();
     }
 
-    /** A connection that once was secured broke for now: there is no other way to speak to this server. */
+    /**
+     * Returns the TLS problem if it is permanent. A failure after a successful TLS handshake is treated as temporary.
+     */
     private Optional<Problem> tlsRefusal(Throwable cause) {
         return isSecured ? Optional.empty() : TlsFailure.problem(options.address(), cause);
     }
 
-    /** The first reason counts: what follows it is only its echo. */
+    /** Keeps only the first reason, because later errors are consequences of it. */
     private void refuse(Problem problem) {
         if (refusal == null) {
             refusal = problem;

@@ -7,15 +7,16 @@ import java.time.InstantSource;
 import java.util.function.LongSupplier;
 
 /**
- * How an observer reaches a server.
+ * The address, credentials and timeouts of an observer session. Start with {@link #to} and adjust the result.
  *
- * @param observerToken not the client token; {@link ObserverToken#NONE} where the server wants none
- * @param tls whether it speaks TLS, and whom it trusts
- * @param observerName for the server's log and figures
- * @param handshakeTimeout for connecting, and then for the welcome
- * @param pingEvery between two measurements of the round trip
- * @param nanoTime the monotonic clock of all instants in the signals
- * @param wall for the offset to the server's wall clock
+ * @param observerToken the observer token, which is not the client token; {@link ObserverToken#NONE} if the server
+ *     requires none
+ * @param tls whether to use TLS, and which certificates to trust
+ * @param observerName the name that appears in the server's log and statistics
+ * @param handshakeTimeout the time limit for connecting, and again for the server's welcome
+ * @param pingEvery the interval between measurements of the round trip
+ * @param nanoTime the monotonic clock for all instants in the signals
+ * @param wall the local wall clock, which is used to compute the offset of the server's wall clock
  */
 public record ObserverOptions(
         HostPort address,
@@ -26,7 +27,10 @@ public record ObserverOptions(
         Duration pingEvery,
         LongSupplier nanoTime,
         InstantSource wall) {
-    /** Without a token, on this machine's clocks. */
+    /**
+     * Returns the default options: no token, no TLS, a handshake timeout of 10 s, one ping a second, and the system
+     * clocks.
+     */
     public static ObserverOptions to(HostPort address, String observerName) {
         return new ObserverOptions(
                 address,
@@ -39,12 +43,12 @@ public record ObserverOptions(
                 InstantSource.system());
     }
 
-    /** The same with this observer token. */
+    /** Returns a copy with this observer token. */
     public ObserverOptions withObserverToken(ObserverToken token) {
         return new ObserverOptions(address, token, tls, observerName, handshakeTimeout, pingEvery, nanoTime, wall);
     }
 
-    /** The same with this TLS. */
+    /** Returns a copy with this TLS setting. */
     public ObserverOptions withTls(ClientTls choice) {
         return new ObserverOptions(
                 address, observerToken, choice, observerName, handshakeTimeout, pingEvery, nanoTime, wall);

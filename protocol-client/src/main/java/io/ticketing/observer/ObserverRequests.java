@@ -9,7 +9,7 @@ import io.ticketing.observer.proto.StateFilter;
 import io.ticketing.observer.proto.Subscribe;
 import io.ticketing.observer.proto.WatchQueues;
 
-/** What an observer says to a server. Source: {@code docs/observer.md}. */
+/** Builds the messages that an observer sends to a server. See {@code docs/observer.md}. */
 final class ObserverRequests {
     private static final int PROTOCOL_VERSION = 1;
 
@@ -25,7 +25,7 @@ final class ObserverRequests {
                 .build();
     }
 
-    /** With events from this number on, if events are wanted. */
+    /** Builds a subscription. If it includes events, they start at {@code fromSequence}. */
     static ObserverRequest subscribe(long generation, ObserverSubscription wanted, long fromSequence) {
         Subscribe.Builder subscribe =
                 Subscribe.newBuilder().setGeneration(generation).setFiguresEveryMillis(wanted.figuresEveryMillis());

@@ -1,17 +1,17 @@
 package io.ticketing.observer;
 
 /**
- * A running look at one server. It connects by itself and again after a loss, and reports {@link Signal}s in
- * order on one thread. Safe for any thread.
+ * A session that watches one server. It connects in the background, reconnects after a lost connection, and reports
+ * {@link Signal}s in order on one thread. Implementations are thread-safe.
  */
 public interface ObserverSession extends AutoCloseable {
     /**
-     * Replaces what is looked at; a {@link Signal.Snapshot} of it follows, also of the same again. Where only the queues
-     * differ, all else goes on as it was.
+     * Replaces the subscription. A new {@link Signal.Snapshot} follows, even if the subscription is unchanged. If only
+     * the watched queues differ, the current stream continues without a snapshot.
      */
     void subscribe(ObserverSubscription subscription);
 
-    /** Ends it; no signal follows once this returns. */
+    /** Closes the session. No signal is delivered after this method returns. */
     @Override
     void close();
 }

@@ -14,10 +14,10 @@ import java.util.List;
  * All instants are of the local monotonic clock.
  */
 public sealed interface ObserverSignal {
-    /** Which it is, for a switch that the compiler checks in Java 17, too. */
+    /** Returns the kind of this signal, which allows an exhaustive switch in Java 17. */
     SignalKind kind();
 
-    /** A connection attempt is under way. */
+    /** The session is trying to connect. Attempts count from 1. */
     record Connecting(HostPort address, int attempt) implements ObserverSignal {
         @Override
         public SignalKind kind() {
@@ -25,7 +25,7 @@ public sealed interface ObserverSignal {
         }
     }
 
-    /** The server welcomed us. */
+    /** The server has accepted the session. */
     record Connected(HostPort address, Welcome welcome) implements ObserverSignal {
         @Override
         public SignalKind kind() {
@@ -33,14 +33,17 @@ public sealed interface ObserverSignal {
         }
     }
 
-    /** The server refused for good, or is no observer port. No attempt follows; the sentence names what to try. */
+    /**
+     * The server refused the session, or the address is not an observer port. The session does not try again, and the
+     * sentence says what to do.
+     */
     record Refused(HostPort address, String sentence) implements ObserverSignal {
-        /** With the problem in English. */
+        /** Creates an instance whose text is the English message of the problem. */
         public Refused(HostPort address, Problem problem) {
             this(address, ProblemSentences.sentenceOf(problem));
         }
 
-        /** With its code and parts, to be said in any language. */
+        /** Returns the reason as a code with parts, which can be formatted in English or German. */
         public Problem problem() {
             return ProblemSentences.problemOf(sentence);
         }
@@ -51,7 +54,10 @@ public sealed interface ObserverSignal {
         }
     }
 
-    /** Nothing came for two heartbeats; what was shown is as of {@code lastFrameNanos}. */
+    /**
+     * Nothing has arrived for two heartbeats, so the reported state is only known to be valid at
+     * {@code lastFrameNanos}.
+     */
     record Silent(long lastFrameNanos) implements ObserverSignal {
         @Override
         public SignalKind kind() {
@@ -59,7 +65,7 @@ public sealed interface ObserverSignal {
         }
     }
 
-    /** Frames come again after a silence. */
+    /** Frames are arriving again after a silence. */
     record Heard() implements ObserverSignal {
         @Override
         public SignalKind kind() {
@@ -67,14 +73,17 @@ public sealed interface ObserverSignal {
         }
     }
 
-    /** The connection is gone or was not made; the next attempt starts at {@code nextTryNanos} and ends in a full snapshot. */
+    /**
+     * The connection broke or could not be made. The session tries again at {@code nextTryNanos}, and then reports a
+     * full snapshot.
+     */
     record Lost(HostPort address, String reason, long nextTryNanos) implements ObserverSignal {
-        /** With the problem in English. */
+        /** Creates an instance whose text is the English message of the problem. */
         public Lost(HostPort address, Problem problem, long nextTryNanos) {
             this(address, ProblemSentences.sentenceOf(problem), nextTryNanos);
         }
 
-        /** With its code and parts, to be said in any language. */
+        /** Returns the reason as a code with parts, which can be formatted in English or German. */
         public Problem problem() {
             return ProblemSentences.problemOf(reason);
         }
@@ -85,7 +94,7 @@ public sealed interface ObserverSignal {
         }
     }
 
-    /** A complete snapshot of the subscription: replaces all that was shown. */
+    /** All keys of the subscription, which replace those reported before. {@code keysInAll} ignores the filter. */
     record Snapshot(List<ObservedKey> keys, int keysInAll, long asOfNanos) implements ObserverSignal {
         @Override
         public SignalKind kind() {
@@ -93,7 +102,7 @@ public sealed interface ObserverSignal {
         }
     }
 
-    /** What changed since; {@code changes} counts state changes at the server since it started. */
+    /** The keys that changed or disappeared. {@code changes} counts all changes since the server started. */
     record Delta(List<ObservedKey> changed, List<Key> gone, int keysInAll, long changes, long asOfNanos)
             implements ObserverSignal {
         @Override
@@ -102,7 +111,7 @@ public sealed interface ObserverSignal {
         }
     }
 
-    /** Events in order; {@code missed} of them are lost before the first. */
+    /** The next events in order. {@code missed} events were lost before the first of them. */
     record Events(List<ObservedEvent> events, long missed) implements ObserverSignal {
         @Override
         public SignalKind kind() {
@@ -110,7 +119,7 @@ public sealed interface ObserverSignal {
         }
     }
 
-    /** The node's figures. */
+    /** The node's role and statistics. */
     record Figures(NodeFigures figures, long asOfNanos) implements ObserverSignal {
         @Override
         public SignalKind kind() {
@@ -118,7 +127,9 @@ public sealed interface ObserverSignal {
         }
     }
 
-    /** A measured round trip; {@code wallOffsetMillis} is the server's wall clock minus ours, give or take half of it. */
+    /**
+     * The result of a ping. The offset is the server's wall clock minus the local one, to within half the round trip.
+     */
     record RoundTrip(long roundTripNanos, long wallOffsetMillis) implements ObserverSignal {
         @Override
         public SignalKind kind() {

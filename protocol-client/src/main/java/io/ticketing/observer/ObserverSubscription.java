@@ -5,18 +5,19 @@ import io.ticketing.protocol.Key;
 import java.util.Set;
 
 /**
- * What an observer wants to see. The server filters and orders, so that looking at little costs little.
+ * Selects what an observer receives. The server filters and sorts the keys, so a narrow subscription is cheap.
  *
- * @param keyPrefix keys that begin with this text; empty for all
- * @param contendedOnly only keys with a waiter
- * @param expiredOnly only keys whose lease has ended
- * @param firstCount only the first this many by {@code order}; 0 for all that pass
- * @param order decides who is first
- * @param queuesOf keys whose wait queue is wanted, whatever the filter says
- * @param events whether requests and outcomes are wanted
- * @param eventsFromOldest begin with the oldest event that the server still has, rather than now
- * @param figuresEveryMillis 0 for no node figures
- * @param keys whether the state of keys is wanted at all
+ * @param keyPrefix selects the keys that start with this text; empty selects all keys
+ * @param contendedOnly whether to select only keys that have a waiter
+ * @param expiredOnly whether to select only keys whose lease has ended
+ * @param firstCount the maximum number of keys, or 0 for no limit
+ * @param order the order that decides which keys are within {@code firstCount}
+ * @param queuesOf the keys whose queues are sent, even if the filter excludes those keys
+ * @param events whether to send events for requests and outcomes
+ * @param eventsFromOldest whether to start with the oldest event that the server still has, instead of the next new
+ *     event
+ * @param figuresEveryMillis the interval for the node's statistics, or 0 for no statistics
+ * @param keys whether to send the state of keys at all
  */
 public record ObserverSubscription(
         String keyPrefix,
@@ -29,11 +30,11 @@ public record ObserverSubscription(
         boolean eventsFromOldest,
         int figuresEveryMillis,
         boolean keys) {
-    /** All keys, all events, figures once a second. */
+    /** A subscription to all keys, all events, and statistics once a second. */
     public static final ObserverSubscription EVERYTHING =
             new ObserverSubscription("", false, false, 0, KeyOrder.KEY_ORDER_KEY, Set.of(), true, true, 1_000);
 
-    /** With the state of keys. */
+    /** Creates a subscription that includes the state of keys. */
     public ObserverSubscription(
             String keyPrefix,
             boolean contendedOnly,
@@ -57,13 +58,13 @@ public record ObserverSubscription(
                 true);
     }
 
-    /** Nothing but the node's figures. */
+    /** Returns a subscription to the node's statistics only. */
     public static ObserverSubscription figuresOnly(int everyMillis) {
         return new ObserverSubscription(
                 "", false, false, 0, KeyOrder.KEY_ORDER_KEY, Set.of(), false, false, everyMillis, false);
     }
 
-    /** The same with figures this often. */
+    /** Returns a copy that requests statistics at this interval. */
     public ObserverSubscription withFiguresEvery(int millis) {
         return new ObserverSubscription(
                 keyPrefix,
@@ -78,7 +79,7 @@ public record ObserverSubscription(
                 keys);
     }
 
-    /** The same without events. */
+    /** Returns a copy without events. */
     public ObserverSubscription withoutEvents() {
         return new ObserverSubscription(
                 keyPrefix,
@@ -93,7 +94,7 @@ public record ObserverSubscription(
                 keys);
     }
 
-    /** The same for no other keys than those that somebody waits for; events are of all keys as before. */
+    /** Returns a copy that selects only keys with waiters. Events are still sent for all keys. */
     public ObserverSubscription withContendedOnly() {
         return new ObserverSubscription(
                 keyPrefix,
@@ -108,7 +109,7 @@ public record ObserverSubscription(
                 keys);
     }
 
-    /** The same with the wait queues of these keys. */
+    /** Returns a copy that requests the queues of these keys. */
     public ObserverSubscription withQueuesOf(Set<Key> watched) {
         return new ObserverSubscription(
                 keyPrefix,

@@ -5,9 +5,12 @@ import java.security.MessageDigest;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The secret of an observer port, which is not the client token. Never shows itself in text. Immutable. */
+/**
+ * The secret that protects an observer port. It is separate from the client token, and {@link #toString} never reveals
+ * it. This class is immutable.
+ */
 public final class ObserverToken {
-    /** No authentication. */
+    /** The empty token, which means no authentication. */
     public static final ObserverToken NONE = new ObserverToken(new byte[0]);
 
     private final byte[] bytes;
@@ -16,22 +19,22 @@ public final class ObserverToken {
         this.bytes = bytes;
     }
 
-    /** The token with this text, as UTF-8. */
+    /** Returns the token with this text, encoded as UTF-8. An empty text gives {@link #NONE}. */
     public static ObserverToken of(String text) {
         return text.isEmpty() ? NONE : new ObserverToken(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Whether there is none. */
+    /** Returns whether this is the empty token. */
     public boolean isNone() {
         return bytes.length == 0;
     }
 
-    /** A copy, for the wire. */
+    /** Returns a copy of the token's bytes. */
     public byte[] bytes() {
         return bytes.clone();
     }
 
-    /** Whether these bytes are the token; takes the same time wherever they differ. */
+    /** Returns whether the bytes equal the token. The comparison takes constant time. */
     public boolean matches(byte[] shown) {
         return MessageDigest.isEqual(bytes, shown);
     }

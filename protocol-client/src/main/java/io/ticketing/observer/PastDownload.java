@@ -17,9 +17,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Copies the history of one server into files, over a connection of its own. Source: {@code docs/observer.md}, history. */
+/** Downloads the history of one server into files, over a separate connection. See {@code docs/observer.md}. */
 public final class PastDownload {
-    /** The segment of the moment comes whatever its size; no server has a larger one. */
+    /**
+     * How far a download may exceed the requested size. The server always sends the segment that contains the requested
+     * moment, and no segment is larger than this.
+     */
     private static final long MAX_SEGMENT_BYTES = 512L * 1024 * 1024;
 
     private static final int MAX_SEGMENTS = 1_000;
@@ -34,9 +37,9 @@ public final class PastDownload {
     private long clockOffsetNanos;
 
     /**
-     * A recording that the server made.
+     * One downloaded part of the server's history, which is a recording file.
      *
-     * @param startNanos when it begins, by the local monotonic clock
+     * @param startNanos when the recording begins, by the local monotonic clock
      */
     public record Segment(Path file, long startNanos) {}
 
@@ -47,11 +50,12 @@ public final class PastDownload {
     }
 
     /**
-     * Blocks until all has come.
+     * Downloads the requested history, and blocks until it is complete.
      *
-     * @param folder gets a new file for each segment, which the caller deletes
-     * @return oldest first; none from a server that keeps no history
-     * @throws IOException if the server refuses, is lost, or sends nothing for the handshake's time-out, or a file cannot be written
+     * @param folder the directory that gets a new file for each segment; the caller deletes these files
+     * @return the segments, oldest first; empty if the server keeps no history
+     * @throws IOException if the server refuses, the connection is lost, nothing arrives within the handshake timeout,
+     *     or a file cannot be written
      */
     public static List<Segment> read(ObserverOptions options, ReadHistory wanted, Path folder)
             throws IOException, InterruptedException {

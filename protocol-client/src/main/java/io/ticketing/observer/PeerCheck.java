@@ -10,8 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Looks at the first bytes that a peer sends. An observer port answers with a Welcome or Refused message; anything else
- * is another kind of server, and is named. Steps aside after the first message.
+ * Checks that the peer's first bytes are a {@code Welcome} or {@code Refused} message, as from an observer port. If
+ * they are not, it reports which kind of server answered. It removes itself from the pipeline after the check.
  */
 final class PeerCheck extends ByteToMessageDecoder {
     private static final int ENOUGH_BYTES = 8;
@@ -32,7 +32,10 @@ final class PeerCheck extends ByteToMessageDecoder {
         }
     }
 
-    /** Some services say less than that and hang up, a TLS server its alert for example. */
+    /**
+     * Checks the bytes of a peer that sent only a few and closed the connection, such as a TLS server that sent an
+     * alert.
+     */
     @Override
     protected void decodeLast(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
         if (in.isReadable()) {
@@ -44,7 +47,8 @@ final class PeerCheck extends ByteToMessageDecoder {
         if (!looksLikeObserverReply(in)) {
             Problem seen = name(in);
             in.skipBytes(in.readableBytes());
-            // Fired, not thrown: what is thrown at the end of a connection comes after the news of that end.
+            // Fire the exception instead of throwing it. If thrown while the connection closes, it would arrive after
+            // channelInactive.
             context.fireExceptionCaught(new NotAnObserverPort(seen));
             return;
         }
@@ -80,7 +84,7 @@ final class PeerCheck extends ByteToMessageDecoder {
                 : Problem.of("is.other.observer", peer, HostPort.OBSERVER_PORT_OFFSET);
     }
 
-    /** The peer is no observer port. */
+    /** Reports that the peer is not an observer port. */
     static final class NotAnObserverPort extends ProtocolException {
         private static final long serialVersionUID = 1L;
 

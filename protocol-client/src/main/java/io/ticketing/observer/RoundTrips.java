@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Measures round trips, and from the shortest of the last eight the offset of the server's wall clock: the shorter the
- * trip, the smaller the error, which is half of it.
+ * Measures round trips and estimates the offset of the server's wall clock. It uses the shortest of the last eight
+ * round trips, because the error of the offset is up to half the round trip.
  */
 final class RoundTrips {
     private static final int KEPT = 8;
@@ -37,7 +37,10 @@ final class RoundTrips {
         return lastId;
     }
 
-    /** The newest trip, with the offset of the best; empty for a pong that nobody asked for. */
+    /**
+     * Returns the latest round trip together with the best estimate of the offset, or empty if the pong answers no
+     * known ping.
+     */
     Optional<Signal.RoundTrip> pong(long id, Clock server) {
         Long sent = sentNanos.remove(id);
         if (sent == null) {

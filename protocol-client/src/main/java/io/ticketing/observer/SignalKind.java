@@ -1,6 +1,6 @@
 package io.ticketing.observer;
 
-/** The kinds of signals, by the byte that stands for them in a file: only add at the end. */
+/** The kinds of signals. Recordings in format 1 store the ordinal, so new constants must be added at the end. */
 public enum SignalKind {
     CONNECTING,
     CONNECTED,

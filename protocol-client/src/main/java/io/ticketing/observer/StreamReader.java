@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Turns the frames of the subscription that stands into signals; frames of an earlier one are dropped. */
+/** Converts the frames of the current subscription to signals, and drops frames of earlier subscriptions. */
 final class StreamReader {
     private final EventSequence sequence;
     private final Consumer<Signal> signals;
@@ -19,7 +19,7 @@ final class StreamReader {
         this.signals = signals;
     }
 
-    /** Another subscription begins; returns its generation. */
+    /** Starts a new subscription and returns its generation number. */
     long begin() {
         snapshot.clear();
         generation++;
@@ -60,7 +60,7 @@ final class StreamReader {
                 .filter(MessageDecoder::isKnown)
                 .map(reader::event)
                 .toList();
-        // What a newer server tells and this version has no word for is missed as well.
+        // Events of a kind that only a newer server knows count as missed too.
         long missed = sequence.missedBefore(batch) + batch.getEventsCount() - known.size();
         if (missed > 0 || !known.isEmpty()) {
             signals.accept(new Signal.Events(known, missed));

@@ -8,14 +8,20 @@ import io.ticketing.problem.Problem;
 import io.ticketing.wire.ProtocolException;
 import java.util.List;
 
-/** Frames of a varint32 length and that many bytes. Refuses a length beyond its limit before anything is buffered. */
+/**
+ * Decodes frames that consist of a varint32 length and that many bytes. It rejects a length over the limit before it
+ * buffers the frame.
+ */
 final class VarintFrameDecoder extends ByteToMessageDecoder {
     private static final int MAX_VARINT_BYTES = 5;
 
     private final int maxFrameBytes;
     private boolean dead;
 
-    /** The event for bytes that complete no frame: over a slow link a frame may take longer than a heartbeat. */
+    /**
+     * The event that is fired for an incomplete frame. It shows that the peer is alive, because on a slow link a frame
+     * may take longer than a heartbeat.
+     */
     enum PartOfFrame {
         CAME
     }
@@ -40,7 +46,7 @@ final class VarintFrameDecoder extends ByteToMessageDecoder {
         }
     }
 
-    /** The length, or -1 when its bytes are not all there. */
+    /** Reads the length, or returns -1 if some of its bytes have not arrived yet. */
     private long readVarint(ByteBuf in) {
         long value = 0;
         for (int i = 0; i < MAX_VARINT_BYTES; i++) {

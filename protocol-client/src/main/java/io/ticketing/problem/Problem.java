@@ -10,9 +10,9 @@ import java.util.ResourceBundle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What went wrong: a code and its parts. The words of each code stand once in {@code problems.properties} and once in {@code
- * problems_de.properties}, as a {@link Template}. Logic and stored files use the code, so a message can be
- * reworded freely. Two problems are equal if their English messages are equal. This class is immutable.
+ * Describes an error as a code and its parts. The message for each code is a {@link Template} in
+ * {@code problems.properties} and in {@code problems_de.properties}. Logic and stored files use the code, so a message
+ * can be reworded freely. Two problems are equal if their English messages are equal. This class is immutable.
  */
 public final class Problem implements Serializable {
     private static final long serialVersionUID = 1L;
@@ -25,9 +25,10 @@ public final class Problem implements Serializable {
     private final List<Object> parts;
 
     /**
-     * One whose words are in another bundle than the library's.
+     * Creates a problem whose message is in the given resource bundle.
      *
-     * @param parts problems, which are said in the same language, or anything else, of which its text of now is kept
+     * @param parts the values for the placeholders. A nested problem is formatted in the same language; any other value
+     *     is converted to a string at once
      */
     public Problem(String bundle, String code, @Nullable Object... parts) {
         this.bundle = bundle;
@@ -37,17 +38,20 @@ public final class Problem implements Serializable {
                 .toList();
     }
 
-    /** One of the library's. */
+    /** Creates a problem whose message is in the library's resource bundle. */
     public static Problem of(String code, @Nullable Object... parts) {
         return new Problem(BUNDLE, code, parts);
     }
 
-    /** Words of others, such as the system, a server or a file, which are the same in every language. */
+    /** Wraps a text that is not translated, such as one from the operating system, a server or a file. */
     public static Problem verbatim(String text) {
         return Problem.of("verbatim", text);
     }
 
-    /** What an exception tells. Its message is passed on and never interpreted, since it may be in the system's language. */
+    /**
+     * Returns the problem that the exception or its cause carries, or else a problem that quotes the exception's
+     * message. The message is never interpreted, because it may be in the operating system's language.
+     */
     public static Problem from(Throwable failure) {
         if (failure instanceof Carrier carrier) {
             return carrier.problem();
@@ -55,26 +59,27 @@ public final class Problem implements Serializable {
         if (failure.getCause() instanceof Carrier wrapped) {
             return wrapped.problem();
         }
-        // That of a file system may be no more than a path.
+        // The message of a FileSystemException may be only a path, so include the exception's type.
         String message = failure.getMessage() == null || failure instanceof FileSystemException
                 ? failure.toString()
                 : failure.getMessage();
         return failure instanceof SocketException ? Problem.of("network", message) : verbatim(message);
     }
 
-    /** Its kind, such as {@code host.unknown}. Later versions may tell more kinds apart. */
+    /** Returns the code, such as {@code host.unknown}. Later versions may split a code into more specific ones. */
     public String code() {
         return code;
     }
 
-    /** What it is about, in the order of its places: strings and other problems. */
+    /** Returns the values for the placeholders, in order. Each is a string or a nested problem. */
     public List<Object> parts() {
         return parts;
     }
 
-    /** In German for a German locale, and in English for any other. */
+    /** Formats the message in German for a German locale, and in English for any other locale. */
     public String in(Locale locale) {
-        // The root rather than English: English would fall back to the system's language, which may be German.
+        // Use the root locale for English. Locale.ENGLISH would fall back to the system's language, which may be
+        // German.
         Locale language = locale.getLanguage().equals("de") ? Locale.GERMAN : Locale.ROOT;
         return Template.fill(
                 ResourceBundle.getBundle(bundle, language).getString(code),
@@ -83,7 +88,7 @@ public final class Problem implements Serializable {
                         .toList());
     }
 
-    /** In English, for logs, files and the command line. */
+    /** Returns the English message, for logs, files and the command line. */
     @Override
     public String toString() {
         return in(Locale.ROOT);
@@ -99,9 +104,9 @@ public final class Problem implements Serializable {
         return toString().hashCode();
     }
 
-    /** An exception whose message is a problem in English. */
+    /** An exception that carries a problem, and whose message is that problem in English. */
     public interface Carrier {
-        /** What the message says. */
+        /** Returns the problem that the exception's message describes. */
         Problem problem();
     }
 }

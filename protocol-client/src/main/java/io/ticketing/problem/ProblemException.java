@@ -3,18 +3,18 @@ package io.ticketing.problem;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** A file, a connection or a process failed, for a reason that can be said in any language. */
+/** Thrown when a file, a connection or a process fails. The reason can be formatted in English or German. */
 public class ProblemException extends IOException implements Problem.Carrier {
     private static final long serialVersionUID = 1L;
 
     private final Problem problem;
 
-    /** Without a cause. */
+    /** Creates an exception without a cause. */
     public ProblemException(Problem problem) {
         this(problem, null);
     }
 
-    /** With what caused it. */
+    /** Creates an exception with a cause. */
     public ProblemException(Problem problem, @Nullable Throwable cause) {
         super(problem.toString(), cause);
         this.problem = problem;

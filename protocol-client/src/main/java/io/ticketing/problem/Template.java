@@ -6,15 +6,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A sentence with places for values. {@code {0}} is the first value; {@code {0|key|keys}} is "key" if that is 1 and "keys"
- * otherwise, which is the rule of both English and German. No other character means anything. Any thread.
+ * Fills in message templates. {@code {0}} is replaced by the first value. {@code {0|key|keys}} becomes "key" if that
+ * value is 1 and "keys" otherwise, which is the plural rule of both English and German. No other character has a
+ * special meaning. This class is thread-safe.
  */
 public final class Template {
     private static final Pattern PLACE = Pattern.compile("\\{(\\d+)(?:\\|([^|{}]*)\\|([^|{}]*))?}");
 
     private Template() {}
 
-    /** The sentence with these values, which are not searched for places in turn. A place without a value stays. */
+    /**
+     * Returns the template with the values filled in. Placeholders inside a value are not expanded, and a placeholder
+     * without a value stays as it is.
+     */
     public static String fill(String template, List<String> values) {
         return PLACE.matcher(template).replaceAll(place -> Matcher.quoteReplacement(filled(place, values)));
     }

@@ -15,11 +15,13 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Reads addresses as people type them, for all fields, flags, variables and files: {@code HOST:PORT}, {@code [IPV6]:PORT}, a host
- * or a port alone, {@code :PORT} on loopback, or one of these behind {@code http://}, {@code tcp://} or {@code ticketing://}.
+ * Parses the addresses that users type in fields, flags, variables and files. It accepts {@code HOST:PORT},
+ * {@code [IPV6]:PORT}, a host or a port alone, and {@code :PORT} for loopback. Each may have the prefix
+ * {@code http://}, {@code tcp://} or {@code ticketing://}.
  *
- * <p>A host keeps its spelling, since a cluster's identity and data directory derive from it. Nothing is looked up. What cannot
- * be read is an {@link IllegalArgumentException} with a sentence for people. Any thread.
+ * <p>A host keeps its spelling, because a cluster's identity and data directory are derived from it. Host names are not
+ * resolved. Invalid text causes an {@link IllegalArgumentException} with a message for the user. This class is
+ * thread-safe.
  */
 public final class AddressText {
     private static final Pattern URL = Pattern.compile("(\\p{Alpha}+)://([^/?#]*)(?:/[\\w/]*)?");
@@ -35,9 +37,9 @@ public final class AddressText {
     private AddressText() {}
 
     /**
-     * One address; its port may be 0.
+     * Parses one address, whose port may be 0.
      *
-     * @param usual has the host for a port alone, and the port for a host alone
+     * @param usual supplies the host or the port if the text omits it
      */
     public static HostPort read(String text, HostPort usual) {
         String typed = bare(text);
@@ -52,7 +54,10 @@ public final class AddressText {
         return address;
     }
 
-    /** As {@link #read}, without port 0 and without the slips that the system would take for another host. */
+    /**
+     * Parses an address to connect to. Unlike {@link #read}, it rejects port 0, and typing mistakes that the operating
+     * system would interpret as a different host.
+     */
     public static HostPort toConnect(String text, HostPort usual) {
         HostPort address = read(text, usual);
         String host = address.host();
@@ -67,27 +72,30 @@ public final class AddressText {
         return address;
     }
 
-    /** Refuses an IPv4 address that lacks a number: the system reads 10.0.3 as 10.0.0.3. */
+    /** Rejects an IPv4 address that lacks a number, because the operating system would read 10.0.3 as 10.0.0.3. */
     public static void checkWhole(String host) {
         if (NUMERIC.matcher(host).matches() && !(WHOLE_OR_LOCAL.matcher(host).matches() && isIpv4(host))) {
             throw new InvalidValue(Problem.of("address.ipv4", host));
         }
     }
 
-    /** The client ports of a {@linkplain #splitWithHosts list}, each as {@link #toConnect} reads it. */
+    /** Parses a {@linkplain #splitWithHosts list} of client addresses, each with {@link #toConnect}. */
     public static List<HostPort> clients(String text) {
         return splitWithHosts(text).stream()
                 .map(part -> toConnect(part, HostPort.DEFAULT))
                 .toList();
     }
 
-    /** The observer port of the server at {@code client}: a port alone is on its host, a host alone has its port + 100. */
+    /**
+     * Parses the observer address of the server at {@code client}. The host defaults to the client host, and the port
+     * to the client port + 100.
+     */
     public static HostPort observer(String text, HostPort client) {
         boolean hasRoom = client.port() + HostPort.OBSERVER_PORT_OFFSET <= 65_535;
         return toConnect(text, hasRoom ? client.observerByConvention() : client.withPort(0));
     }
 
-    /** The {@link #observer} port of each of these servers; one port alone is that of all. */
+    /** Parses a list with one {@link #observer} address for each server. A single port applies to all servers. */
     public static List<HostPort> observers(String text, List<HostPort> clients) {
         List<String> parts = splitFor(text, clients.size());
         if (parts.size() != clients.size()) {
@@ -98,7 +106,10 @@ public final class AddressText {
                 .toList();
     }
 
-    /** As {@link #split}, but a port alone gets the host before it: {@code db7:5225,5226} are both on db7. */
+    /**
+     * Splits a list like {@link #split}, but a port alone inherits the preceding host: in {@code db7:5225,5226} both
+     * ports are on db7.
+     */
     public static List<String> splitWithHosts(String text) {
         List<String> parts = new ArrayList<>();
         for (String part : split(text)) {
@@ -116,7 +127,7 @@ public final class AddressText {
         }
     }
 
-    /** As {@link #split}, but one port alone stands once for each of so many servers. */
+    /** Splits a list like {@link #split}, but repeats a single port once for each server. */
     public static List<String> splitFor(String text, int servers) {
         List<String> parts = split(text);
         boolean isForAll =
@@ -125,8 +136,9 @@ public final class AddressText {
     }
 
     /**
-     * The parts of a list, unread and at least one: between commas or semicolons, or blanks after a port. A separator at the end
-     * means nothing; an empty part before another one stays, since leaving it out would move the slots.
+     * Splits a list at commas, semicolons, and spaces after a port, and returns at least one unparsed part. A trailing
+     * separator is ignored. An empty part before another part is kept, because dropping it would shift the slots of the
+     * nodes.
      */
     public static List<String> split(String text) {
         List<String> parts = SEPARATOR.splitAsStream(TypedText.plain(text)).toList();
@@ -136,7 +148,7 @@ public final class AddressText {
     private static String bare(String text) {
         String typed = TypedText.plain(text).replaceAll(" ?: ?", ":");
         if (typed.contains("@")) {
-            // Not quoted: it may hold a password.
+            // The message does not quote the text, because it may contain a password.
             throw new InvalidValue(Problem.of("address.user"));
         }
         if (split(typed).size() > 1) {
@@ -145,7 +157,10 @@ public final class AddressText {
         return typed.contains("/") ? withoutScheme(typed) : typed;
     }
 
-    /** Whoever writes https expects TLS, which an address cannot turn on. */
+    /**
+     * Removes the scheme of a URL. It rejects {@code https}, because the user would expect TLS, which an address cannot
+     * turn on.
+     */
     private static String withoutScheme(String typed) {
         Matcher url = URL.matcher(typed);
         if (!url.matches()) {
@@ -178,7 +193,7 @@ public final class AddressText {
         return new HostPort(text.substring(1, end), rest.isEmpty() ? usualPort : port(rest.substring(1)));
     }
 
-    /** The number of a port alone; {@link HostPort} checks its range. */
+    /** Parses a port number. {@link HostPort} checks its range. */
     public static int port(String text) {
         if (text.isEmpty()) {
             throw new InvalidValue(Problem.of("address.port.missing"));
@@ -199,7 +214,9 @@ public final class AddressText {
         }
     }
 
-    /** Of numbers with dots: each is a byte, but the last fills the bytes that are left. */
+    /**
+     * Checks the ranges of dot-separated numbers. Each is one byte, except the last, which fills the remaining bytes.
+     */
     private static boolean isIpv4(String host) {
         String[] numbers = host.split("\\.", -1);
         for (int i = 0; i < numbers.length; i++) {
@@ -211,10 +228,13 @@ public final class AddressText {
         return true;
     }
 
-    /** A zone such as %eth0 may be one of another machine, and is not checked. */
+    /**
+     * Returns whether the host is an IPv6 address. A zone such as {@code %eth0} is not checked, because it may belong
+     * to another machine.
+     */
     private static boolean isIpv6(String host) {
         try {
-            // In brackets it is never looked up.
+            // An address in brackets is only parsed, and never resolved.
             var unused = InetAddress.getByName("[" + host.replaceFirst("%.+", "") + "]");
             return true;
         } catch (UnknownHostException noLiteral) {

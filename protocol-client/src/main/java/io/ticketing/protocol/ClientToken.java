@@ -6,11 +6,11 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The secret that clients prove to know, or none. It is never printed: {@link #toString} says only whether there is one.
- * Immutable.
+ * The secret with which clients authenticate. {@link #toString} shows only whether there is a token, and never the
+ * token itself. This class is immutable.
  */
 public final class ClientToken {
-    /** No authentication. For listeners on loopback only. */
+    /** The empty token, which means no authentication. Use it only for listeners on loopback. */
     public static final ClientToken NONE = new ClientToken(new byte[0]);
 
     private final byte[] utf8;
@@ -19,17 +19,17 @@ public final class ClientToken {
         this.utf8 = utf8;
     }
 
-    /** This text; an empty one is {@link #NONE}. */
+    /** Returns the token with this text. An empty text gives {@link #NONE}. */
     public static ClientToken of(String text) {
         return text.isEmpty() ? NONE : new ClientToken(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Whether there is none. */
+    /** Returns whether this is the empty token. */
     public boolean isNone() {
         return utf8.length == 0;
     }
 
-    /** A copy of its bytes, for the digest of the handshake. */
+    /** Returns a copy of the token's UTF-8 bytes, from which the handshake computes its digest. */
     public byte[] bytes() {
         return utf8.clone();
     }

@@ -10,36 +10,44 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads durations as people type them and as the product prints them: {@code 10s}, {@code 10 s}, {@code 500ms}, {@code 1m},
- * {@code 0,5s}, {@code 2 min 05 s}, {@code 1h30m}, {@code 1d}. Any thread.
+ * Parses durations as users type them and as Ticketing prints them: {@code 10s}, {@code 10 s}, {@code 500ms},
+ * {@code 1m}, {@code 0,5s}, {@code 2 min 05 s}, {@code 1h30m}, {@code 1d}. This class is thread-safe.
  */
 public final class DurationText {
     private static final String NUMBER = "\\d{1,19}(?:[.,]\\d{1,20})?|[.,]\\d{1,20}";
     private static final Pattern BARE = Pattern.compile(NUMBER);
     private static final Pattern TERM = Pattern.compile("\\G ?(" + NUMBER + ") ?(\\p{L}+)");
 
-    /** A thousand in one language and one in another. */
+    /** Matches numbers such as 1,000 and 1.000, which mean a thousand in one language and one in another. */
     private static final Pattern GROUPED = Pattern.compile("(?<![\\d.,])[1-9]\\d{0,2}([.,])\\d{3}(?!\\d)");
 
     private DurationText() {}
 
-    /** A duration with its units and without a sign, up to 292 years; empty for anything else, "1,000 s" too. */
+    /**
+     * Parses an unsigned duration with units, of up to 292 years. Returns empty for any other text, including the
+     * ambiguous "1,000 s".
+     */
     public static Optional<Duration> read(String text) {
         return nanos(TypedText.plain(text))
                 .filter(nanos -> nanos.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) <= 0)
                 .map(nanos -> Duration.ofNanos(nanos.longValue()));
     }
 
-    /** As {@link #read(String)}; a number alone counts in this unit, which is MILLIS or SECONDS. */
+    /**
+     * Parses a duration like {@link #read(String)}, but a number without a unit gets this unit, which must be
+     * {@code MILLIS} or {@code SECONDS}.
+     */
     public static Optional<Duration> read(String text, ChronoUnit unit) {
         String typed = TypedText.plain(text);
         return read(BARE.matcher(typed).matches() ? typed + name(unit) : typed);
     }
 
     /**
-     * For a setting that counts in whole MILLIS or SECONDS: how many. A whole number alone is itself, also one below zero.
+     * Parses a duration as a whole number of the unit, which must be {@code MILLIS} or {@code SECONDS}. An integer
+     * without a unit is returned as it is, even if it is negative.
      *
-     * @throws IllegalArgumentException with a sentence for people; nothing is rounded
+     * @throws IllegalArgumentException with a message for the user, if the text is not a duration or would have to be
+     *     rounded
      */
     public static long whole(String text, ChronoUnit unit) {
         String typed = TypedText.plain(text);
@@ -63,7 +71,10 @@ public final class DurationText {
         return nanos / step;
     }
 
-    /** As {@link #whole}; empty if it cannot be read or is not from {@code least} to {@code most}. */
+    /**
+     * Parses a duration like {@link #whole}, but returns empty if it is invalid or not between {@code least} and
+     * {@code most} inclusive.
+     */
     public static OptionalInt wholeInRange(String text, ChronoUnit unit, int least, int most) {
         try {
             long count = whole(text, unit);

@@ -1,9 +1,9 @@
 package io.ticketing.protocol;
 
-/** What the frames of both wires are made of. Numbers are unsigned and big-endian. Source: {@code docs/wire.md}. */
+/** The fields that make up the frames of both wires. Numbers are unsigned and big-endian. See {@code docs/wire.md}. */
 public enum Field {
     OPCODE(1),
-    /** Of the body, on wire 0.4. */
+    /** The length of the frame's body on wire 0.4. */
     LENGTH(2),
     REQUEST_ID(8),
     WAIT(2),
@@ -13,11 +13,11 @@ public enum Field {
     OWNER(8),
     TOKEN(8),
     KEY(0),
-    /** Ends a frame of wire 0.3. */
+    /** The line feed that ends a frame on wire 0.3. */
     LF(1),
     SLOT(1),
     CODE(1),
-    /** Whatever else follows: a text, or the records of a key set. */
+    /** The rest of the frame, which is a text or the records of a key set. */
     REST(0);
 
     private final int bytes;
@@ -26,7 +26,7 @@ public enum Field {
         this.bytes = bytes;
     }
 
-    /** Its length; 0 for a field that takes what the others leave. */
+    /** Returns the field's length in bytes, or 0 for a variable field that takes the remaining bytes. */
     public int bytes() {
         return bytes;
     }

@@ -6,25 +6,25 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A host name or address and a port. An IPv6 address is kept without brackets and written with them. The host keeps its
- * spelling, but two addresses that differ only in case are equal.
+ * A host name or IP address with a port. An IPv6 address is stored without brackets and printed with them. The host
+ * keeps its spelling, but two addresses that differ only in case are equal.
  *
- * @param host not blank
- * @param port 0..65535; 0 only where a free port is to be chosen
+ * @param host the name or address, which must not be blank
+ * @param port the port from 0 to 65,535; 0 is only for listeners, where it selects a free port
  */
 public record HostPort(String host, int port) {
-    /** The port of the client wire when none is named. Source: {@code docs/wire.md}. */
+    /** The default port for clients. See {@code docs/wire.md}. */
     public static final int DEFAULT_CLIENT_PORT = 5225;
-    /** How far the observer port lies above the client port when none is named. */
+    /** By default, the observer port is the client port plus this offset. */
     public static final int OBSERVER_PORT_OFFSET = 100;
 
-    /** Where a server is when nothing is named. */
+    /** The default address of a server. */
     public static final HostPort DEFAULT = new HostPort("127.0.0.1", DEFAULT_CLIENT_PORT);
 
     /**
-     * Checks the port's range.
+     * Validates the host and the port.
      *
-     * @throws IllegalArgumentException if the host is blank or the port out of range
+     * @throws IllegalArgumentException if the host is blank or the port is out of range
      */
     public HostPort {
         if (host.isBlank()) {
@@ -36,25 +36,28 @@ public record HostPort(String host, int port) {
     }
 
     /**
-     * Reads an address as {@link AddressText#read} does; a port alone is on loopback.
+     * Parses an address like {@link AddressText#read}. A port alone means that port on loopback.
      *
-     * @throws IllegalArgumentException with a sentence for people
+     * @throws IllegalArgumentException with a message for the user, if the text is not an address
      */
     public static HostPort parse(String text, int defaultPort) {
         return AddressText.read(text, DEFAULT.withPort(defaultPort));
     }
 
-    /** Whether this is the address that a server names so, whatever the case. */
+    /**
+     * Returns whether the text equals {@link #toString}, ignoring case. Use it to match an address that a server has
+     * sent.
+     */
     public boolean isWrittenAs(String text) {
         return toString().equalsIgnoreCase(text);
     }
 
-    /** This host with another port. */
+    /** Returns the same host with another port. */
     public HostPort withPort(int otherPort) {
         return new HostPort(host, otherPort);
     }
 
-    /** Where the observer port is by convention: the client port + 100. */
+    /** Returns the default observer address for this client address, which has the port + 100. */
     public HostPort observerByConvention() {
         return withPort(port + OBSERVER_PORT_OFFSET);
     }

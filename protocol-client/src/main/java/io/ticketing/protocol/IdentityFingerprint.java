@@ -8,11 +8,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What tells one cluster from another in the handshake of wire 0.4: 32 bytes that its nodes and its clients are
- * configured with. No secret. Immutable. Source: {@code docs/wire.md}, wire 0.4, handshake.
+ * The 32 bytes that identify a cluster in the handshake of wire 0.4. All nodes and clients of the cluster are
+ * configured with the same value, which is not a secret. This class is immutable. See {@code docs/wire.md}.
  */
 public final class IdentityFingerprint {
-    /** The environment variable that it is taken from. */
+    /** The name of the environment variable that holds the fingerprint. */
     public static final String VARIABLE = "TICKETING_IDENTITY_FINGERPRINT";
 
     private static final Pattern HEX = Pattern.compile("[0-9a-f]{64}");
@@ -24,9 +24,9 @@ public final class IdentityFingerprint {
     }
 
     /**
-     * Reads one.
+     * Parses a fingerprint.
      *
-     * @throws IllegalArgumentException with a sentence for people, if this is not 64 lower-case hex digits
+     * @throws IllegalArgumentException with a message for the user, if the text is not 64 lower-case hex digits
      */
     public static IdentityFingerprint parse(String text) {
         if (!HEX.matcher(text).matches()) {
@@ -38,9 +38,9 @@ public final class IdentityFingerprint {
     }
 
     /**
-     * The one in the value of {@link #VARIABLE}; a blank or missing value is none.
+     * Parses the value of {@link #VARIABLE}. Returns empty if the value is null or blank.
      *
-     * @throws IllegalArgumentException as {@link #parse}
+     * @throws IllegalArgumentException if {@link #parse} rejects the value
      */
     public static Optional<IdentityFingerprint> ofVariable(@Nullable String value) {
         return Optional.ofNullable(value)
@@ -49,7 +49,7 @@ public final class IdentityFingerprint {
                 .map(IdentityFingerprint::parse);
     }
 
-    /** A copy, 32 bytes. */
+    /** Returns a copy of the 32 bytes. */
     public byte[] bytes() {
         return bytes.clone();
     }
@@ -64,7 +64,7 @@ public final class IdentityFingerprint {
         return Arrays.hashCode(bytes);
     }
 
-    /** The 64 digits. */
+    /** Returns the fingerprint as 64 hex digits. */
     @Override
     public String toString() {
         return HexFormat.of().formatHex(bytes);

@@ -11,13 +11,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The name of a lock: 1..128 bytes of UTF-8 without space, LF and CR. Everything else is legal, control characters too,
- * and keys are equal and ordered by their bytes alone: "é" in two normal forms is two keys. Immutable.
- *
- * <p>Source: {@code docs/wire.md}, keys.
+ * The name of a lock: 1 to 128 bytes of UTF-8 without space, LF or CR. All other characters are allowed, including
+ * control characters. Keys are compared and sorted by their bytes, so "é" in two Unicode normal forms gives two
+ * different keys. This class is immutable. See {@code docs/wire.md}.
  */
 public final class Key implements Comparable<Key> {
-    /** The longest key, in bytes of UTF-8. */
+    /** The maximum length of a key, in bytes of UTF-8. */
     public static final int MAX_BYTES = 128;
 
     private final byte[] bytes;
@@ -29,18 +28,18 @@ public final class Key implements Comparable<Key> {
     }
 
     /**
-     * Takes a key that is known to be legal.
+     * Returns the key with this text.
      *
-     * @throws IllegalArgumentException with the reason, if it is not
+     * @throws IllegalArgumentException with the reason, if the text is not a valid key
      */
     public static Key of(String text) {
         return ofBytes(text.getBytes(StandardCharsets.UTF_8));
     }
 
     /**
-     * Takes the bytes of a key that is known to be legal; they are copied.
+     * Returns the key with a copy of these bytes.
      *
-     * @throws IllegalArgumentException with the reason, if it is not
+     * @throws IllegalArgumentException with the reason, if the bytes are not a valid key
      */
     public static Key ofBytes(byte[] utf8) {
         problemOf(utf8).ifPresent(problem -> {
@@ -49,12 +48,15 @@ public final class Key implements Comparable<Key> {
         return new Key(utf8.clone());
     }
 
-    /** Takes bytes from the wire, which nobody else keeps: the key, or null when they are none. Saves a copy. */
+    /**
+     * Returns a key that uses the array without copying it, or null if the bytes are not a valid key. The caller must
+     * not use the array afterwards.
+     */
     public static @Nullable Key adopt(byte[] utf8) {
         return problemOf(utf8).isPresent() ? null : new Key(utf8);
     }
 
-    /** Why these bytes are no key, or empty if they are one. */
+    /** Returns why these bytes are not a valid key, or empty if they are valid. */
     public static Optional<KeyProblem> problemOf(byte[] utf8) {
         if (utf8.length == 0) {
             return Optional.of(KeyProblem.EMPTY);
@@ -65,7 +67,10 @@ public final class Key implements Comparable<Key> {
         return problemOfContent(utf8);
     }
 
-    /** Why this text is no key, or empty if it is one. Text with unpaired surrogates is not UTF-8. */
+    /**
+     * Returns why this text is not a valid key, or empty if it is valid. Text with unpaired surrogates is not valid
+     * UTF-8.
+     */
     public static Optional<KeyProblem> problemOf(String text) {
         if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
             return Optional.of(KeyProblem.NOT_UTF8);
@@ -99,32 +104,32 @@ public final class Key implements Comparable<Key> {
         }
     }
 
-    /** A copy of the bytes as they stand on the wire. */
+    /** Returns a copy of the key's bytes, as they are sent on the wire. */
     public byte[] bytes() {
         return bytes.clone();
     }
 
-    /** Hands the bytes to a writer, which must neither keep nor change them; saves the copy of {@link #bytes}. */
+    /** Passes the key's bytes to the writer without copying them. The writer must neither keep nor change the array. */
     public void writeTo(Consumer<byte[]> writer) {
         writer.accept(bytes);
     }
 
-    /** The length in bytes, 1..128. */
+    /** Returns the length in bytes, from 1 to 128. */
     public int length() {
         return bytes.length;
     }
 
-    /** The byte at this index, 0..length-1. */
+    /** Returns the byte at this index, which must be from 0 to {@code length() - 1}. */
     public byte byteAt(int index) {
         return bytes[index];
     }
 
-    /** The key as text, exact: encoding it gives the same bytes. Not escaped; views show {@link KeyText#escaped}. */
+    /** Returns the exact text of the key, without escapes. Use {@link KeyText#escaped} to display a key. */
     public String text() {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    /** By unsigned bytes, the order of key sets on the wire. */
+    /** Compares the keys as unsigned bytes, which is the order of key sets on the wire. */
     @Override
     public int compareTo(Key other) {
         return Arrays.compareUnsigned(bytes, other.bytes);

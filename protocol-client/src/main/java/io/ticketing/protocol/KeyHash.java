@@ -3,8 +3,9 @@ package io.ticketing.protocol;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Spreads keys over buckets, differently in each process: clients choose the keys, and could choose many of one
- * {@link Key#hashCode}. Only where a key is kept may depend on it, never an outcome. Safe for any thread.
+ * Distributes keys over buckets with a hash that differs in each process, because clients could choose many keys with
+ * the same {@link Key#hashCode}. The result may decide where a key is stored, but never the outcome of a request. This
+ * class is thread-safe.
  */
 public final class KeyHash {
     private static final long MULTIPLIER = ThreadLocalRandom.current().nextLong() | 1;
@@ -12,9 +13,10 @@ public final class KeyHash {
     private KeyHash() {}
 
     /**
-     * From 0 to below {@code buckets}.
+     * Returns the key's bucket, from 0 to {@code buckets - 1}.
      *
-     * @param ignoredLastBytes 0 or more; keys that differ only in these share a bucket
+     * @param ignoredLastBytes how many trailing bytes to ignore, 0 or more; keys that differ only in those bytes share
+     *     a bucket
      */
     public static int bucketOf(Key key, int ignoredLastBytes, int buckets) {
         long hash = key.length();

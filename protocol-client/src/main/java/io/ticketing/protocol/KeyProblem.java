@@ -2,7 +2,7 @@ package io.ticketing.protocol;
 
 import io.ticketing.problem.Problem;
 
-/** Why something is not a key. Source: {@code docs/wire.md}, keys. */
+/** The reasons why a text is not a valid key. See {@code docs/wire.md}. */
 public enum KeyProblem {
     EMPTY(Problem.of("key.empty")),
     TOO_LONG(Problem.of("key.long")),
@@ -10,19 +10,19 @@ public enum KeyProblem {
     LINE_BREAK(Problem.of("key.break")),
     NOT_UTF8(Problem.of("key.encoding"));
 
-    @SuppressWarnings("ImmutableEnumChecker") // It is, without the annotation that says so.
+    @SuppressWarnings("ImmutableEnumChecker") // Problem is immutable, but lacks Error Prone's annotation.
     private final Problem problem;
 
     KeyProblem(Problem problem) {
         this.problem = problem;
     }
 
-    /** The reason as one English sentence. */
+    /** Returns the reason as one English sentence. */
     public String sentence() {
         return problem.toString();
     }
 
-    /** The reason, to be said in any language. */
+    /** Returns the reason as a code with parts, which can be formatted in English or German. */
     public Problem problem() {
         return problem;
     }

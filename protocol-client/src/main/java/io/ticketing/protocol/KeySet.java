@@ -7,21 +7,19 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * The keys that one grant covers: 1..16 different keys, sorted by their bytes. A set of one is an ordinary lock.
- * Immutable.
+ * The keys that one grant covers: 1 to 16 distinct keys, sorted by their bytes. An ordinary lock is a set of one key,
+ * and larger sets need wire 0.4. This class is immutable. See {@code docs/wire.md}.
  *
- * <p>Source: {@code docs/wire.md}, wire 0.4, key sets.
- *
- * @param keys sorted, without repetition
+ * @param keys the keys, sorted and without duplicates
  */
 public record KeySet(List<Key> keys) {
-    /** The most keys in one set. */
+    /** The maximum number of keys in a set. */
     public static final int MAX_KEYS = 16;
 
     /**
-     * Checks the order and the count.
+     * Validates the order and the number of the keys.
      *
-     * @throws IllegalArgumentException if the keys are not 1..16 different ones in byte order
+     * @throws IllegalArgumentException unless there are 1 to 16 distinct keys in byte order
      */
     public KeySet {
         keys = List.copyOf(keys);
@@ -35,32 +33,32 @@ public record KeySet(List<Key> keys) {
         }
     }
 
-    /** One key alone. */
+    /** Returns the set that contains only this key. */
     public static KeySet of(Key key) {
         return new KeySet(List.of(key));
     }
 
-    /** These keys in any order; they are sorted here. */
+    /** Returns the set of these keys, which may be given in any order. */
     public static KeySet of(Key... keys) {
         return sorted(Arrays.asList(keys));
     }
 
-    /** These keys in any order; they are sorted here. */
+    /** Returns the set of these keys, which may be given in any order. */
     public static KeySet sorted(Collection<Key> keys) {
         return new KeySet(keys.stream().sorted().toList());
     }
 
-    /** The first key; the only one of an ordinary lock. */
+    /** Returns the first key, which is the only key of an ordinary lock. */
     public Key first() {
         return keys.get(0);
     }
 
-    /** How many keys, 1..16. */
+    /** Returns the number of keys, from 1 to 16. */
     public int size() {
         return keys.size();
     }
 
-    /** Whether this is an ordinary lock of one key. */
+    /** Returns whether the set has exactly one key. */
     public boolean isSingle() {
         return keys.size() == 1;
     }

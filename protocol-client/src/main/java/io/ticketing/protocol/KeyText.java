@@ -6,20 +6,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Keys as people may safely see them: control, right-to-left, zero-width and unassigned characters and backslashes
- * become visible escapes, so that a key can neither break a table or terminal nor pass for another key.
+ * Escapes keys so that they are safe to display. Backslashes and control, right-to-left, zero-width and unassigned
+ * characters become visible escapes. A key then cannot break a table or a terminal, or be mistaken for another key.
  */
 public final class KeyText {
     private static final Pattern ESCAPE = Pattern.compile("\\\\(?:[\\\\t]|u\\{(10\\p{XDigit}{4}|\\p{XDigit}{1,5})})");
 
     private KeyText() {}
 
-    /** The key with everything invisible escaped, a tab as backslash t, others by their code point; never empty. */
+    /**
+     * Returns the key with its invisible characters escaped: a tab as {@code \t}, and others by their code point. The
+     * result is never empty.
+     */
     public static String escaped(Key key) {
         return escaped(key.text());
     }
 
-    /** The text with everything invisible escaped. */
+    /** Returns the text with its invisible characters escaped. */
     public static String escaped(String text) {
         if (isPlain(text)) {
             return text;
@@ -29,7 +32,7 @@ public final class KeyText {
         return shown.toString();
     }
 
-    /** The text that is printed so; empty if a backslash in it begins no escape. */
+    /** Reverses {@link #escaped(String)}. Returns empty if a backslash does not start a valid escape. */
     public static Optional<String> unescaped(String printed) {
         Matcher escapes = ESCAPE.matcher(printed);
         return escapes.replaceAll("").contains("\\")
@@ -44,18 +47,26 @@ public final class KeyText {
         return escape.group().endsWith("t") ? "\t" : "\\";
     }
 
-    /** What a field for a key means: {@link #unescaped}, or the text itself where no key is printed so. */
+    /**
+     * Returns the key that the user means by this text in an input field: the {@link #unescaped} text, or the text
+     * itself if its escapes are invalid.
+     */
     public static String ofField(String typed) {
         return unescaped(typed).orElse(typed);
     }
 
-    /** What names this key in a field: itself, or escaped where a field would drop a character or read an escape. */
+    /**
+     * Returns the text to put into an input field for this key. It is escaped only if the field would drop a character
+     * or misread a backslash.
+     */
     public static String forField(Key key) {
         String text = key.text();
         return text.chars().noneMatch(Character::isISOControl) && ofField(text).equals(text) ? text : escaped(text);
     }
 
-    /** Without a stream, since a filter asks this of a million keys. */
+    /**
+     * Returns whether the text needs no escapes. It avoids streams, because a filter may call it for a million keys.
+     */
     private static boolean isPlain(String text) {
         for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
             if (!isPlain(text.codePointAt(i))) {

@@ -1,27 +1,30 @@
 package io.ticketing.protocol;
 
-/** The rows of the specification's matrix, and the two causes it names under its tables. Source: {@code docs/matrix.md}. */
+/**
+ * The rows of the specification's tables for acquire and release, and the two other causes of a state change. See
+ * {@code docs/matrix.md}.
+ */
 public enum MatrixRow {
-    /** Acquire of a key that is not registered: granted. */
+    /** An acquire of a key that is not registered is granted. */
     A1,
-    /** Acquire of an expired key: taken over. */
+    /** An acquire of a key whose lease has expired takes the key over. */
     A2,
-    /** Acquire with wait 0 of a held key: timed out at once. */
+    /** An acquire of a held key with a wait of 0 times out at once. */
     A3,
-    /** Acquire with a wait of a held key: queued, then granted or timed out. */
+    /** An acquire of a held key with a wait is queued, and is later granted or times out. */
     A4,
-    /** Acquire beyond a limit: busy. */
+    /** An acquire that would exceed a limit is refused as busy. */
     A5,
-    /** Release by the holder with waiters: handed over to the head waiter. */
+    /** The holder releases a key that has waiters, and the first waiter gets it. */
     R1,
-    /** Release by the holder without waiters: the key is gone. */
+    /** The holder releases a key that has no waiters, and the key is removed. */
     R2,
-    /** Release with another token: not current. */
+    /** A release with a token other than the holder's is refused as not current. */
     R3,
-    /** Release of a key that is not registered: not current. */
+    /** A release of a key that is not registered is refused as not current. */
     R4,
-    /** A lease ended: taken over, handed over or swept. */
+    /** A lease ended, and the key was taken over, passed to a waiter or removed. */
     EXPIRY,
-    /** A connection closed: its waiters are dropped, its undelivered grants released. */
+    /** A connection closed, so its waiters were dropped and its undelivered grants were released. */
     DISCONNECT
 }

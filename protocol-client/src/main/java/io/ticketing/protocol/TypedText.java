@@ -2,7 +2,10 @@ package io.ticketing.protocol;
 
 import java.util.regex.Pattern;
 
-/** Removes what comes along unseen when a value is pasted from a page or a chat. Not for keys and secrets. Any thread. */
+/**
+ * Removes the invisible characters that get copied when a value is pasted from a web page or a chat. Do not use it for
+ * keys or secrets. This class is thread-safe.
+ */
 public final class TypedText {
     private static final Pattern INVISIBLE = Pattern.compile("\\p{Cf}");
     private static final Pattern BLANKS = Pattern.compile("[\\h\\v]+");
@@ -10,7 +13,10 @@ public final class TypedText {
 
     private TypedText() {}
 
-    /** Without zero-width characters, and without blanks or a pair of quotes around it; blanks within become one space. */
+    /**
+     * Removes zero-width characters, surrounding whitespace and one pair of surrounding quotes. Each run of inner
+     * whitespace becomes one space.
+     */
     public static String plain(String text) {
         String spaced = BLANKS.matcher(INVISIBLE.matcher(text).replaceAll("")).replaceAll(" ");
         return QUOTED.matcher(spaced.strip()).replaceFirst("$2").strip();

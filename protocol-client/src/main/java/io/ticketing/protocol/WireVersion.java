@@ -1,6 +1,6 @@
 package io.ticketing.protocol;
 
-/** The two versions of the client wire. Source: {@code docs/wire.md}. */
+/** The two versions of the protocol between clients and servers. See {@code docs/wire.md}. */
 public enum WireVersion {
     V0_3("0.3"),
     V0_4("0.4");
@@ -11,7 +11,7 @@ public enum WireVersion {
         this.label = label;
     }
 
-    /** As people write it: "0.3" or "0.4". */
+    /** Returns the version as text: "0.3" or "0.4". */
     public String label() {
         return label;
     }

@@ -4,13 +4,13 @@ import io.ticketing.observer.ObserverSignal;
 import io.ticketing.protocol.HostPort;
 
 /**
- * What one observer session reported.
+ * One entry of a recording in format 1: a signal that an observer session reported.
  *
- * @param atNanos by the recorder's monotonic clock, as are all instants in the signal
- * @param node the observer address of the session
+ * @param atNanos when the signal was reported, by the recorder's monotonic clock, like all instants in the signal
+ * @param node the observer address of the node
  */
 public record RecordedSignal(long atNanos, HostPort node, ObserverSignal signal) {
-    /** Whether something happened that an event tells of, or that was missed. */
+    /** Returns whether the signal has events, or reports that some were missed. */
     public boolean tellsEvents() {
         return signal instanceof ObserverSignal.Events batch && (!batch.events().isEmpty() || batch.missed() > 0);
     }

@@ -3,15 +3,15 @@ package io.ticketing.recording;
 import java.nio.ByteBuffer;
 
 /**
- * The first bytes of a recording.
+ * The header at the start of a recording file.
  *
- * @param startNanos by the recorder's monotonic clock
- * @param startWallMillis the same instant by its wall clock
+ * @param startNanos when the recording started, by the recorder's monotonic clock
+ * @param startWallMillis the same instant by the recorder's wall clock, in milliseconds since 1970
  */
 public record RecordingHeader(long startNanos, long startWallMillis) {
     /** The version that {@link #bytes} writes. {@link RecordingFormat} has the later versions. */
     public static final int VERSION = 1;
-    /** "TCKTREC" and a line end. */
+    /** The first eight bytes of every recording: "TCKTREC" and a line feed. */
     public static final long MAGIC = 0x5443_4B54_5245_430AL;
 
     public static final int BYTES = 3 * Long.BYTES + 2 * Integer.BYTES;

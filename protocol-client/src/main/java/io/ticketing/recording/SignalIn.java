@@ -30,7 +30,6 @@ record SignalIn(DataInputStream in, long shiftNanos) {
     private static final ObservedKey.Holding[] HOLDINGS = ObservedKey.Holding.values();
     private static final ObservedEvent.Kind[] EVENTS = ObservedEvent.Kind.values();
 
-    /** Reads one value. */
     @FunctionalInterface
     private interface Reading<T> {
         T read() throws IOException;
@@ -148,7 +147,7 @@ record SignalIn(DataInputStream in, long shiftNanos) {
         return List.copyOf(list);
     }
 
-    /** Interned, since nearly all are the addresses of a few clients. */
+    /** Reads a string and interns it, because nearly all strings are the addresses of a few clients. */
     private String text() throws IOException {
         return new String(bytes(), StandardCharsets.UTF_8).intern();
     }

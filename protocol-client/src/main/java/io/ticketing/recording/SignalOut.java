@@ -198,7 +198,10 @@ record SignalOut(DataOutputStream out) {
         out.write(bytes);
     }
 
-    /** A value, since Java 17 checks only a switch expression for missing cases. */
+    /**
+     * Writes the fields of one signal. It lets the caller use a switch expression, which Java 17 checks for missing
+     * cases.
+     */
     private interface Fields {
         void write() throws IOException;
     }

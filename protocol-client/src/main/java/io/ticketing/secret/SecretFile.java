@@ -12,16 +12,22 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A file that holds one secret and nothing else. Blanks and line ends around it are no part of it.
+ * A file that contains one secret and nothing else. Whitespace and line endings around the secret are ignored.
  *
- * @param path as it was written
- * @param source who named it, for messages: an option, a variable, or a place in a configuration file
+ * @param path the path as the user wrote it
+ * @param source where the path was given, for messages: an option, a variable, or a position in a configuration file
  */
 public record SecretFile(String path, String source) {
-    /** The longest secret with its newline, in bytes; far over any in use, so that a wrong file is noticed. */
+    /**
+     * The maximum size of the file in bytes, including the newline. It is far above any real secret, and serves to
+     * detect a wrong file.
+     */
     public static final int MAX_BYTES = 4_096;
 
-    /** Blanks of every kind, and what comes along unseen when a token is copied from a web page. */
+    /**
+     * Matches leading and trailing whitespace, and the invisible characters that get copied with a token from a web
+     * page.
+     */
     private static final Pattern UNSEEN_AT_THE_ENDS = Pattern.compile("\\A[\\s\\p{Z}\\p{Cf}]+|[\\s\\p{Z}\\p{Cf}]+\\z");
 
     SecretLookup read() {
@@ -52,7 +58,7 @@ public record SecretFile(String path, String source) {
         return new SecretLookup.Found(SecretText.of(text), isOpenToAll(file) ? Optional.of(warning) : Optional.empty());
     }
 
-    /** The sentence never quotes the content. */
+    /** Returns a refusal. The sentence must never quote the file's content. */
     private SecretLookup refused(String sentence) {
         return new SecretLookup.Refused(new SecretNote(source, sentence));
     }

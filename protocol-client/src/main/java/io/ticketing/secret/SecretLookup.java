@@ -3,20 +3,23 @@ package io.ticketing.secret;
 import java.util.Map;
 import java.util.Optional;
 
-/** What became of looking for a secret. Nothing in it shows the secret. */
+/** The result of looking up a secret. Printing it never reveals the secret. */
 public sealed interface SecretLookup {
-    /** It was given at one place, or at none ({@link SecretText#NONE}); perhaps with something to tell people. */
+    /**
+     * The lookup succeeded, possibly with a warning for the user. The secret is {@link SecretText#NONE} if none was
+     * configured.
+     */
     record Found(SecretText secret, Optional<SecretNote> warning) implements SecretLookup {}
 
-    /** What was said cannot be followed. */
+    /** The secret is configured incorrectly, or its file cannot be read. */
     record Refused(SecretNote problem) implements SecretLookup {}
 
     /**
-     * Looks at the variable and at the file. Both at once are refused: one of them would be forgotten, and be the one
-     * that somebody changes.
+     * Reads the secret from its environment variable or from the file. Setting both is refused, because one would be
+     * ignored and somebody might later change that one.
      *
-     * @param environment such as {@link System#getenv()}
-     * @param file the one that was named, if any
+     * @param environment the environment variables, such as {@link System#getenv()}
+     * @param file the configured file, if there is one
      */
     static SecretLookup of(SecretName name, Map<String, String> environment, Optional<SecretFile> file) {
         SecretText inVariable = SecretText.of(environment.getOrDefault(name.variable(), ""));
@@ -31,7 +34,7 @@ public sealed interface SecretLookup {
                                 + "; keep one of them."));
     }
 
-    /** The file that this option names, or else the one that the environment names. */
+    /** Returns the file that the option names, or else the file that the environment names. */
     static Optional<SecretFile> fileOf(SecretName name, Optional<String> option, Map<String, String> environment) {
         return option.map(path -> new SecretFile(path, name.fileOption()))
                 .or(() -> Optional.ofNullable(environment.get(name.fileVariable()))

@@ -3,11 +3,11 @@ package io.ticketing.secret;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** The secrets of a server, and what people call the places that they may be given at. */
+/** The secrets of a server, with the names of the variables, settings and options that configure them. */
 public enum SecretName {
-    /** What clients must know. */
+    /** The token with which clients authenticate. */
     CLIENT_TOKEN("client token"),
-    /** What observers must know. */
+    /** The token with which observers authenticate. */
     OBSERVER_TOKEN("observer token");
 
     private final String title;
@@ -16,32 +16,32 @@ public enum SecretName {
         this.title = title;
     }
 
-    /** In a sentence: "client token". */
+    /** Returns the name to use in messages, such as "client token". */
     public String title() {
         return title;
     }
 
-    /** The environment variable that holds the secret itself. */
+    /** Returns the name of the environment variable that holds the secret itself. */
     public String variable() {
         return "TICKETING_" + name();
     }
 
-    /** The environment variable that names a file. */
+    /** Returns the name of the environment variable that holds the path of the secret's file. */
     public String fileVariable() {
         return variable() + "_FILE";
     }
 
-    /** The setting of a configuration file that names a file: "client-token-file". */
+    /** Returns the name of the setting for the secret's file, such as {@code client-token-file}. */
     public String fileSetting() {
         return title.replace(' ', '-') + "-file";
     }
 
-    /** The option that names a file: "--client-token-file". */
+    /** Returns the command-line option for the secret's file, such as {@code --client-token-file}. */
     public String fileOption() {
         return "--" + fileSetting();
     }
 
-    /** The secret whose file this setting names. */
+    /** Returns the secret whose {@link #fileSetting} has this name, if there is one. */
     public static Optional<SecretName> ofFileSetting(String setting) {
         return Arrays.stream(values())
                 .filter(name -> name.fileSetting().equals(setting))

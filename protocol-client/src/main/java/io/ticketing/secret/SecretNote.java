@@ -1,13 +1,13 @@
 package io.ticketing.secret;
 
 /**
- * Something to tell about a secret, without the secret.
+ * A warning or an error about a secret. It never contains the secret.
  *
- * @param source where it was named: a variable, an option, or a place in a file
- * @param sentence what is wrong, and the next move
+ * @param source where the secret was configured: a variable, an option, or a position in a file
+ * @param sentence what is wrong, and what to do about it
  */
 public record SecretNote(String source, String sentence) {
-    /** One line for people: the source, a colon and the sentence. */
+    /** Returns the source, a colon and the sentence, as one line for the user. */
     @Override
     public String toString() {
         return source + ": " + sentence;

@@ -1,8 +1,10 @@
 package io.ticketing.secret;
 
-/** A secret on its way to where it is used. Never shows itself in text. Immutable. */
+/**
+ * Holds a secret so that it is not printed by accident: {@link #toString} never reveals it. This class is immutable.
+ */
 public final class SecretText {
-    /** There is none. */
+    /** The value that means that no secret is configured. */
     public static final SecretText NONE = new SecretText("");
 
     private final String text;
@@ -11,12 +13,12 @@ public final class SecretText {
         this.text = text;
     }
 
-    /** This text. */
+    /** Wraps the text. An empty text gives {@link #NONE}. */
     public static SecretText of(String text) {
         return text.isEmpty() ? NONE : new SecretText(text);
     }
 
-    /** The secret itself; empty when there is none. */
+    /** Returns the secret itself, or an empty string if there is none. */
     public String reveal() {
         return text;
     }

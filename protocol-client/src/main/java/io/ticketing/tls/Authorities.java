@@ -15,9 +15,9 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** Those who vouch for certificates. */
+/** Creates trust managers for sets of certificate authorities. */
 public final class Authorities {
-    /** Where Debian and Alpine, Fedora and SUSE keep the system's. */
+    /** The system's CA bundle on Debian and Alpine, on Fedora, and on SUSE. */
     private static final List<String> SYSTEM_FILES = List.of(
             "/etc/ssl/certs/ca-certificates.crt",
             "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem",
@@ -26,16 +26,19 @@ public final class Authorities {
     private Authorities() {}
 
     /**
-     * Those in a file alone.
+     * Returns a trust manager that trusts only the authorities in the file.
      *
-     * @param file certificates in PEM form, at least one
-     * @throws IOException with a sentence for people
+     * @param file a PEM file with at least one certificate
+     * @throws IOException with a message for the user, if the file cannot be used
      */
     public static X509ExtendedTrustManager in(Path file) throws IOException {
         return trusting(storeOf(PemFile.read(file).certificates()));
     }
 
-    /** Those that this Java trusts; if it has no list, as in the packages for Linux, those of the system. */
+    /**
+     * Returns a trust manager for the authorities that this Java runtime trusts. If the runtime has no trust store, as
+     * in the Linux packages, it uses the system's CA bundle.
+     */
     static X509ExtendedTrustManager ofThisJava() throws IOException {
         Optional<Path> ofSystem = javaHasList() ? Optional.empty() : systemFile();
         return ofSystem.isPresent() ? in(ofSystem.get()) : trusting(null);
@@ -67,7 +70,11 @@ public final class Authorities {
         }
     }
 
-    /** @param authorities those that are trusted, or null for those that this Java trusts */
+    /**
+     * Creates a trust manager.
+     *
+     * @param authorities the authorities to trust, or null for the defaults of this Java runtime
+     */
     private static X509ExtendedTrustManager trusting(@Nullable KeyStore authorities) throws IOException {
         try {
             TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());

@@ -4,13 +4,19 @@ import io.ticketing.problem.Problem;
 import java.security.cert.CertificateException;
 import java.util.function.Function;
 
-/** A certificate that was turned down. */
+/**
+ * Thrown when a peer's certificate is rejected. A retry fails too, until the certificate or the trust settings change.
+ */
 public final class BadCertificate extends CertificateException {
     private static final long serialVersionUID = 1L;
 
     private final transient Function<Object, Problem> ofPeer;
 
-    /** @param ofPeer what is wrong, given the peer's address, which who checks a certificate does not know */
+    /**
+     * Creates the exception.
+     *
+     * @param ofPeer builds the problem from the peer's address, which the trust manager does not know
+     */
     BadCertificate(Function<Object, Problem> ofPeer, CertificateException cause) {
         super(ofPeer.apply("").toString(), cause);
         this.ofPeer = ofPeer;
@@ -20,7 +26,7 @@ public final class BadCertificate extends CertificateException {
         return ofPeer.apply(peer);
     }
 
-    /** What follows the peer's address in a sentence for people, with a blank before it. */
+    /** Returns the part of the message that follows the peer's address, including the leading space. */
     public String words() {
         return String.valueOf(getMessage());
     }

@@ -2,11 +2,11 @@ package io.ticketing.tls;
 
 import java.util.Optional;
 
-/** Looks for what is behind an exception. */
+/** Searches the chain of causes of an exception. */
 public final class Causes {
     private Causes() {}
 
-    /** The first of this kind, the exception itself or a cause of it. */
+    /** Returns the first exception of this type in the chain, starting with the exception itself. */
     public static <T> Optional<T> find(Class<T> kind, Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (kind.isInstance(cause)) {

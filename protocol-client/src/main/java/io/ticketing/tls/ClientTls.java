@@ -2,9 +2,12 @@ package io.ticketing.tls;
 
 import java.nio.file.Path;
 
-/** Whether a client speaks TLS, and whom it trusts. Host names are verified but for {@link Insecure}. */
+/**
+ * Specifies whether a client uses TLS, and which certificates it trusts. Host names are verified, except with
+ * {@link Insecure}.
+ */
 public sealed interface ClientTls {
-    /** One for each record, for a switch that the compiler checks on Java 17. */
+    /** Has one constant for each record, so that the compiler can check a switch for completeness on Java 17. */
     enum Type {
         OFF,
         SYSTEM_ROOTS,
@@ -12,10 +15,10 @@ public sealed interface ClientTls {
         INSECURE
     }
 
-    /** Which of the records this is. */
+    /** Returns the constant that identifies this record in a switch. */
     Type type();
 
-    /** Plain text. */
+    /** The client does not use TLS. */
     record Off() implements ClientTls {
         @Override
         public Type type() {
@@ -23,7 +26,7 @@ public sealed interface ClientTls {
         }
     }
 
-    /** The authorities that this Java trusts. */
+    /** The client trusts the certificate authorities that this Java runtime trusts. */
     record SystemRoots() implements ClientTls {
         @Override
         public Type type() {
@@ -31,7 +34,7 @@ public sealed interface ClientTls {
         }
     }
 
-    /** The authorities in this PEM file, and no others. */
+    /** The client trusts only the certificate authorities in this PEM file. */
     record CaFile(Path file) implements ClientTls {
         @Override
         public Type type() {
@@ -39,7 +42,10 @@ public sealed interface ClientTls {
         }
     }
 
-    /** Anybody: what is sent is hidden from onlookers, but not from who pretends to be the server. For tests only. */
+    /**
+     * The client trusts any certificate. The traffic is encrypted, but an attacker can impersonate the server. Use it
+     * only in tests.
+     */
     record Insecure() implements ClientTls {
         @Override
         public Type type() {

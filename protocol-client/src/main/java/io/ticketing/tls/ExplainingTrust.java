@@ -22,8 +22,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * Trusts whom another one trusts, and says in words what is wrong with who is not. Checks dates where that one does not: of
- * a certificate that is itself in the CA file.
+ * Wraps a trust manager, and explains in plain language why a certificate is rejected. It also checks the validity
+ * dates of a certificate that is itself in the CA file, which the wrapped manager skips.
  */
 public final class ExplainingTrust extends X509ExtendedTrustManager {
     private static final int SHOWN_NAMES = 5;
@@ -32,7 +32,7 @@ public final class ExplainingTrust extends X509ExtendedTrustManager {
 
     private final X509ExtendedTrustManager trust;
 
-    /** Whom to ask. */
+    /** Wraps the trust manager that makes the decisions. */
     public ExplainingTrust(X509ExtendedTrustManager trust) {
         this.trust = trust;
     }
@@ -98,7 +98,10 @@ public final class ExplainingTrust extends X509ExtendedTrustManager {
                 last.getNotBefore().toInstant());
     }
 
-    /** Authorities that were made anew often have the name of the old one, and fail at the signature only. */
+    /**
+     * Returns whether an unknown authority issued the certificate. An invalid signature counts too, because a recreated
+     * authority often has the same name as the old one.
+     */
     private static boolean isOfAnotherAuthority(CertificateException refused) {
         return Causes.find(CertPathBuilderException.class, refused).isPresent()
                 || Causes.find(CertPathValidatorException.class, refused)
@@ -106,7 +109,10 @@ public final class ExplainingTrust extends X509ExtendedTrustManager {
                         .isPresent();
     }
 
-    /** The JDK's check of the name throws the plain type; what is wrong with the chain has a type or a cause of its own. */
+    /**
+     * Returns whether the host name did not match. The JDK throws a plain {@code CertificateException} for that,
+     * whereas errors in the chain have a subclass or a cause.
+     */
     private static boolean isAboutTheName(CertificateException refused) {
         return refused.getClass() == CertificateException.class && refused.getCause() == null;
     }

@@ -22,12 +22,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A file of certificates, keys or both, as tools and editors save it: blocks in any order with any text between them, any line ends
- * and indentation, UTF-8 or UTF-16. Certificates may also be in binary form (DER). Immutable. Every {@link IOException} has a sentence
- * for people, which names the file and shows nothing of a key.
+ * Parses a PEM file of certificates, keys or both. It accepts blocks in any order with any text between them, any line
+ * endings and indentation, and UTF-8 or UTF-16. Certificates may also be in binary form (DER). Every
+ * {@link IOException} has a message for the user, which names the file and never shows a key. This class is immutable.
  */
 public final class PemFile {
-    /** Many times all the authorities that a system trusts. */
+    /** The size limit, which is many times the size of a system's CA bundle. */
     private static final int LARGEST_BYTES = 8 << 20;
 
     private static final Pattern BEGIN = Pattern.compile("-----BEGIN ([A-Z0-9 ]{1,40})-----");
@@ -44,7 +44,7 @@ public final class PemFile {
     private PemFile(Path file, byte[] bytes) throws IOException {
         this.file = file;
         this.bytes = bytes;
-        // PEM is ASCII, which UTF-16 of either byte order only pads with zeros.
+        // PEM is ASCII, so removing the zero bytes also decodes UTF-16 of either byte order.
         String text = new String(bytes, StandardCharsets.ISO_8859_1).replace("\0", "");
         Matcher begin = BEGIN.matcher(text);
         int end = 0;
@@ -59,9 +59,9 @@ public final class PemFile {
     }
 
     /**
-     * Reads the disk.
+     * Reads and parses the file.
      *
-     * @throws IOException if it cannot be read, is over 8 MiB or is cut off
+     * @throws IOException if the file cannot be read, is over 8 MiB or is truncated
      */
     public static PemFile read(Path file) throws IOException {
         try {
@@ -72,9 +72,9 @@ public final class PemFile {
     }
 
     /**
-     * Its certificates in the file's order, each once; at least one.
+     * Returns the certificates in the file's order, without duplicates.
      *
-     * @throws IOException if there is none, or one is damaged
+     * @throws IOException if there is no certificate, or one is damaged
      */
     public List<X509Certificate> certificates() throws IOException {
         Set<X509Certificate> found = new LinkedHashSet<>(blocks.isEmpty() ? parse(bytes) : List.of());
@@ -97,7 +97,7 @@ public final class PemFile {
         return List.copyOf(found);
     }
 
-    /** Empty if the bytes are no certificates. */
+    /** Parses certificates, or returns an empty list if the bytes are not valid certificates. */
     private static List<X509Certificate> parse(byte[] der) {
         try {
             return CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(der)).stream()
@@ -108,7 +108,10 @@ public final class PemFile {
         }
     }
 
-    /** The same where OpenSSL's notes on trust follow the certificate. */
+    /**
+     * Parses only the first certificate, for blocks in which OpenSSL's trust settings follow it. Returns an empty list
+     * if it is invalid.
+     */
     private static List<X509Certificate> parseFirst(byte[] der) {
         try {
             return List.of((X509Certificate)
@@ -118,15 +121,15 @@ public final class PemFile {
         }
     }
 
-    /** Whether it has a private key in any form, usable or not. */
+    /** Returns whether the file has a private key in any format, even an unsupported one. */
     public boolean hasPrivateKey() {
         return blocks.stream().anyMatch(block -> block.label().endsWith(KEY));
     }
 
     /**
-     * Its first private key in PKCS #8 without a password; empty if it has none such.
+     * Returns the first unencrypted PKCS #8 private key, or empty if there is none.
      *
-     * @throws IOException if that is damaged
+     * @throws IOException if that key is damaged
      */
     public Optional<PKCS8EncodedKeySpec> privateKey() throws IOException {
         for (Block block : blocks) {
@@ -142,7 +145,7 @@ public final class PemFile {
             throw damaged(block);
         }
         try {
-            // Copied out of JSON, line ends are a backslash and a letter.
+            // PEM that was copied from JSON has escaped line endings.
             return Base64.getMimeDecoder()
                     .decode(block.body().replace("\\n", "").replace("\\r", ""));
         } catch (IllegalArgumentException noBase64) {

@@ -8,14 +8,14 @@ import java.nio.channels.ClosedChannelException;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 
-/** Why no TLS connection came about, in words that say what to do. */
+/** Explains why a TLS connection failed, in messages that say what to do. */
 public final class TlsFailure {
     private TlsFailure() {}
 
     /**
-     * What an exception tells, or empty if it is not about TLS.
+     * Returns the TLS problem behind an exception, or empty if it is not a TLS error or the connection was only closed.
      *
-     * @param peer where the server is, to be named
+     * @param peer the server's address, for the message
      */
     public static Optional<Problem> problem(Object peer, Throwable failure) {
         return Causes.find(SSLException.class, failure)
@@ -23,32 +23,38 @@ public final class TlsFailure {
                 .map(ignored -> explain(peer, failure));
     }
 
-    /** Why a TLS handshake failed for good; empty if it went well, was cut off, or the event is another one. */
+    /**
+     * Returns the problem if the Netty event reports a permanent failure of the TLS handshake. Returns empty if the
+     * handshake succeeded or was cut off, and for other events.
+     */
     public static Optional<Problem> problem(Object peer, Object event) {
         return failure(event).filter(cause -> !isCut(cause)).map(cause -> explain(peer, cause));
     }
 
-    /** That the peer hung up in a TLS handshake, which may be for now; empty if it did not. */
+    /**
+     * Returns a problem if the Netty event reports that the peer closed the connection during the TLS handshake. A
+     * retry may then succeed.
+     */
     public static Optional<Problem> hangUp(Object peer, Object event) {
         return failure(event).filter(TlsFailure::isCut).map(ignored -> Problem.of("tls.cut", peer));
     }
 
-    /** {@link #problem(Object, Throwable)} in English. */
+    /** Returns the English message of {@link #problem(Object, Throwable)}. */
     public static Optional<String> sentence(Object peer, Throwable failure) {
         return problem(peer, failure).map(Problem::toString);
     }
 
-    /** {@link #problem(Object, Object)} in English. */
+    /** Returns the English message of {@link #problem(Object, Object)}. */
     public static Optional<String> sentence(Object peer, Object event) {
         return problem(peer, event).map(Problem::toString);
     }
 
-    /** {@link #hangUp(Object, Object)} in English. */
+    /** Returns the English message of {@link #hangUp(Object, Object)}. */
     public static Optional<String> cutOff(Object peer, Object event) {
         return hangUp(peer, event).map(Problem::toString);
     }
 
-    /** Whether this event says that TLS is spoken from now on. */
+    /** Returns whether the Netty event reports a successful TLS handshake. */
     public static boolean isSuccess(Object event) {
         return event instanceof SslHandshakeCompletionEvent ended && ended.isSuccess();
     }
@@ -59,7 +65,9 @@ public final class TlsFailure {
                 : Optional.empty();
     }
 
-    /** Closed, or the socket failed at a write, which TLS reports as a failure of its own. */
+    /**
+     * Returns whether the connection was closed or a socket write failed. The TLS handler reports both as TLS errors.
+     */
     private static boolean isCut(Throwable failure) {
         Throwable below = failure.getCause();
         return Causes.find(ClosedChannelException.class, failure).isPresent()

@@ -12,18 +12,21 @@ import java.io.IOException;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** What a choice of TLS comes to on this machine. */
+/** The result of preparing a {@link ClientTls} setting for use on this machine. */
 public sealed interface TlsSetup {
-    /** The versions that are spoken. */
-    @SuppressWarnings("MutablePublicArray") // Released with this type.
+    /** The enabled versions of TLS. */
+    @SuppressWarnings("MutablePublicArray") // It was released as an array, so its type cannot change.
     String[] VERSIONS = {"TLSv1.3", "TLSv1.2"};
 
-    /** Plain text. */
+    /** TLS is off. */
     record Plain() implements TlsSetup {}
 
-    /** TLS. */
+    /** TLS is on and ready to use. */
     record Ready(SslContext context) implements TlsSetup {
-        /** Makes the channel speak TLS to this peer, below all else, which limits the handshake's time. */
+        /**
+         * Adds a TLS handler for this peer at the front of the channel's pipeline. The handler has no handshake
+         * timeout, so the other handlers must enforce one.
+         */
         public void secure(Channel channel, HostPort peer) {
             SslHandler handler = context.newHandler(channel.alloc(), peer.host(), peer.port());
             handler.setHandshakeTimeoutMillis(0);
@@ -31,20 +34,20 @@ public sealed interface TlsSetup {
         }
     }
 
-    /** It cannot be done; the sentence says why, and the next move. */
+    /** TLS could not be set up. The sentence says why, and what to do. */
     record Broken(String sentence) implements TlsSetup {
-        /** With the problem in English. */
+        /** Creates an instance whose text is the English message of the problem. */
         public Broken(Problem problem) {
             this(ProblemSentences.sentenceOf(problem));
         }
 
-        /** With its code and parts, to be said in any language. */
+        /** Returns the reason as a code with parts, which can be formatted in English or German. */
         public Problem problem() {
             return ProblemSentences.problemOf(sentence);
         }
     }
 
-    /** Reads what has to be read; not for the screen's thread. */
+    /** Prepares the setting. This may read certificate files, so do not call it on a UI thread. */
     static TlsSetup of(ClientTls tls) {
         return switch (tls.type()) {
             case OFF -> new Plain();
@@ -66,9 +69,13 @@ public sealed interface TlsSetup {
         }
     }
 
-    /** Finds who vouches for servers, or says in a sentence why it cannot. */
+    /** Supplies the trust manager for server certificates. */
     interface Trusted {
-        /** Whom it found. */
+        /**
+         * Returns the trust manager.
+         *
+         * @throws IOException with a message for the user, if the trusted certificates cannot be loaded
+         */
         X509ExtendedTrustManager manager() throws IOException;
     }
 

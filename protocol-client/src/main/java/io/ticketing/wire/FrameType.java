@@ -5,17 +5,21 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of a wire's table of requests or replies: the one place where an opcode stands. Code tells messages apart by a switch
- * expression over their type, so that the compiler names each place that a new row concerns, on Java 17 too.
+ * A type of request or reply on one wire. The enums that implement this interface are the only place where opcodes are
+ * defined. Code distinguishes messages with a switch expression over their type, so that the compiler finds every place
+ * that a new type affects, even on Java 17.
  */
 public interface FrameType {
-    /** The frame's first byte, 0..255; negative for a row that no frame has. */
+    /** Returns the frame's first byte, from 0 to 255, or a negative number for a type that is never sent. */
     int opcode();
 
-    /** What follows the opcode (0.3) or the header (0.4), in order, without the closing LF of 0.3. */
+    /**
+     * Returns the fields that follow the opcode (wire 0.3) or the header (wire 0.4), in order. The closing LF of wire
+     * 0.3 is not included.
+     */
     List<Field> fields();
 
-    /** The bytes of the fields that have a fixed length. */
+    /** Returns the total size in bytes of the fields that have a fixed length. */
     default int fixedBytes() {
         int sum = 0;
         for (Field field : fields()) {
@@ -24,7 +28,7 @@ public interface FrameType {
         return sum;
     }
 
-    /** The row of this table with this opcode, or null when there is none. */
+    /** Returns the type in the table that has this opcode, or null if there is none. */
     static <T extends FrameType> @Nullable T find(T[] table, byte opcode) {
         for (T type : table) {
             if (type.opcode() == Byte.toUnsignedInt(opcode)) {

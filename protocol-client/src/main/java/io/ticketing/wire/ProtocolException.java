@@ -3,19 +3,19 @@ package io.ticketing.wire;
 import io.netty.handler.codec.DecoderException;
 import io.ticketing.problem.Problem;
 
-/** The peer does not speak the wire that it should; the connection is of no more use. */
+/** Thrown when the peer violates the protocol. The connection cannot be used any more. */
 public class ProtocolException extends DecoderException implements Problem.Carrier {
     private static final long serialVersionUID = 1L;
 
     private final Problem problem;
 
-    /** With what was seen. */
+    /** Creates an exception for a problem that describes what was received. */
     public ProtocolException(Problem problem) {
         super(problem.toString());
         this.problem = problem;
     }
 
-    /** With words that have no code. */
+    /** Creates an exception with a message that has no problem code and is not translated. */
     public ProtocolException(String sentence) {
         this(Problem.verbatim(sentence));
     }
@@ -25,7 +25,7 @@ public class ProtocolException extends DecoderException implements Problem.Carri
         return problem;
     }
 
-    /** Expected from any other service, so it carries no stack trace. */
+    /** Omits the stack trace, because this exception is expected whenever the peer is another kind of service. */
     @Override
     public synchronized Throwable fillInStackTrace() {
         return this;

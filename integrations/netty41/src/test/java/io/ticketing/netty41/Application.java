@@ -15,7 +15,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** A user's program. It takes a lock on each wire, looks at it through the observer port, and prints what happened. */
+/**
+ * A sample application. It takes a lock on each wire, watches the lock through the observer port, and prints what
+ * happened.
+ */
 public final class Application {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 

@@ -29,7 +29,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Runs {@link Application} in a process of its own. It names the server by a host name at whose first address nothing listens. */
+/**
+ * Runs {@link Application} in a separate process. The server's host name has two addresses, and nothing listens on the
+ * first.
+ */
 class LibraryProcessTest {
     private static final String HOST = "locks.test";
     private static final HostPort FREE = new HostPort("127.0.0.1", 0);
@@ -80,7 +83,7 @@ class LibraryProcessTest {
                         "observed 1 key",
                         "holding order:3",
                         "observed 1 key");
-        // This class warns on a machine that has no hardware address.
+        // MacAddressUtil must not be loaded, because it logs a warning on a machine that has no hardware address.
         assertThat(Files.readAllLines(folder.resolve("classes.log")))
                 .anyMatch(line -> line.contains("io.netty.channel.AbstractChannel "))
                 .noneMatch(line -> line.contains("MacAddressUtil"));

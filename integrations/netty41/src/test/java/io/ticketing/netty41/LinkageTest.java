@@ -72,7 +72,10 @@ class LinkageTest {
         };
     }
 
-    /** Our classes count because they inherit members from Netty's. */
+    /**
+     * Returns whether to check references to this class. Our own classes are checked because they inherit members from
+     * Netty's.
+     */
     private static boolean isOfNettyOrOurs(ClassEntry type) {
         return type.asInternalName().startsWith("io/netty/")
                 || type.asInternalName().startsWith("io/ticketing/");

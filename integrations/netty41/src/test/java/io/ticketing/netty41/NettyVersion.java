@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The two lines of Netty that the library runs on. */
+/** The two versions of Netty that the library supports. */
 enum NettyVersion {
     V4_1("4.1"),
     V4_2("4.2");

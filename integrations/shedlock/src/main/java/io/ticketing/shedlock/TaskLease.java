@@ -20,8 +20,9 @@ import java.util.Deque;
  */
 public final class TaskLease {
     /**
-     * The innermost task is last. Leases go by thread and not by name, because a task that outlives its lease must never get the token
-     * of its next run. The references are weak, because a caller of the provider may drop a lock without unlocking it.
+     * The leases of the tasks on each thread, with the innermost task last. They are stored by thread and not by name,
+     * because a task that outlives its lease must never get the token of its next run. The references are weak, because
+     * a caller of the provider may drop a lock without unlocking it.
      */
     private static final ThreadLocal<Deque<WeakReference<TaskLease>>> OF_THREAD =
             ThreadLocal.withInitial(ArrayDeque::new);
@@ -34,7 +35,7 @@ public final class TaskLease {
     }
 
     /**
-     * The lease of the task that runs on this thread; of nested tasks, the innermost.
+     * Returns the lease of the task that is running on this thread. For nested tasks, it returns the innermost lease.
      *
      * @throws IllegalStateException if this thread runs no task under a lock of a {@link TicketingLockProvider}
      */
@@ -54,7 +55,7 @@ public final class TaskLease {
         return lease;
     }
 
-    /** May be called on another thread than the task's. */
+    /** Marks the task as ended. It may be called on a thread other than the task's. */
     void end() {
         hasTaskEnded = true;
         if (running().isEmpty()) {
@@ -71,12 +72,15 @@ public final class TaskLease {
         return leases;
     }
 
-    /** The {@linkplain HeldLock#fencingToken() fencing token} of this run, to be sent with each write. */
+    /**
+     * Returns the {@linkplain HeldLock#fencingToken() fencing token} of this run. Send it with each write to the
+     * protected store.
+     */
     public long fencingToken() {
         return held.fencingToken();
     }
 
-    /** What is {@linkplain HeldLock#remainingLease() left of the lease}, or zero once the task has ended. */
+    /** Returns the {@linkplain HeldLock#remainingLease() remaining lease}, or zero once the task has ended. */
     public Duration remainingLease() {
         return hasTaskEnded ? Duration.ZERO : held.remainingLease();
     }

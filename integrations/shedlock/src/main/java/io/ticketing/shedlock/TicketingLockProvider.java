@@ -14,12 +14,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps ShedLock's locks in Ticketing. {@code lockAtMostFor} is the lease. {@code lockAtLeastFor} delays the release; if the program ends
- * meanwhile, the key stays taken until the lease ends. A task finds its fencing token in {@link TaskLease#current()}. Safe for any
- * thread.
+ * A ShedLock provider that keeps its locks in Ticketing. {@code lockAtMostFor} is the lease. {@code lockAtLeastFor}
+ * delays the release; if the program exits during that delay, the key stays held until the lease ends. A task gets its
+ * fencing token from {@link TaskLease#current()}. This class is thread-safe.
  *
- * <p>The service cannot extend a lease. {@code LockExtender} therefore throws {@link UnsupportedOperationException}, and this is no
- * {@code ExtensibleLockProvider}, which {@code KeepAliveLockProvider} needs.
+ * <p>The service cannot extend a lease. {@code LockExtender} therefore throws {@link UnsupportedOperationException},
+ * and this class does not implement {@code ExtensibleLockProvider}, which {@code KeepAliveLockProvider} needs.
  */
 public final class TicketingLockProvider implements LockProvider {
     private static final Logger LOG = LoggerFactory.getLogger(TicketingLockProvider.class);
@@ -28,9 +28,10 @@ public final class TicketingLockProvider implements LockProvider {
     private final String keyPrefix;
 
     /**
-     * On these locks, which the caller closes.
+     * Creates a provider.
      *
-     * @param keyPrefix stands before each task's name, such as {@code "billing:jobs:"}
+     * @param locks the connection to the service, which the caller must close
+     * @param keyPrefix the text that is put before each task's name to form its key, such as {@code "billing:jobs:"}
      */
     public TicketingLockProvider(Locks locks, String keyPrefix) {
         this.locks = locks;
@@ -38,9 +39,10 @@ public final class TicketingLockProvider implements LockProvider {
     }
 
     /**
-     * Empty if somebody holds the task's lock.
+     * Acquires the task's lock without waiting, or returns empty if the lock is held.
      *
-     * @throws LockException if the service fails, so that an outage does not pass for a task that ran elsewhere
+     * @throws LockException if the service fails, so that an outage is not mistaken for a task that is running
+     *     elsewhere
      * @throws IllegalArgumentException if {@code lockAtMostFor} is 0 or over 65,535 seconds
      */
     @Override
@@ -78,7 +80,10 @@ public final class TicketingLockProvider implements LockProvider {
             }
         }
 
-        /** ShedLock unlocks in a finally block, where an exception would hide the task's own result. */
+        /**
+         * Releases the lock, and only logs a lost lock. ShedLock unlocks in a finally block, where an exception would
+         * hide the task's own result.
+         */
         private void release() {
             try {
                 held.close();

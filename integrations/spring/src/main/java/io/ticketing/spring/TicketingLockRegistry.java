@@ -12,12 +12,14 @@ import org.springframework.integration.support.locks.DistributedLock;
 import org.springframework.integration.support.locks.LockRegistry;
 
 /**
- * Spring Integration's locks in Ticketing. They behave and fail as a {@link TicketingLock} does; a time to live is a lease, and cannot
- * be renewed. Nothing is kept of a lock that is not held, so there is nothing to expire. Safe for any thread.
+ * A Spring Integration lock registry that keeps its locks in Ticketing. The locks behave and fail like a
+ * {@link TicketingLock}. A time to live is a lease, and cannot be renewed. The registry caches no locks, so there is
+ * nothing to expire. This class is thread-safe.
  *
- * <p>{@code lock()} and {@code executeLocked} without a duration wait through an outage of the service, which is logged. {@code tryLock},
- * and {@code executeLocked} with a duration, throw {@link io.ticketing.lock.LockException} if the service is unavailable when their time is over. A job that is still
- * running when the application closes its {@link Locks} keeps its lock and can unlock it; see {@link Locks#close(Duration)}.
+ * <p>{@code lock()}, and {@code executeLocked} without a duration, keep waiting during an outage of the service, which
+ * is logged. {@code tryLock}, and {@code executeLocked} with a duration, throw {@link io.ticketing.lock.LockException}
+ * if the service is unavailable when their time is over. A job that is still running when the application closes its
+ * {@link Locks} keeps its lock and can unlock it; see {@link Locks#close(Duration)}.
  */
 public final class TicketingLockRegistry implements LockRegistry<DistributedLock> {
     private final Locks locks;
@@ -25,10 +27,11 @@ public final class TicketingLockRegistry implements LockRegistry<DistributedLock
     private final Duration lease;
 
     /**
-     * On these locks, which the caller closes.
+     * Creates a registry.
      *
-     * @param keyPrefix stands before each lock's name, such as {@code "billing:"}
-     * @param lease of a lock that is taken without a time to live; {@link Locks} has its range
+     * @param locks the connection to the service, which the caller must close
+     * @param keyPrefix the text that is put before each lock's name to form its key, such as {@code "billing:"}
+     * @param lease the lease for locks that are taken without a time to live; {@link Locks} describes the valid range
      */
     public TicketingLockRegistry(Locks locks, String keyPrefix, Duration lease) {
         this.locks = locks;
@@ -36,16 +39,16 @@ public final class TicketingLockRegistry implements LockRegistry<DistributedLock
         this.lease = lease;
     }
 
-    /** The lock named by the object's {@code toString()}, which must be the same in all programs. */
+    /** Returns the lock whose name is the object's {@code toString()}, which must be the same in all programs. */
     @Override
     public DistributedLock obtain(Object lockKey) {
         return new RegistryLock(lockKey);
     }
 
     /**
-     * This thread's grant of that lock, for its fencing token, lease and callbacks.
+     * Returns this thread's grant of the lock, which provides the fencing token, the lease and the callbacks.
      *
-     * @throws IllegalMonitorStateException if this thread has not locked it
+     * @throws IllegalMonitorStateException if this thread does not hold the lock
      */
     public HeldLock held(Object lockKey) {
         return lockOf(lockKey, lease).held();

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** A real server of both wires in this process, on free ports, with the clients that were connected to it. */
+/** Runs a real server for both wires in this process, on free ports, and closes the clients that it has connected. */
 final class LockServer implements AutoCloseable {
     private final TicketingServer server;
     private final List<Locks> clients = new ArrayList<>();
@@ -49,7 +49,10 @@ final class LockServer implements AutoCloseable {
                 .address();
     }
 
-    /** Connected already: on a busy machine that may take longer than a request without a wait allows. */
+    /**
+     * Returns a client that is already connected. On a busy machine, connecting may take longer than a request without
+     * a wait allows.
+     */
     Locks connect(WireVersion wire) {
         Locks locks = Locks.connect(address(wire).toString());
         clients.add(locks);

@@ -7,17 +7,17 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
 
-/** The digests and lines of the wire 0.3 handshake, without the conversation. Source: {@code docs/wire.md}, wire 0.3. */
+/** Parses and computes the lines of the wire 0.3 handshake. It does no I/O. See {@code docs/wire.md}. */
 public final class Handshake {
     private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
 
     private Handshake() {}
 
     /**
-     * The nonce of a server's line.
+     * Extracts the nonce from the server's handshake line.
      *
-     * @param line without its LF
-     * @return every byte behind the first space, or empty when there is no space and so no handshake
+     * @param line the line without its LF
+     * @return all bytes after the first space, or empty if the line has no space and so is not a handshake
      */
     public static Optional<byte[]> nonceOf(byte[] line) {
         for (int i = 0; i < line.length; i++) {
@@ -28,14 +28,14 @@ public final class Handshake {
         return Optional.empty();
     }
 
-    /** The client's answer, without its LF: base64url of SHA-256 over token and nonce. */
+    /** Returns the client's answer without its LF: the SHA-256 hash of the token and the nonce, in base64url. */
     public static String answer(byte[] clientToken, byte[] nonce) {
         MessageDigest digest = sha256();
         digest.update(clientToken);
         return BASE64.encodeToString(digest.digest(nonce));
     }
 
-    /** Whether a client's answer is right; takes the same time wherever it is wrong. */
+    /** Returns whether a client's answer is correct. The comparison takes constant time. */
     public static boolean isRight(byte[] answer, byte[] clientToken, byte[] nonce) {
         return MessageDigest.isEqual(answer, answer(clientToken, nonce).getBytes(StandardCharsets.US_ASCII));
     }

@@ -8,9 +8,9 @@ import io.ticketing.wire.ProtocolException;
 import java.util.List;
 
 /**
- * The one line of a handshake, at either end: passes it on as a {@link HandshakeLine} and keeps what follows until it is
- * removed from the pipeline, which the conversation does on seeing the line. Over 192 bytes without an LF end in a
- * {@link ProtocolException}.
+ * Decodes the single handshake line that a client or a server receives, and passes it on as a {@link HandshakeLine}. It
+ * buffers any further bytes until the next handler removes it from the pipeline. If the first 192 bytes contain no LF,
+ * it throws a {@link ProtocolException}.
  */
 public final class HandshakeLineDecoder extends ByteToMessageDecoder {
     private boolean done;

@@ -14,14 +14,14 @@ import io.ticketing.wire.v03.reply.Skipped;
 import io.ticketing.wire.v03.reply.TimedOut;
 import java.nio.charset.StandardCharsets;
 
-/** Replies to bytes, for a server. */
+/** Encodes the replies of wire 0.3 for a server. */
 public final class ReplyEncoder {
     private ReplyEncoder() {}
 
     /**
      * Writes one reply.
      *
-     * @throws IllegalArgumentException for {@link Skipped}, which only a client sees
+     * @throws IllegalArgumentException for {@link Skipped}, which exists only in a client
      */
     public static void encode(Reply reply, ByteBuf out) {
         ByteBuf line =

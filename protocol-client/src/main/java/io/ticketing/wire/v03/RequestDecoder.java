@@ -14,11 +14,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bytes to requests, for a server. Reads the fixed part by count, since it may contain LF, then the key up to its LF. Holds
- * at most one unfinished frame. After a {@link Malformed} that loses the framing it swallows everything.
+ * Decodes the requests of wire 0.3 for a server. It reads the fixed fields by their length, because they may contain
+ * LF, and then the key up to its LF. It buffers at most one incomplete frame. After a {@link Malformed} request that
+ * loses the framing, it discards all further input.
  *
- * <p>Keep-alives end here and are no requests. A read that brought nothing but keep-alives is answered with one, which shows the
- * client that the server is still there.
+ * <p>Keep-alives are not passed on. If a read contained only keep-alives, the decoder answers with one keep-alive,
+ * which shows the client that the server is alive.
  */
 public final class RequestDecoder extends ByteToMessageDecoder {
     private static final byte LF = '\n';
@@ -49,7 +50,7 @@ public final class RequestDecoder extends ByteToMessageDecoder {
 
     @Override
     public void channelReadComplete(ChannelHandlerContext context) throws Exception {
-        // A client that never reads must not fill the heap with answers.
+        // Answer only while the channel is writable, so that a client that never reads cannot fill the heap.
         if (readKeepAlive && !readMore && context.channel().isWritable()) {
             var unused = context.writeAndFlush(context.alloc().buffer(1).writeByte(LF));
         }

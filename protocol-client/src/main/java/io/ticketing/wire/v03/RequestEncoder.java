@@ -6,11 +6,11 @@ import io.ticketing.wire.v03.request.Acquire;
 import io.ticketing.wire.v03.request.Release;
 import io.ticketing.wire.v03.request.RequestType;
 
-/** Requests to bytes, for a client. */
+/** Encodes the requests of wire 0.3 for a client. */
 public final class RequestEncoder {
     private RequestEncoder() {}
 
-    /** Writes {@code A}. */
+    /** Writes an acquire request ({@code A}). */
     public static void encode(Acquire acquire, ByteBuf out) {
         out.writeByte(RequestType.ACQUIRE.opcode());
         out.writeShort(acquire.waitSeconds());
@@ -19,14 +19,14 @@ public final class RequestEncoder {
         writeKey(acquire.key(), out);
     }
 
-    /** Writes {@code R}. */
+    /** Writes a release request ({@code R}). */
     public static void encode(Release release, ByteBuf out) {
         out.writeByte(RequestType.RELEASE.opcode());
         out.writeLong(release.fencingToken());
         writeKey(release.key(), out);
     }
 
-    /** Writes the keep-alive, which is a lone LF. */
+    /** Writes a keep-alive, which is a single LF. */
     public static void encodeKeepAlive(ByteBuf out) {
         out.writeByte('\n');
     }

@@ -1,12 +1,12 @@
 package io.ticketing.wire.v03;
 
-/** Sizes of wire 0.3. Source: {@code docs/wire.md}, wire 0.3. */
+/** The limits of wire 0.3. See {@code docs/wire.md}. */
 public final class WireLimits {
-    /** The longest handshake line, in bytes with its LF. */
+    /** The maximum length of a handshake line, in bytes including its LF. */
     public static final int MAX_HANDSHAKE_LINE_BYTES = 192;
-    /** The longest text of a reply that clients take, in bytes without its LF. */
+    /** The maximum length of a reply's text that clients accept, in bytes without its LF. */
     public static final int MAX_REPLY_TEXT_BYTES = 192;
-    /** wait and lease are unsigned 16-bit seconds. */
+    /** The maximum wait and the maximum lease, which are sent as unsigned 16-bit numbers of seconds. */
     public static final int MAX_SECONDS = 65_535;
 
     private WireLimits() {}

@@ -9,22 +9,23 @@ import io.ticketing.wire.ProtocolException;
 import java.util.List;
 
 /**
- * Opcode, body length, body: judges a header before any of its body is kept, so that no more than one legal frame is ever
- * held. What breaks the rules ends in a {@link ProtocolException}, and everything behind it is swallowed.
+ * Decodes the frames of wire 0.4, which consist of an opcode, a body length and a body. It validates the header before
+ * it waits for the body, so it never buffers more than one valid frame. An invalid frame causes a
+ * {@link ProtocolException}, and all further input is discarded.
  */
 abstract class FrameDecoder extends ByteToMessageDecoder {
     private final FrameType[] table;
     private boolean lost;
 
-    /** With the table whose rows {@link #allows} and {@link #read} are given. */
+    /** Creates a decoder for these frame types, which it passes to {@link #allows} and {@link #read}. */
     FrameDecoder(FrameType[] table) {
         this.table = table;
     }
 
-    /** Whether a frame of this type may have a body of this length. */
+    /** Returns whether a frame of this type may have a body of this length. */
     abstract boolean allows(FrameType type, int bodyLength);
 
-    /** Reads a body of a length that is allowed. */
+    /** Decodes a body whose length {@link #allows} has accepted. */
     abstract Object read(FrameType type, ByteBuf body);
 
     @Override
@@ -64,7 +65,7 @@ abstract class FrameDecoder extends ByteToMessageDecoder {
         in.skipBytes(in.readableBytes());
     }
 
-    /** Reads a number that is never 0. */
+    /** Reads a 64-bit number, and throws a {@link ProtocolException} if it is 0. */
     static long readNonZero(ByteBuf body, String name) {
         long number = body.readLong();
         if (number == 0) {

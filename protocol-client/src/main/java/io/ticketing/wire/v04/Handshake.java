@@ -9,11 +9,11 @@ import java.security.MessageDigest;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** The digests of the wire 0.4 handshake, without the conversation. Source: {@code docs/wire.md}, wire 0.4, handshake. */
+/** Computes the digests of the wire 0.4 handshake. It does no I/O. See {@code docs/wire.md}. */
 public final class Handshake {
-    /** The client's answer. */
+    /** The length of the client's answer. */
     public static final int ANSWER_BYTES = 32;
-    /** The server's result: this one byte, or 0 for a rejection. */
+    /** The byte with which the server accepts the client's answer. It sends 0 to reject the answer. */
     public static final int ACCEPTED = 1;
 
     private static final String ALGORITHM = "HmacSHA256";
@@ -22,7 +22,7 @@ public final class Handshake {
 
     private Handshake() {}
 
-    /** The identity fingerprint of every server in single mode, 32 bytes. */
+    /** Returns the 32-byte identity fingerprint that all servers in single mode share. */
     public static byte[] singleModeFingerprint() {
         try {
             return MessageDigest.getInstance("SHA-256")
@@ -33,9 +33,9 @@ public final class Handshake {
     }
 
     /**
-     * The client's answer, 32 bytes.
+     * Computes the client's 32-byte answer to the server's hello.
      *
-     * @param fingerprint 32 bytes
+     * @param fingerprint the 32-byte identity fingerprint
      */
     public static byte[] answer(byte[] clientToken, byte[] fingerprint, ServerHello hello) {
         ByteBuf text = Unpooled.buffer()
@@ -48,12 +48,15 @@ public final class Handshake {
         return mac(clientToken).doFinal(ByteBufUtil.getBytes(text));
     }
 
-    /** Whether a client's answer is right; takes the same time wherever it is wrong. */
+    /** Returns whether a client's answer is correct. The comparison takes constant time. */
     public static boolean isRight(byte[] answer, byte[] clientToken, byte[] fingerprint, ServerHello hello) {
         return MessageDigest.isEqual(answer, answer(clientToken, fingerprint, hello));
     }
 
-    /** Java refuses an empty key; HMAC pads with zeros, so one zero byte is the same. */
+    /**
+     * Creates the HMAC. Java refuses an empty key, so one zero byte is used instead, which is equivalent because HMAC
+     * pads keys with zeros.
+     */
     private static Mac mac(byte[] clientToken) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);

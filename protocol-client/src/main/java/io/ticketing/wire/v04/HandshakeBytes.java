@@ -1,9 +1,9 @@
 package io.ticketing.wire.v04;
 
 /**
- * One step of the handshake.
+ * One message of the wire 0.4 handshake.
  *
- * @param bytes not copied; nobody changes them
+ * @param bytes the message's bytes, which are not copied and must not be changed
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record HandshakeBytes(byte[] bytes) {}

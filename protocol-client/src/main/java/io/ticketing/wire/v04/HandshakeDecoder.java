@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Queue;
 
 /**
- * The steps of the handshake that one end receives, each of a known length: passes each on as {@link HandshakeBytes} and
- * keeps what follows the last until it is removed from the pipeline. A server expects 32 bytes, a client 28 and then 1.
+ * Decodes the fixed-length messages of the wire 0.4 handshake, and passes each on as {@link HandshakeBytes}. It buffers
+ * any further bytes until it is removed from the pipeline. A server expects 32 bytes; a client expects 28 bytes and
+ * then 1.
  */
 public final class HandshakeDecoder extends ByteToMessageDecoder {
     private final Queue<Integer> lengths = new ArrayDeque<>();
@@ -18,12 +19,12 @@ public final class HandshakeDecoder extends ByteToMessageDecoder {
         this.lengths.addAll(lengths);
     }
 
-    /** Takes the client's answer. */
+    /** Returns a decoder for a server, which receives the client's answer. */
     public static HandshakeDecoder ofServer() {
         return new HandshakeDecoder(List.of(Handshake.ANSWER_BYTES));
     }
 
-    /** Takes the server's hello and its result. */
+    /** Returns a decoder for a client, which receives the server's hello and then its result. */
     public static HandshakeDecoder ofClient() {
         return new HandshakeDecoder(List.of(ServerHello.BYTES, 1));
     }

@@ -7,11 +7,14 @@ import io.ticketing.wire.v04.reply.ErrorCode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The keys at the end of a request, alone or as records of a set. */
+/** Reads and writes the key or the key set at the end of a request. */
 final class KeyRecords {
     private KeyRecords() {}
 
-    /** Adds the keys of a count and as many records, up to the body's end; returns what is wrong with them, or null. */
+    /**
+     * Reads a count and that many key records into {@code keys}. They must fill the rest of the body. Returns the
+     * error, or null if they are valid.
+     */
     static @Nullable ErrorCode readSet(ByteBuf body, List<Key> keys) {
         int count = body.readUnsignedByte();
         if (count < 2 || count > KeySet.MAX_KEYS) {
@@ -29,7 +32,7 @@ final class KeyRecords {
         return body.isReadable() ? ErrorCode.BAD_KEY_SET : null;
     }
 
-    /** Adds a key of this length; returns what is wrong with it, or null. */
+    /** Reads a key of this length into {@code keys}. Returns the error, or null if the key is valid and in order. */
     static @Nullable ErrorCode readKey(ByteBuf body, int length, List<Key> keys) {
         byte[] bytes = new byte[length];
         body.readBytes(bytes);
@@ -44,7 +47,7 @@ final class KeyRecords {
         return null;
     }
 
-    /** The bytes that {@link #write} takes. */
+    /** Returns the number of bytes that {@link #write} writes. */
     static int length(KeySet keys) {
         if (keys.isSingle()) {
             return keys.first().length();
@@ -52,7 +55,7 @@ final class KeyRecords {
         return 1 + keys.size() + keys.keys().stream().mapToInt(Key::length).sum();
     }
 
-    /** One key alone, or count and records. */
+    /** Writes a single key as it is, or a set as a count followed by length-prefixed keys. */
     static void write(KeySet keys, ByteBuf out) {
         if (keys.isSingle()) {
             keys.first().writeTo(out::writeBytes);

@@ -8,11 +8,11 @@ import io.ticketing.wire.v04.reply.Reply;
 import io.ticketing.wire.v04.reply.ReplyType;
 
 /**
- * Bytes to replies, for a client. Everything that is not exactly a reply ends in a {@link ProtocolException}. Source:
- * {@code docs/wire.md}, wire 0.4, replies.
+ * Decodes the replies of wire 0.4 for a client. Any invalid frame causes a {@link ProtocolException}. See
+ * {@code docs/wire.md}.
  */
 public final class ReplyDecoder extends FrameDecoder {
-    /** For one connection. */
+    /** Creates a decoder for one connection. */
     public ReplyDecoder() {
         super(ReplyType.values());
     }

@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Bytes to requests, for a server. Content that breaks a rule becomes {@link Malformed}; an unknown opcode, a length that
- * is not allowed or request id 0 end in a {@link ProtocolException}. Source: {@code docs/wire.md}, wire 0.4, requests.
+ * Decodes the requests of wire 0.4 for a server. A frame with invalid content becomes {@link Malformed}. An unknown
+ * opcode, an invalid length or the request id 0 causes a {@link ProtocolException}. See {@code docs/wire.md}.
  */
 public final class RequestDecoder extends FrameDecoder {
-    /** For one connection. */
+    /** Creates a decoder for one connection. */
     public RequestDecoder() {
         super(RequestType.values());
     }

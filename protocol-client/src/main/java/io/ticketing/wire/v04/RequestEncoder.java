@@ -5,11 +5,14 @@ import io.ticketing.wire.v04.request.Acquire;
 import io.ticketing.wire.v04.request.Release;
 import io.ticketing.wire.v04.request.RequestType;
 
-/** Requests to bytes, for a client. Values out of range are the caller's mistake and are cut off. */
+/**
+ * Encodes the requests of wire 0.4 for a client. The caller must check the ranges, because values that are too large
+ * are truncated.
+ */
 public final class RequestEncoder {
     private RequestEncoder() {}
 
-    /** Writes {@code A} or {@code S}. */
+    /** Writes an acquire request: {@code A} for one key, or {@code S} for a set. */
     public static void encode(Acquire acquire, ByteBuf out) {
         RequestType type = acquire.keys().isSingle() ? RequestType.ACQUIRE : RequestType.ACQUIRE_SET;
         out.writeByte(type.opcode());
@@ -20,7 +23,7 @@ public final class RequestEncoder {
         KeyRecords.write(acquire.keys(), out);
     }
 
-    /** Writes {@code R} or {@code G}. */
+    /** Writes a release request: {@code R} for one key, or {@code G} for a set. */
     public static void encode(Release release, ByteBuf out) {
         RequestType type = release.keys().isSingle() ? RequestType.RELEASE : RequestType.RELEASE_SET;
         out.writeByte(type.opcode());

@@ -8,29 +8,29 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * What a server says first, 28 bytes. Source: {@code docs/wire.md}, wire 0.4, handshake.
+ * The 28-byte message with which a server starts the wire 0.4 handshake. See {@code docs/wire.md}.
  *
  * @param isCluster whether the server is a node of a cluster
- * @param slot the node's index in the list of addresses, 0..4; 255 in single mode
- * @param nonce 16 bytes; not copied, nobody changes them
+ * @param slot the node's index in the list of addresses, from 0 to 4, or 255 in single mode
+ * @param nonce 16 bytes, which are not copied and must not be changed
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record ServerHello(boolean isCluster, int slot, byte[] nonce) {
-    /** The whole hello. */
+    /** The length of the whole message. */
     public static final int BYTES = 28;
-    /** The nonce in it. */
+    /** The length of the nonce. */
     public static final int NONCE_BYTES = 16;
-    /** The version that the wire itself calls 3. */
+    /** The version number in the message. Wire 0.4 identifies itself as version 3. */
     public static final int VERSION = 3;
 
     private static final byte[] MAGIC = "TCKCLI3\0".getBytes(StandardCharsets.US_ASCII);
     private static final int MAX_CLUSTER_SLOT = 4;
 
     /**
-     * Reads a hello.
+     * Parses a hello.
      *
-     * @param bytes 28 of them
-     * @throws ProtocolException if it is not one of this version
+     * @param bytes the 28 bytes of the message
+     * @throws ProtocolException if the bytes are not a valid hello of this version
      */
     public static ServerHello read(byte[] bytes) {
         if (bytes.length != BYTES || !startsAsHello(bytes)) {
@@ -50,13 +50,13 @@ public record ServerHello(boolean isCluster, int slot, byte[] nonce) {
         return mode == 0 ? slot == WireLimits.NO_SLOT : mode == 1 && slot <= MAX_CLUSTER_SLOT;
     }
 
-    /** Whether these first bytes, as many as have come, are how a hello begins. */
+    /** Returns whether the bytes received so far match the start of a hello. */
     public static boolean startsAsHello(byte[] bytes) {
         int length = Math.min(bytes.length, MAGIC.length);
         return Arrays.equals(bytes, 0, length, MAGIC, 0, length);
     }
 
-    /** Writes it, for a server. */
+    /** Writes the hello to the buffer. */
     public void write(ByteBuf out) {
         out.writeBytes(MAGIC)
                 .writeShort(VERSION)

@@ -3,13 +3,13 @@ package io.ticketing.wire.v04;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 
-/** Sizes of wire 0.4. Source: {@code docs/wire.md}, wire 0.4. */
+/** The limits of wire 0.4. See {@code docs/wire.md}. */
 public final class WireLimits {
-    /** The longest wait. */
+    /** The maximum wait of one request. */
     public static final int MAX_WAIT_SECONDS = 255;
-    /** The longest lease; the shortest is 1. */
+    /** The maximum lease. The minimum is 1 second. */
     public static final int MAX_LEASE_SECONDS = 250;
-    /** The slot of a leader that nobody knows, and of a server in single mode. */
+    /** The slot number that means an unknown leader, or a server in single mode. */
     public static final int NO_SLOT = 255;
 
     static final int HEADER_BYTES = 3;

@@ -3,9 +3,9 @@ package io.ticketing.wire.v03.reply;
 import io.ticketing.protocol.Key;
 
 /**
- * {@code B}: a queue or the server is at its limit. Source: {@code docs/wire.md}, wire 0.3, replies.
+ * Reply {@code B}: the key's queue or the server is full. See {@code docs/wire.md}.
  *
- * @param owner unsigned, as in the request
+ * @param owner the unsigned owner id from the request
  */
 public record Busy(long owner, Key key) implements Reply {
     @Override

@@ -1,16 +1,16 @@
 package io.ticketing.wire.v03.reply;
 
 /**
- * {@code E}: something is wrong with the connection or the node. Source: {@code docs/wire.md}, wire 0.3, replies.
+ * Reply {@code E}: there is a problem with the connection or the node. See {@code docs/wire.md}.
  *
- * @param reason without LF
+ * @param reason the error text, which contains no LF
  */
 public record ErrorReply(String reason) implements Reply {
-    /** The node does not serve; clients close and reconnect. */
+    /** The node is not serving requests. Clients close the connection and reconnect. */
     public static final String NOT_ACTIVE = "not_active";
-    /** The client token was refused; the server closes. */
+    /** The server refused the client token, and closes the connection. */
     public static final String AUTH_FAILED = "auth_failed";
-    /** The cluster has no leader; clients close and reconnect. */
+    /** The cluster has no leader. Clients close the connection and reconnect. */
     public static final String NO_LEADER = "no_leader";
 
     @Override

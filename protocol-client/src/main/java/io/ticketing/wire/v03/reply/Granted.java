@@ -3,10 +3,10 @@ package io.ticketing.wire.v03.reply;
 import io.ticketing.protocol.Key;
 
 /**
- * {@code A}: the key is the owner's, for the lease asked for. Source: {@code docs/wire.md}, wire 0.3, replies.
+ * Reply {@code A}: the key was granted to the owner for the requested lease. See {@code docs/wire.md}.
  *
- * @param fencingToken unsigned
- * @param owner unsigned, as in the request
+ * @param fencingToken the unsigned token of the grant
+ * @param owner the unsigned owner id from the request
  */
 public record Granted(long fencingToken, long owner, Key key) implements Reply {
     @Override

@@ -1,6 +1,6 @@
 package io.ticketing.wire.v03.reply;
 
-/** LF alone: means nothing but that the server lives. Source: {@code docs/wire.md}, wire 0.3, replies. */
+/** A single LF, which only shows that the server is alive. See {@code docs/wire.md}. */
 public record KeepAlive() implements Reply {
     @Override
     public ReplyType type() {

@@ -1,9 +1,10 @@
 package io.ticketing.wire.v03.reply;
 
 /**
- * {@code L}, pushed: the leader changed; the connection stays. Source: {@code docs/wire.md}, wire 0.3, replies.
+ * Message {@code L}, which the server sends unasked when the leader changes. The connection stays open. See
+ * {@code docs/wire.md}.
  *
- * @param leader {@code host:port}, letter for letter an address of the client's own list
+ * @param leader the leader's {@code host:port}, spelled exactly as in the client's list of addresses
  */
 public record LeaderChanged(String leader) implements Reply {
     @Override

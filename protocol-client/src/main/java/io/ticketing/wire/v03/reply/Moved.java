@@ -1,9 +1,9 @@
 package io.ticketing.wire.v03.reply;
 
 /**
- * {@code M}: this node is not the leader. Source: {@code docs/wire.md}, wire 0.3, replies.
+ * Reply {@code M}: this node is not the leader. See {@code docs/wire.md}.
  *
- * @param leader {@code host:port}, letter for letter an address of the client's own list
+ * @param leader the leader's {@code host:port}, spelled exactly as in the client's list of addresses
  */
 public record Moved(String leader) implements Reply {
     @Override

@@ -3,9 +3,9 @@ package io.ticketing.wire.v03.reply;
 import io.ticketing.protocol.Key;
 
 /**
- * {@code R}: the key was given back. Source: {@code docs/wire.md}, wire 0.3, replies.
+ * Reply {@code R}: the key was released. See {@code docs/wire.md}.
  *
- * @param fencingToken unsigned, as in the request
+ * @param fencingToken the unsigned token from the request
  */
 public record Released(long fencingToken, Key key) implements Reply {
     @Override

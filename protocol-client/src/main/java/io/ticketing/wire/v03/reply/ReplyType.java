@@ -4,7 +4,7 @@ import io.ticketing.protocol.Field;
 import io.ticketing.wire.FrameType;
 import java.util.List;
 
-/** The replies of wire 0.3. Source: {@code docs/wire.md}. */
+/** The types of replies on wire 0.3, with their opcodes and fields. See {@code docs/wire.md}. */
 public enum ReplyType implements FrameType {
     GRANTED('A', Field.TOKEN, Field.OWNER, Field.KEY),
     TIMED_OUT('T', Field.OWNER, Field.KEY),
@@ -15,7 +15,7 @@ public enum ReplyType implements FrameType {
     LEADER_CHANGED('L', Field.REST),
     ERROR('E', Field.REST),
     KEEP_ALIVE('\n'),
-    /** What a client makes of a frame that it cannot read. */
+    /** Represents a frame that the client could not decode. A server never sends this type. */
     SKIPPED(-1);
 
     private final int opcode;

@@ -1,7 +1,8 @@
 package io.ticketing.wire.v03.reply;
 
 /**
- * A frame that clients skip: its opcode is unknown, or its text is over 192 bytes or is no key. Source: {@code docs/wire.md}, wire 0.3, replies.
+ * A frame that clients skip, because its opcode is unknown, its text is over 192 bytes, or its key is invalid. See
+ * {@code docs/wire.md}.
  *
  * @param opcode the frame's first byte
  */

@@ -3,9 +3,9 @@ package io.ticketing.wire.v03.reply;
 import io.ticketing.protocol.Key;
 
 /**
- * {@code T}: the wait ended, or was 0 and the key is held. Source: {@code docs/wire.md}, wire 0.3, replies.
+ * Reply {@code T}: the wait ended without a grant, or the wait was 0 and the key is held. See {@code docs/wire.md}.
  *
- * @param owner unsigned, as in the request
+ * @param owner the unsigned owner id from the request
  */
 public record TimedOut(long owner, Key key) implements Reply {
     @Override

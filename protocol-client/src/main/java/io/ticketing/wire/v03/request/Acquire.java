@@ -3,10 +3,10 @@ package io.ticketing.wire.v03.request;
 import io.ticketing.protocol.Key;
 
 /**
- * {@code A}: asks for a key. Source: {@code docs/wire.md}, wire 0.3, requests.
+ * Request {@code A}, which acquires a key. See {@code docs/wire.md}.
  *
- * @param waitSeconds 0..65535
- * @param leaseSeconds 1..65535
- * @param owner unsigned
+ * @param waitSeconds the wait, from 0 to 65,535
+ * @param leaseSeconds the lease, from 1 to 65,535
+ * @param owner the unsigned owner id
  */
 public record Acquire(int waitSeconds, int leaseSeconds, long owner, Key key) implements Request {}

@@ -1,19 +1,19 @@
 package io.ticketing.wire.v03.request;
 
 /**
- * Bytes that are no request. A server answers {@code E} with the reason; where the end of the bad frame cannot be told,
- * it closes the connection as well. Source: {@code docs/wire.md}, "What our server answers to bad input".
+ * Bytes that are not a valid request. The server answers {@code E} with the reason. If it cannot find the end of the
+ * invalid frame, it also closes the connection. See {@code docs/wire.md}.
  */
 public record Malformed(Reason reason) implements Request {
-    /** What was wrong. */
+    /** The ways in which a request can be invalid. */
     public enum Reason {
-        /** The key breaks a rule: empty, over 128 bytes, with a space or CR, or not UTF-8. */
+        /** The key is empty, is over 128 bytes, contains a space or CR, or is not UTF-8. */
         BAD_KEY("bad_key", false),
-        /** A lease of 0 seconds. */
+        /** The lease is 0 seconds. */
         BAD_LEASE("bad_lease", false),
-        /** The frame began with a byte that is no request. */
+        /** The frame's first byte is not the opcode of a request. */
         BAD_OPCODE("bad_op", true),
-        /** No LF within the longest key. */
+        /** No LF follows within the maximum length of a key. */
         TOO_LONG("too_long", true);
 
         private final String text;
@@ -24,12 +24,12 @@ public record Malformed(Reason reason) implements Request {
             this.losesFraming = losesFraming;
         }
 
-        /** As it stands behind {@code E}. */
+        /** Returns the text that follows {@code E} in the reply. */
         public String text() {
             return text;
         }
 
-        /** Whether the next frame's beginning is unknown, so that the connection is of no more use. */
+        /** Returns whether the start of the next frame is unknown, so that the connection must be closed. */
         public boolean losesFraming() {
             return losesFraming;
         }

@@ -3,8 +3,8 @@ package io.ticketing.wire.v03.request;
 import io.ticketing.protocol.Key;
 
 /**
- * {@code R}: gives a key back. Source: {@code docs/wire.md}, wire 0.3, requests.
+ * Request {@code R}, which releases a key. See {@code docs/wire.md}.
  *
- * @param fencingToken unsigned
+ * @param fencingToken the unsigned token of the grant
  */
 public record Release(long fencingToken, Key key) implements Request {}

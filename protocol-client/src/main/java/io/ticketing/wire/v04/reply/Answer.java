@@ -1,6 +1,6 @@
 package io.ticketing.wire.v04.reply;
 
-/** A reply to one request; each request gets exactly one. Source: {@code docs/wire.md}, wire 0.4, replies. */
+/** A reply to one request. Each request gets exactly one answer. See {@code docs/wire.md}. */
 public sealed interface Answer extends Reply
         permits Granted,
                 SetGranted,
@@ -12,6 +12,6 @@ public sealed interface Answer extends Reply
                 Indeterminate,
                 Moved,
                 ErrorReply {
-    /** Unsigned, never 0, as in the request. */
+    /** Returns the id from the request, which is unsigned and never 0. */
     long requestId();
 }

@@ -1,8 +1,6 @@
 package io.ticketing.wire.v04.reply;
 
-/**
- * {@code B}: a queue or the server is at its limit. Source: {@code docs/wire.md}, wire 0.4, replies.
- */
+/** Reply {@code B}: a queue or the server is full. See {@code docs/wire.md}. */
 public record Busy(long requestId) implements Answer {
     @Override
     public ReplyType type() {

@@ -3,21 +3,21 @@ package io.ticketing.wire.v04.reply;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Why a request was declined. Source: {@code docs/wire.md}, wire 0.4, codes. */
+/** The reasons why a server declines a request on wire 0.4. See {@code docs/wire.md}. */
 public enum ErrorCode {
-    /** A key breaks a rule. Answers any request. */
+    /** A key is invalid. Any request can get this error. */
     BAD_KEY(1),
-    /** The lease is not 1..250 s. Answers acquires. */
+    /** The lease is not between 1 and 250 seconds. Only an acquire can get this error. */
     BAD_LEASE(2),
-    /** The node does not serve. Answers any request. */
+    /** The node is not serving requests. Any request can get this error. */
     NOT_ACTIVE(3),
-    /** The cluster has no leader. Answers any request. */
+    /** The cluster has no leader. Any request can get this error. */
     NO_LEADER(4),
-    /** The set is not 2..16 different keys in byte order. Answers requests with a set. */
+    /** The set does not consist of 2 to 16 distinct keys in byte order. Only a request for a set can get this error. */
     BAD_KEY_SET(5),
-    /** The token belongs to another set of keys. Answers releases. */
+    /** The token belongs to a different set of keys. Only a release can get this error. */
     GROUP_MISMATCH(6),
-    /** The token is 0. Answers releases. */
+    /** The token is 0. Only a release can get this error. */
     BAD_TOKEN(7);
 
     private final int code;
@@ -26,12 +26,12 @@ public enum ErrorCode {
         this.code = code;
     }
 
-    /** As it stands on the wire, 1..7. */
+    /** Returns the number that is sent on the wire, from 1 to 7. */
     public int code() {
         return code;
     }
 
-    /** The one with this code, or null when there is none. */
+    /** Returns the constant with this number, or null if there is none. */
     public static @Nullable ErrorCode of(int code) {
         return Arrays.stream(values())
                 .filter(known -> known.code == code)

@@ -1,9 +1,9 @@
 package io.ticketing.wire.v04.reply;
 
 /**
- * {@code A}: the key is held from now on. Source: {@code docs/wire.md}, wire 0.4, replies.
+ * Reply {@code A}: the key was granted. See {@code docs/wire.md}.
  *
- * @param fencingToken unsigned, never 0
+ * @param fencingToken the unsigned token of the grant, never 0
  */
 public record Granted(long requestId, long fencingToken) implements Answer {
     @Override

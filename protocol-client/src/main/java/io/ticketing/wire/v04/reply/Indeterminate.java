@@ -1,7 +1,8 @@
 package io.ticketing.wire.v04.reply;
 
 /**
- * {@code I}: the outcome is unknown, since leadership was lost after the request was sent. Source: {@code docs/wire.md}, wire 0.4, replies.
+ * Reply {@code I}: the outcome is unknown, because the node lost its leadership after the request was sent. See
+ * {@code docs/wire.md}.
  */
 public record Indeterminate(long requestId) implements Answer {
     @Override

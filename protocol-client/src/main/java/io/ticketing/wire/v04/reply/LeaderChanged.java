@@ -1,9 +1,9 @@
 package io.ticketing.wire.v04.reply;
 
 /**
- * {@code L}, pushed: the leader changed; answers nothing. Source: {@code docs/wire.md}, wire 0.4, replies.
+ * Message {@code L}, which the server sends unasked when the leader changes. See {@code docs/wire.md}.
  *
- * @param leaderSlot the leader's index in the list of addresses, 255 if unknown
+ * @param leaderSlot the leader's index in the list of addresses, or 255 if the leader is unknown
  */
 public record LeaderChanged(int leaderSlot) implements Reply {
     @Override

@@ -1,9 +1,9 @@
 package io.ticketing.wire.v04.reply;
 
 /**
- * {@code M}: this node is not the leader. Source: {@code docs/wire.md}, wire 0.4, replies.
+ * Reply {@code M}: this node is not the leader. See {@code docs/wire.md}.
  *
- * @param leaderSlot the leader's index in the list of addresses, 255 if unknown
+ * @param leaderSlot the leader's index in the list of addresses, or 255 if the leader is unknown
  */
 public record Moved(long requestId, int leaderSlot) implements Answer {
     @Override

@@ -1,8 +1,6 @@
 package io.ticketing.wire.v04.reply;
 
-/**
- * {@code N}: the keys are not held with this token; nothing was changed. Source: {@code docs/wire.md}, wire 0.4, replies.
- */
+/** Reply {@code N}: the keys are not held with this token, so nothing changed. See {@code docs/wire.md}. */
 public record NotCurrent(long requestId) implements Answer {
     @Override
     public ReplyType type() {

@@ -1,8 +1,6 @@
 package io.ticketing.wire.v04.reply;
 
-/**
- * {@code R}: the key was given back. Source: {@code docs/wire.md}, wire 0.4, replies.
- */
+/** Reply {@code R}: the key was released. See {@code docs/wire.md}. */
 public record Released(long requestId) implements Answer {
     @Override
     public ReplyType type() {

@@ -6,7 +6,10 @@ import io.ticketing.wire.FrameType;
 import io.ticketing.wire.ProtocolException;
 import java.util.List;
 
-/** The replies of wire 0.4. Beside its request id a reply carries one number at most, here called its value. Source: {@code docs/wire.md}. */
+/**
+ * The types of replies on wire 0.4, with their opcodes and fields. Apart from the request id, a reply carries at most
+ * one number, which is called its value here. See {@code docs/wire.md}.
+ */
 public enum ReplyType implements FrameType {
     GRANTED('A', Field.REQUEST_ID, Field.TOKEN),
     SET_GRANTED('S', Field.REQUEST_ID, Field.TOKEN),
@@ -41,9 +44,9 @@ public enum ReplyType implements FrameType {
     }
 
     /**
-     * The reply of this type; a number that it does not carry is ignored.
+     * Creates a reply of this type. An argument that this type does not carry is ignored.
      *
-     * @throws ProtocolException if the value should be an error code and is none
+     * @throws ProtocolException if the type is {@code ERROR} and the value is not a known error code
      */
     public Reply reply(long requestId, long value) {
         return switch (this) {
@@ -61,7 +64,7 @@ public enum ReplyType implements FrameType {
         };
     }
 
-    /** The value that this reply carries, or 0. */
+    /** Returns the reply's token, slot or error code, or 0 if it carries no value. */
     public static long valueIn(Reply reply) {
         return switch (reply.type()) {
             case GRANTED -> ((Granted) reply).fencingToken();

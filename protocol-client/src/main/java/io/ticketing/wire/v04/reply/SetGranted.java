@@ -1,9 +1,9 @@
 package io.ticketing.wire.v04.reply;
 
 /**
- * {@code S}: all keys of the set are held from now on. Source: {@code docs/wire.md}, wire 0.4, replies.
+ * Reply {@code S}: all keys of the set were granted. See {@code docs/wire.md}.
  *
- * @param fencingToken unsigned, never 0
+ * @param fencingToken the unsigned token of the grant, never 0
  */
 public record SetGranted(long requestId, long fencingToken) implements Answer {
     @Override

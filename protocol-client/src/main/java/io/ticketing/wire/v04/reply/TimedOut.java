@@ -1,8 +1,6 @@
 package io.ticketing.wire.v04.reply;
 
-/**
- * {@code T}: the wait ended, or was 0 and a key is held. Source: {@code docs/wire.md}, wire 0.4, replies.
- */
+/** Reply {@code T}: the wait ended without a grant, or the wait was 0 and a key is held. See {@code docs/wire.md}. */
 public record TimedOut(long requestId) implements Answer {
     @Override
     public ReplyType type() {

@@ -3,9 +3,10 @@ package io.ticketing.wire.v04.request;
 import io.ticketing.protocol.KeySet;
 
 /**
- * {@code A} for one key, {@code S} for several: asks for a grant that covers them all. Source: {@code docs/wire.md}, wire 0.4, requests.
+ * A request for one grant that covers all of the keys. Its opcode is {@code A} for one key and {@code S} for several.
+ * See {@code docs/wire.md}.
  *
- * @param waitSeconds 0..255
- * @param leaseSeconds 1..250
+ * @param waitSeconds the wait, from 0 to 255
+ * @param leaseSeconds the lease, from 1 to 250
  */
 public record Acquire(long requestId, int waitSeconds, int leaseSeconds, KeySet keys) implements Request {}

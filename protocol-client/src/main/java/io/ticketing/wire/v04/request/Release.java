@@ -3,9 +3,10 @@ package io.ticketing.wire.v04.request;
 import io.ticketing.protocol.KeySet;
 
 /**
- * {@code R} for one key, {@code G} for several: gives a grant back. Source: {@code docs/wire.md}, wire 0.4, requests.
+ * A request to release a grant. Its opcode is {@code R} for one key and {@code G} for several. See
+ * {@code docs/wire.md}.
  *
- * @param fencingToken unsigned, never 0
- * @param keys all that the grant covers
+ * @param fencingToken the unsigned token of the grant, never 0
+ * @param keys all keys that the grant covers
  */
 public record Release(long requestId, long fencingToken, KeySet keys) implements Request {}

@@ -1,7 +1,10 @@
 package io.ticketing.wire.v04.request;
 
-/** A message from client to server on wire 0.4. Source: {@code docs/wire.md}, wire 0.4, requests. */
+/** A message from client to server on wire 0.4. See {@code docs/wire.md}. */
 public sealed interface Request permits Acquire, Release, Malformed {
-    /** Unsigned, never 0; rises from 1 on a connection and is used once. */
+    /**
+     * Returns the request's id, which is unsigned and never 0. Ids increase from 1 on each connection and are never
+     * reused on it.
+     */
     long requestId();
 }
