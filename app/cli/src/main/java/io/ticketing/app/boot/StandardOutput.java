@@ -37,8 +37,8 @@ final class StandardOutput extends FilterOutputStream {
         if (problem.isEmpty() || BrokenPipe.isCauseOf(problem)) {
             return code;
         }
-        err.println("ticketing: Not all of the output could be written: " + problem
-                + ". Make room, or write it elsewhere.");
+        err.println("ticketing: The output could not be written completely: " + problem
+                + ". Free some disk space, or write the output elsewhere.");
         return code == ExitCode.OK.number() ? ExitCode.USAGE.number() : code;
     }
 }

@@ -27,8 +27,10 @@ final class Undecodable {
                 .findFirst()
                 .map(argument -> "The argument \"" + KeyText.escaped(argument) + "\"")
                 .or(() -> isUtf8 ? Optional.empty() : variable())
-                .map(what -> what + " did not arrive whole: it is not text in this locale's encoding, " + encoding
-                        + ". Set LC_ALL to a locale that \"locale -a\" lists and the terminal uses, such as C.UTF-8.");
+                .map(what -> what + " could not be decoded, because it is not valid in this locale's encoding, "
+                        + encoding
+                        + ". Set LC_ALL to a locale that \"locale -a\" lists and the terminal uses, such as"
+                        + " C.UTF-8.");
     }
 
     private static Optional<String> variable() {

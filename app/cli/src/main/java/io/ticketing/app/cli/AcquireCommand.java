@@ -21,8 +21,10 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code ticketing acquire}. */
 @CommandLine.Command(
         name = "acquire",
-        description =
-                "Acquire a key; prints its fencing token. With a COMMAND, runs it while holding and releases after.",
+        description = {
+            "Acquire a key and print its fencing token.",
+            "With a COMMAND, run that command while the lock is held, and release the lock afterwards."
+        },
         footer = {
             "  ticketing acquire job:nightly --wait 10 --lease 60",
             "  ticketing acquire job:nightly --lease 3600 -- ./backup.sh",
@@ -36,7 +38,7 @@ final class AcquireCommand extends BaseCommand {
             names = "--wait",
             paramLabel = "SECONDS",
             converter = DurationArgument.Seconds.class,
-            description = "0..65535; 0 asks once (default).")
+            description = "How long to wait for a held key, in seconds, from 0 to 65535 (default: 0, try once).")
     private int waitSeconds;
 
     @Option(
@@ -44,17 +46,18 @@ final class AcquireCommand extends BaseCommand {
             paramLabel = "SECONDS",
             converter = DurationArgument.Seconds.class,
             defaultValue = "30",
-            description = "1..65535 (default: 30).")
+            description = "How long the lock is held unless it is released, in seconds, from 1 to 65535 (default: 30).")
     private int leaseSeconds;
 
     @Option(
             names = "--owner",
             paramLabel = "NUMBER",
             converter = UnsignedArgument.class,
-            description = "64 bits, unsigned, decimal or 0x hex (default: random).")
+            description = "The number that identifies the holder: unsigned, 64 bits, in decimal or in hex with 0x"
+                    + " (default: random).")
     private @Nullable Long owner;
 
-    @Option(names = "--json", description = "Print JSON.")
+    @Option(names = "--json", description = "Print the result as JSON.")
     private boolean json;
 
     @Mixin
@@ -65,7 +68,8 @@ final class AcquireCommand extends BaseCommand {
     @Parameters(
             index = "1..*",
             paramLabel = "COMMAND",
-            description = "Behind --: run while the lock is held, with TICKETING_FENCING_TOKEN set.")
+            description = "A command to run while the lock is held, given after --. It gets the token in"
+                    + " TICKETING_FENCING_TOKEN.")
     private List<String> command = new ArrayList<>();
 
     @Override
@@ -93,7 +97,7 @@ final class AcquireCommand extends BaseCommand {
                                     key,
                                     "timed out",
                                     "The grants of " + key + " arrived too late for a lease of " + leaseSeconds
-                                            + " s. Ask for a longer lease.");
+                                            + " s. Try again with a longer --lease.");
                 case LockWait.ToldToEnd(String message) -> fail(ExitCode.UNKNOWN, message);
             };
         }

@@ -20,16 +20,18 @@ final class AttachOption extends CommandPart {
             names = "--attach",
             paramLabel = "HOST:PORT,...",
             converter = ClientAddressList.class,
-            description = "On a cluster that is running: all its client addresses. Nothing is done to it but load on"
-                    + " keys that begin with \"drill-\", and --fault transfer, which asks first; what else happens,"
-                    + " somebody does by hand.")
+            description =
+                    "Use a running cluster instead of starting one. Give the client addresses of all its nodes. The"
+                            + " drill only adds load on keys that start with \"drill-\", and you cause the fault by"
+                            + " hand. With --fault transfer, the drill transfers leadership after asking you.")
     private List<HostPort> clients = new ArrayList<>();
 
     @Option(
             names = "--raft",
             paramLabel = "HOST:PORT,...",
             description =
-                    "With --attach and --fault transfer: where the nodes' logs listen (default: client port + 200).")
+                    "The Raft addresses of the nodes, for --attach with --fault transfer (default: each client port"
+                            + " + 200).")
     private @Nullable String raft;
 
     @Mixin

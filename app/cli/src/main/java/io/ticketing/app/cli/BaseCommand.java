@@ -23,8 +23,8 @@ abstract class BaseCommand extends CommandPart implements Callable<Integer> {
     private static String whichMemory(OutOfMemoryError full) {
         return String.valueOf(full.getMessage()).startsWith("Java heap")
                 ? ", with a heap of " + (Runtime.getRuntime().maxMemory() >> 20)
-                        + " MiB. Give Java more, as with JAVA_TOOL_OPTIONS=-Xmx2g."
-                : " (" + full.getMessage() + "). Look at the limits of this machine and of Java.";
+                        + " MiB. Increase the heap, for example with JAVA_TOOL_OPTIONS=-Xmx2g."
+                : " (" + full.getMessage() + "). Check the memory limits of this machine and of the JVM.";
     }
 
     final TokenOption environmentTokens() {
@@ -59,7 +59,7 @@ abstract class BaseCommand extends CommandPart implements Callable<Integer> {
     /** Rejects a command line that asks for both JSON and CSV. */
     final void checkOneShape(boolean json, boolean csv) {
         if (json && csv) {
-            throw wrong("--json and --csv are two ways to print the same. Give one of them.");
+            throw wrong("--json and --csv cannot be combined. Use one of them.");
         }
     }
 

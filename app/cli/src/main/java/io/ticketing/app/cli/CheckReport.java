@@ -1,5 +1,6 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.words.Formats;
 import io.ticketing.server.check.StartFinding;
 import io.ticketing.server.check.StartFinding.Status;
 import io.ticketing.server.config.ConfigOutcome;
@@ -23,7 +24,7 @@ final class CheckReport {
     }
 
     ExitCode print(List<ConfigProblem> warnings, List<StartFinding> checked) {
-        line("ok", "settings", "flags, environment and file can be followed");
+        line("ok", "settings", "the flags, the environment and the configuration file are valid");
         warnings.forEach(warning -> line("warn", "settings", warning.toString()));
         checked.forEach(one -> line(mark(one.status()), one.what(), one.sentence()));
         return end(checked.stream().filter(one -> one.status() == Status.WRONG).count());
@@ -42,7 +43,10 @@ final class CheckReport {
     }
 
     private ExitCode end(long wrong) {
-        out.line(wrong == 0 ? "The server would start." : "The server would not start: " + wrong + " wrong.");
+        out.line(
+                wrong == 0
+                        ? "The server would start."
+                        : "The server would not start: " + Formats.counted(wrong, "error") + ".");
         return wrong == 0 ? ExitCode.OK : ExitCode.USAGE;
     }
 }

@@ -32,8 +32,8 @@ final class ClientAddressList implements ITypeConverter<List<HostPort>> {
         } catch (IllegalArgumentException _) {
             throw new CommandLine.ParameterException(
                     command,
-                    "The observer port is the client port + 100 unless it is named, which is over 65535 for " + clients
-                            + "; check the port.");
+                    "The default observer port, the client port + 100, would be above 65535 for " + clients
+                            + ". Check the port number.");
         }
     }
 }

@@ -17,7 +17,10 @@ import picocli.CommandLine.Mixin;
 @CommandLine.Command(
         name = "cluster",
         modelTransformer = CertificateOptions.class,
-        description = "Run a cluster on this machine, each node a process, until Ctrl-C or SIGTERM stops them all.",
+        description = {
+            "Run a cluster on this machine, with one process for each node.",
+            "Ctrl-C or SIGTERM stops all nodes."
+        },
         footer = {"  ticketing cluster", "  ticketing cluster --nodes 5 --wire 0.3,0.4 --port 6000 --data-dir ./data"})
 final class ClusterCommand extends BaseCommand {
     @Mixin
@@ -41,7 +44,7 @@ final class ClusterCommand extends BaseCommand {
         introduce(plan, given.isEmpty());
         watchLeaders(plan);
         living.await();
-        return fail(ExitCode.BROKEN, "No node is left; the lines before say why.");
+        return fail(ExitCode.BROKEN, "All nodes have exited. Their last output above shows why.");
     }
 
     private void introduce(ClusterPlan plan, boolean newIdentity) {
@@ -88,7 +91,8 @@ final class ClusterCommand extends BaseCommand {
         public void ended(int slot, int exitCode, List<String> lastLines) {
             if (!stopping.get()) {
                 lastLines.forEach(line -> errors().line("node " + slot + "> " + line));
-                errors().line("ticketing: node " + slot + " ended with " + exitCode + "; the others go on.");
+                errors().line("ticketing: node " + slot + " exited with code " + exitCode
+                        + ". The other nodes are not stopped.");
                 living.countDown();
             }
         }

@@ -84,7 +84,7 @@ public final class CommandLines {
         List<String> labels = Stream.of(values).map(label).toList();
         if (!labels.contains(text)) {
             String all = labels.size() == 2 ? String.join(" or ", labels) : "one of " + String.join(", ", labels);
-            throw new TypeConversionException("There is no " + what + " " + text + "; it is " + all + ".");
+            throw new TypeConversionException("There is no " + what + " " + text + ". Use " + all + ".");
         }
         return values[labels.indexOf(text)];
     }

@@ -33,28 +33,31 @@ final class ConsoleCommand extends BaseCommand {
             names = {"-s", "--server"},
             paramLabel = "HOST:PORT[,...]",
             converter = ClientAddressList.class,
-            description =
-                    "Connect to this client port at once; of a cluster one node's, or those of all in slot order.")
+            description = "Connect to the server at this client address on start. For a cluster, give any one node, or"
+                    + " all nodes in slot order.")
     private List<HostPort> servers = List.of();
 
     @Option(
             names = {"-o", "--observer"},
             paramLabel = "HOST:PORT[,...]",
-            description = "The observer port of each (default: the client port + 100).")
+            description = "The observer address of each server in --server (default: its client port + 100).")
     private List<String> typedObservers = List.of();
 
-    @Option(names = "--read-only", description = "Only look: no acquire and no release is sent, whatever is pressed.")
+    @Option(names = "--read-only", description = "Only observe. The console sends no acquire and no release.")
     private boolean readOnly;
 
-    @Option(names = "--profile", paramLabel = "NAME", description = "Connect to this saved server at once.")
+    @Option(
+            names = "--profile",
+            paramLabel = "NAME",
+            description = "Connect to the saved server with this name on start.")
     private @Nullable String profile;
 
     @Parameters(
             index = "0",
             arity = "0..1",
             paramLabel = "LINK|FILE",
-            description = "A ticketing:// link to a server, or to a saved profile by its name; or a recording, which"
-                    + " needs no server.")
+            description =
+                    "A ticketing:// link to a server or a saved profile, or a recording to open without a server.")
     private @Nullable String opened;
 
     @Mixin
@@ -67,14 +70,14 @@ final class ConsoleCommand extends BaseCommand {
     ExitCode run() {
         List<HostPort> observers = observers();
         if (profile != null && (opened != null || !servers.isEmpty())) {
-            return fail(ExitCode.USAGE, "Give --profile, a link or --server, and only one of them.");
+            return fail(ExitCode.USAGE, "Use only one of --profile, --server, a link and a recording.");
         }
         List<String> arguments = new ArrayList<>();
         if (profile != null) {
             arguments.add("--profile=" + profile);
         }
         if (opened != null && !servers.isEmpty()) {
-            return fail(ExitCode.USAGE, "Give a link, a recording or --server, not two of them.");
+            return fail(ExitCode.USAGE, "Use only one of --server, a link and a recording.");
         }
         if (opened != null && isFile(opened)) {
             arguments.add("--recording=" + PathText.read(opened).toAbsolutePath());
@@ -96,15 +99,16 @@ final class ConsoleCommand extends BaseCommand {
         if (!ConsoleLauncher.hasToolkit()) {
             return fail(
                     ExitCode.USAGE,
-                    "The console needs JavaFX, which is not on the class path. Add its jars, or use"
-                            + " \"ticketing watch\" for a live table in the terminal.");
+                    "The console needs JavaFX, which is not on the class path. Add its jars, or use \"ticketing"
+                            + " watch\" for a live table in the terminal.");
         }
         LogFile.folder().ifPresent(folder -> LogFile.open(folder, logLevel.level()));
         ConsoleSecrets secrets = tokens.consoleSecrets();
         if (!ConsoleLauncher.hasDisplay() || !ConsoleLauncher.launch(arguments, secrets)) {
             return fail(
                     ExitCode.USAGE,
-                    "There is no display here. Use \"ticketing watch\" for a live table in the terminal.");
+                    "The console cannot open, because there is no display. Use \"ticketing watch\" for a live table"
+                            + " in the terminal.");
         }
         return ExitCode.OK;
     }

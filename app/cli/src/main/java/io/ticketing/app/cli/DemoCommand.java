@@ -22,27 +22,27 @@ import picocli.CommandLine.Option;
 @CommandLine.Command(
         name = "demo",
         description = {
-            "Start a server with a believable load in this process, and open the console on it; "
-                    + "without a display, the live table in the terminal.",
+            "Start a server with a realistic load and open the console on it.",
+            "Without a display, the demo shows a live table in the terminal.",
             "",
             "Stories:",
             "  everyday         A busy day with a little of everything (the default).",
             "  payments         A hanging holder, a dead one and a deadlock at once.",
-            "  hanging-holder   A worker stops in its turn, and twelve others wait.",
+            "  hanging-holder   A worker hangs with a lock, and twelve others wait.",
             "  hot-key          Twenty workers queue for one key.",
             "  lease-overrun    Every third run of a job outlasts its lease.",
             "  dead-holder      A worker crashes with 200 keys that others want.",
-            "  orphaned-grant   A grant's reply is lost, and its client asks again.",
+            "  orphaned-grant   A grant's reply is lost, and its client retries.",
             "  starvation       Three workers try without waiting and never win.",
             "  leak             A program takes 15 keys a second and releases none.",
             "  deadlock         Two transfers wait for each other's account.",
-            "  capacity         More threads want a key than its queue has places.",
+            "  capacity         More threads want a key than its queue can hold.",
             "  restart          The server restarts and forgets its locks.",
             "  no-leader        Two of a local cluster's three nodes are killed.",
             "  node-down        One of a local cluster's three nodes is killed.",
             "  replicas-differ  One node's state differs (a generated recording).",
             "  unreachable      The console's tunnel to the server closes.",
-            "  threshold        Keys expire on purpose, and pass a default threshold.",
+            "  threshold        Keys expire on purpose and exceed a default threshold.",
             ""
         },
         footer = {"  ticketing demo", "  ticketing demo --seconds 30", "  ticketing demo --story payments"})
@@ -55,22 +55,23 @@ final class DemoCommand extends BaseCommand {
     @Mixin
     private SecondsOption endAfter = new SecondsOption();
 
-    @Option(names = "--terminal", description = "Show the table in the terminal, even with a display.")
+    @Option(names = "--terminal", description = "Show a live table in the terminal instead of opening the console.")
     private boolean terminal;
 
     @Option(
             names = "--port",
             paramLabel = "PORT",
             description =
-                    "For clients, on loopback, with wire 0.4 next to it and observers 100 above; free ones for 0, or where they are taken"
-                            + " (default: ${DEFAULT-VALUE}).")
+                    "The client port for wire 0.3, on loopback. Wire 0.4 uses the next port, and observers use this"
+                            + " port + 100. Free ports are chosen if these are in use, or for 0 (default:"
+                            + " ${DEFAULT-VALUE}).")
     private int port = HostPort.DEFAULT_CLIENT_PORT;
 
     @Option(
             names = "--story",
             paramLabel = "NAME",
             converter = StoryName.class,
-            description = "What happens: one of the stories above (default: everyday).")
+            description = "The story to play, from the list above (default: everyday).")
     private Story story = Story.EVERYDAY;
 
     static final class StoryName implements CommandLine.ITypeConverter<Story> {
@@ -86,7 +87,7 @@ final class DemoCommand extends BaseCommand {
     @Override
     ExitCode run() throws InterruptedException {
         if (port < 0 || port > HIGHEST_PORT) {
-            throw wrong("--port is 0 to " + HIGHEST_PORT + ", not " + port + ".");
+            throw wrong("--port must be from 0 to " + HIGHEST_PORT + ", not " + port + ".");
         }
         return story.isRecorded() ? showRecording() : play();
     }
@@ -100,8 +101,10 @@ final class DemoCommand extends BaseCommand {
                     ExitCode.USAGE,
                     "The story's recording cannot be written to a temporary file: " + cannot.getMessage());
         }
-        errors().line("ticketing: Working nodes never differ, so this story is a recording of a simulated cluster."
-                + " In the console, play it and open the Overview. Or try: ticketing diagnose " + file);
+        errors().line("ticketing: Correctly working nodes never have different states, so this story is a"
+                + " recording of a simulated cluster. In the console, play it and open the Overview. Or try:"
+                + " ticketing diagnose "
+                + file);
         var _ = isShownInConsole(List.of("--recording=" + file));
         return ExitCode.OK;
     }
@@ -112,7 +115,7 @@ final class DemoCommand extends BaseCommand {
         }
         if (!terminal) {
             String missing = ConsoleLauncher.hasToolkit() ? "display" : "JavaFX";
-            errors().line("ticketing: There is no " + missing + " here, so the demo is shown in the terminal.");
+            errors().line("ticketing: No " + missing + " is available, so the demo is shown in the terminal.");
         }
         try (Sandbox sandbox = new DemoSandbox(story, port, errors()::line)) {
             return switch (sandbox.start(true)) {

@@ -38,8 +38,9 @@ import picocli.CommandLine.Parameters;
 @CommandLine.Command(
         name = "diagnose",
         description = {
-            "Say what is wrong with a server's locks, what shows it, and what to do.",
-            "It reads the server's history, or a recording, and exits with 12 if it has a critical finding or a warning."
+            "Find problems with a server's locks, and print the evidence and what to do.",
+            "The command reads the server's history or a recording. It exits with code 12 if there is a critical"
+                    + " finding or a warning."
         },
         footer = {"  ticketing diagnose", "  ticketing diagnose --json", "  ticketing diagnose monday.rec"})
 final class DiagnoseCommand extends BaseCommand {
@@ -49,8 +50,8 @@ final class DiagnoseCommand extends BaseCommand {
             index = "0",
             arity = "0..1",
             paramLabel = "FILE",
-            description =
-                    "A recording to diagnose instead of a server. Without --at, findings that have ended count too.")
+            description = "A recording to diagnose instead of a server. Without --at, findings that have ended also"
+                    + " affect the exit code.")
     private @Nullable Path file;
 
     @Mixin
@@ -59,8 +60,9 @@ final class DiagnoseCommand extends BaseCommand {
     @Option(
             names = "--at",
             paramLabel = "TIME",
-            description = "Diagnose that moment: 19:25:48, 2026-03-02 12:03, ISO 8601, +90s from the beginning, or -5m"
-                    + " from now or from the end of the recording.")
+            description = "Diagnose an earlier moment, such as 19:25:48, 2026-03-02 12:03 or an ISO 8601 time. +90s"
+                    + " counts from the start of the data, and -5m counts back from now or from the end of"
+                    + " the recording.")
     private @Nullable String at;
 
     @Option(names = "--json", description = "Print one JSON object for each finding, the most important first.")

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code ticketing doctor}. */
 @CommandLine.Command(
         name = "doctor",
-        description = "Find out step by step whether a server or cluster can be used, and what to do if not.",
+        description = "Check step by step whether a server or cluster is usable, and suggest fixes.",
         footer = {
             "  ticketing doctor db7:5225",
             "  ticketing doctor db7:5225,db8:5225,db9:5225 --tls-ca ca.pem",
@@ -28,14 +28,14 @@ final class DoctorCommand extends BaseCommand {
             arity = "0..1",
             paramLabel = "HOST:PORT[,...]",
             defaultValue = "127.0.0.1:5225",
-            description = "The server's client port, or those of all nodes of a cluster in slot order (default:"
-                    + " ${DEFAULT-VALUE}).")
+            description = "The client address of the server, or the addresses of all nodes of a cluster in slot order"
+                    + " (default: ${DEFAULT-VALUE}).")
     private String typedAddresses = "";
 
     @Option(
             names = {"-o", "--observer"},
             paramLabel = "HOST:PORT[,...]",
-            description = "The observer port of each (default: the client port + 100).")
+            description = "The observer address of each server (default: its client port + 100).")
     private List<String> typedObservers = List.of();
 
     @Option(
@@ -43,10 +43,10 @@ final class DoctorCommand extends BaseCommand {
             paramLabel = "SECONDS",
             converter = DurationArgument.Seconds.class,
             defaultValue = "5",
-            description = "For each step that waits for the network, 1..60 (default: ${DEFAULT-VALUE}).")
+            description = "The timeout of each network step, in seconds, from 1 to 60 (default: ${DEFAULT-VALUE}).")
     private int timeoutSeconds;
 
-    @Option(names = "--json", description = "Print JSON.")
+    @Option(names = "--json", description = "Print the results as JSON.")
     private boolean json;
 
     @Mixin
@@ -62,10 +62,10 @@ final class DoctorCommand extends BaseCommand {
                 ? List.of()
                 : AddressText.splitFor(String.join(",", typedObservers), addresses.size());
         if (!observers.isEmpty() && observers.size() != addresses.size()) {
-            throw wrong("Give one --observer address for each address, or none.");
+            throw wrong("Give one --observer address for each client address, or omit --observer.");
         }
         if (timeoutSeconds < 1 || timeoutSeconds > 60) {
-            throw wrong("A time-out is 1 to 60 s, not " + timeoutSeconds + ".");
+            throw wrong("--timeout must be from 1 to 60 seconds, not " + timeoutSeconds + ".");
         }
         List<Diagnosis> diagnoses = new Doctor(question(addresses, observers), InstantSource.system()).examine();
         new DoctorReport(new Printer(out(), json)).print(diagnoses);

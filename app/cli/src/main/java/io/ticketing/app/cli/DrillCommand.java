@@ -44,7 +44,10 @@ import picocli.CommandLine.Option;
 @CommandLine.Command(
         name = "drill",
         modelTransformer = CertificateOptions.class,
-        description = "Put load on a cluster, do something to its leader, and measure what clients see of it.",
+        description = {
+            "Test a failover: make a cluster's leader fail under load, and measure what clients see.",
+            "The drill starts its own cluster on this machine, unless you use --attach."
+        },
         footer = {
             "  ticketing drill --fault sigkill --report drill.html",
             "  ticketing drill --fault cut-peers --nodes 5",
@@ -64,26 +67,37 @@ final class DrillCommand extends BaseCommand {
     @Option(
             names = "--fault",
             paramLabel = "FAULT",
-            description =
-                    "transfer, sigterm, sigkill, pause; cut (from nodes and clients), cut-peers, cut-sending,"
-                            + " cut-hearing, cut-clients; slow-disk, full-disk; or by-hand (default: sigkill; with --attach by-hand).")
+            description = {
+                "What happens to the leader (default: sigkill, or by-hand with --attach):",
+                "transfer: it hands leadership over.",
+                "sigterm, sigkill, pause: it is stopped, killed or paused.",
+                "cut-peers, cut-clients, cut: it is cut off from the other nodes, its clients or both.",
+                "cut-sending, cut-hearing: its messages to, or from, the other nodes are held back.",
+                "slow-disk, full-disk: its disk is slow or full.",
+                "by-hand: you cause the fault yourself."
+            })
     private @Nullable Fault fault;
 
-    @Option(names = "--repeat", paramLabel = "COUNT", defaultValue = "1", description = "So many times (default: 1).")
+    @Option(
+            names = "--repeat",
+            paramLabel = "COUNT",
+            defaultValue = "1",
+            description = "How many times to run the drill (default: 1).")
     private int repeat;
 
     @Option(
             names = "--workers",
             paramLabel = "COUNT",
             defaultValue = "16",
-            description = "That acquire and release without pause (default: ${DEFAULT-VALUE}).")
+            description =
+                    "The number of workers that acquire and release keys without pausing (default: ${DEFAULT-VALUE}).")
     private int workers;
 
     @Option(
             names = "--keys",
             paramLabel = "COUNT",
             defaultValue = "8",
-            description = "That they contend for (default: ${DEFAULT-VALUE}).")
+            description = "The number of keys that the workers contend for (default: ${DEFAULT-VALUE}).")
     private int keys;
 
     @Option(
@@ -91,36 +105,42 @@ final class DrillCommand extends BaseCommand {
             paramLabel = "SECONDS",
             converter = DurationArgument.Seconds.class,
             defaultValue = "" + DrillPlan.AFTER_SECONDS,
-            description = "Between the fault and its end (default: ${DEFAULT-VALUE}).")
+            description =
+                    "How long the load runs after the fault begins, in seconds. The drill then undoes its own fault"
+                            + " (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
     @Option(
             names = "--retry",
-            description = "Workers repeat an unanswered acquire with the same owner, as the 0.3 clients do.")
+            description = "Retry an unanswered acquire with the same owner, as the published 0.3 clients do.")
     private boolean retry;
 
     @Option(
             names = "--reclaim",
-            description = "Like --retry, and the nodes listen with retry=reclaim; needs --wire 0.3.")
+            description =
+                    "Use --retry, and start the nodes with the listener option retry=reclaim. Requires --wire 0.3.")
     private boolean reclaim;
 
-    @Option(names = "--yes", description = "With --attach and --fault transfer: do not ask first.")
+    @Option(names = "--yes", description = "Do not ask for confirmation when using --attach with --fault transfer.")
     private boolean yes;
 
-    @Option(names = "--report", paramLabel = "FILE", description = "Write a page for people.")
+    @Option(names = "--report", paramLabel = "FILE", description = "Write an HTML report to this file.")
     private @Nullable Path html;
 
-    @Option(names = "--json", paramLabel = "FILE", description = "Write JSON for programs.")
+    @Option(names = "--json", paramLabel = "FILE", description = "Write the results to this file as JSON.")
     private @Nullable Path json;
 
-    @Option(names = "--junit", paramLabel = "FILE", description = "Write JUnit XML for a pipeline.")
+    @Option(
+            names = "--junit",
+            paramLabel = "FILE",
+            description = "Write the results to this file as JUnit XML, for a CI pipeline.")
     private @Nullable Path junit;
 
     @Option(
             names = "--history",
             paramLabel = "FILE",
-            description =
-                    "Write the calls that were checked, for \"history check\"; with --repeat those of the last drill.")
+            description = "Write the client history (every request and reply) to this file, for \"history check\". With"
+                    + " --repeat, only the last run is written.")
     private @Nullable Path history;
 
     private History checked = History.of(List.of());
@@ -166,7 +186,7 @@ final class DrillCommand extends BaseCommand {
 
     private void needPositive(String option, int value) {
         if (value < 1) {
-            throw wrong(option + " is 1 or more, not " + value + ".");
+            throw wrong(option + " must be at least 1, not " + value + ".");
         }
     }
 
@@ -240,9 +260,9 @@ final class DrillCommand extends BaseCommand {
                             CUT_CLIENTS,
                             SLOW_DISK,
                             FULL_DISK ->
-                        throw wrong("--fault " + what.label() + " is for a cluster that the drill started itself:"
-                                + " nodes that run already cannot be stopped or cut off from here. Leave --fault out and do"
-                                + " it by hand, or take --fault transfer.");
+                        throw wrong("--fault " + what.label()
+                                + " works only on a cluster that the drill starts itself, not with"
+                                + " --attach. Omit --fault and cause the fault by hand, or use --fault transfer.");
                 };
         Target target = unguarded(attach.target());
         List<DrillResult> results = new ArrayList<>();
@@ -255,15 +275,15 @@ final class DrillCommand extends BaseCommand {
     private Target unguarded(Target target) {
         KnownAccess.requireMarks(this::wrong);
         if (!target.safeguards().equals(Safeguards.USUAL)) {
-            throw wrong(
-                    target.clientText() + " is marked as production or read-only: no drill puts load on it. Take the"
-                            + " mark away in the console first.");
+            throw wrong(target.clientText()
+                    + " is marked as production or read-only, so the drill will not put load on it. Remove"
+                    + " the mark in the console first.");
         }
         return target;
     }
 
     private void askForIt(int leaderSlot) {
-        errors().line("Node " + leaderSlot + " leads. Do it now, and press Enter at that moment.");
+        errors().line("Node " + leaderSlot + " leads. Cause the fault now, and press Enter at the same moment.");
         var _ = StandardStreams.readLine();
     }
 
@@ -271,8 +291,9 @@ final class DrillCommand extends BaseCommand {
         if (yes) {
             return true;
         }
-        errors().line("Node " + leaderSlot + " leads. Hand its leadership to another node? Clients wait meanwhile."
-                + " Type yes to do it:");
+        errors().line("Node " + leaderSlot
+                + " leads. Transfer leadership to another node? Clients have to wait during the"
+                + " transfer. Type yes to continue:");
         return "yes".equals(StandardStreams.readLine());
     }
 
@@ -331,7 +352,7 @@ final class DrillCommand extends BaseCommand {
             } catch (IOException full) {
                 throw new IOException(
                         history + " cannot be written: " + AppProblem.ofWriting(full)
-                                + ". Make room, or name another place.",
+                                + ". Free some disk space, or choose another path.",
                         full);
             }
         }

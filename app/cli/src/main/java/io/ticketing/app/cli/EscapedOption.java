@@ -8,9 +8,12 @@ import picocli.CommandLine.Option;
  * a key such as C:\temp in an existing script still names the same lock.
  */
 final class EscapedOption extends CommandPart {
-    private static final String ESCAPES = "\\t is a tab, \\u{0} a character by its hex number, \\\\ a backslash.";
+    private static final String ESCAPES =
+            "\\t is a tab, \\u{0} is the character with that hex number, and \\\\ is a backslash.";
 
-    @Option(names = "--escaped", description = "Read the key or prefix as tables print it: " + ESCAPES)
+    @Option(
+            names = "--escaped",
+            description = "Read the key or prefix in the escaped form that tables print: " + ESCAPES)
     private boolean escaped;
 
     boolean isGiven() {
@@ -21,7 +24,8 @@ final class EscapedOption extends CommandPart {
     String read(String typed) {
         return escaped
                 ? KeyText.unescaped(typed)
-                        .orElseThrow(() -> wrong("With --escaped each backslash begins an escape: " + ESCAPES))
+                        .orElseThrow(
+                                () -> wrong("With --escaped, each backslash must start an escape sequence: " + ESCAPES))
                 : typed;
     }
 }

@@ -70,9 +70,9 @@ final class FailIf {
     }
 
     private ExitCode unseen(ConsoleState state) {
-        err.line("ticketing: Nothing is seen of the server: "
-                + LinkProblem.of(state.nodes()).orElse("It has not told its keys yet.")
-                + " Whether a threshold was passed since is not known.");
+        err.line("ticketing: The server cannot be observed: "
+                + LinkProblem.of(state.nodes()).orElse("It has not sent its keys yet.")
+                + " A threshold may have been exceeded in the meantime.");
         return ended(ExitCode.NO_CONNECTION);
     }
 
@@ -84,7 +84,8 @@ final class FailIf {
     private ExitCode ended(ExitCode withoutAlarm) {
         long missed = monitor.snapshot().missedEvents();
         if (missed > 0) {
-            err.line("ticketing: warning: " + Formats.counted(missed, "event") + " not seen, and not counted.");
+            err.line("ticketing: warning: " + Formats.counted(missed, "event")
+                    + " not seen. The thresholds do not count missed events.");
         }
         return started > 0 ? ExitCode.ALARM : withoutAlarm;
     }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 
 /** The options that filter and sort keys. The server does as much of the filtering as it can. */
 final class FilterOption extends CommandPart {
-    @Option(names = "--prefix", paramLabel = "TEXT", description = "Keys that begin with this.")
+    @Option(names = "--prefix", paramLabel = "TEXT", description = "Show only keys that start with this text.")
     private String prefix = "";
 
     @Mixin
@@ -29,29 +29,32 @@ final class FilterOption extends CommandPart {
     @Option(
             names = "--filter",
             paramLabel = "TEXT",
-            description = "Keys that contain this; between slashes a regular expression.")
+            description =
+                    "Show only keys that contain this text, ignoring case. Text between slashes is a case-sensitive"
+                            + " regular expression.")
     private String filter = "";
 
-    @Option(names = "--contended", description = "Only keys with waiters.")
+    @Option(names = "--contended", description = "Show only keys that have waiters.")
     private boolean contended;
 
-    @Option(names = "--expired", description = "Only keys whose lease has ended.")
+    @Option(names = "--expired", description = "Show only keys whose lease has ended.")
     private boolean expired;
 
-    @Option(names = "--gone", description = "Only keys whose holder's connections have closed.")
+    @Option(names = "--gone", description = "Show only keys whose holder has disconnected.")
     private boolean gone;
 
     @Option(
             names = "--first",
             paramLabel = "COUNT",
-            description = "Only the first this many by the order; 0 for all (default).")
+            description = "Show only the first COUNT keys in the sort order (default: 0, all keys).")
     private int first;
 
     @Option(
             names = "--sort",
             paramLabel = "ORDER",
             defaultValue = "key",
-            description = "key, waiters, wait, lease or change (default: key).")
+            description = "Sort by key, waiters (most first), wait (longest first), lease (ending soonest first) or"
+                    + " change (newest first) (default: key).")
     private Sort sort = Sort.KEY;
 
     /** The values of {@code --sort}. */
@@ -83,10 +86,10 @@ final class FilterOption extends CommandPart {
      */
     ObserverSubscription subscription(boolean events) {
         if (!problem().isEmpty()) {
-            throw wrong("--filter is no regular expression: " + problem());
+            throw wrong("--filter is not a valid regular expression: " + problem());
         }
         if (first < 0) {
-            throw wrong("--first is a count, or 0 for all, not " + first + ".");
+            throw wrong("--first must be a positive count, or 0 for all keys, not " + first + ".");
         }
         return new ObserverSubscription(
                 prefix(),

@@ -33,8 +33,10 @@ import picocli.CommandLine.Option;
  */
 @CommandLine.Command(
         name = "force-release",
-        description =
-                "Release keys that somebody else holds, each only if it is still held with the token that was seen.",
+        description = {
+            "Release keys that another client holds.",
+            "A key is released only if it is still held with the fencing token that you were shown or that you gave."
+        },
         customSynopsis = {
             "ticketing force-release [OPTIONS] KEY [--same-client]",
             "   or: ticketing force-release [OPTIONS] [--gone] [--prefix=TEXT]",
@@ -53,20 +55,20 @@ final class ForceReleaseCommand extends BaseCommand {
     @Mixin
     private ServerOption server = new ServerOption();
 
-    @Option(names = "--yes", description = "Do not ask; needs --token or --from.")
+    @Option(names = "--yes", description = "Do not ask for confirmation. Requires --token or --from.")
     private boolean yes;
 
     @Option(
             names = "--token",
             paramLabel = "TOKEN",
             converter = UnsignedArgument.class,
-            description = "The token that was seen; another holder is never released.")
+            description = "Release the key only if it is still held with this fencing token.")
     private @Nullable Long seenToken;
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "Why, for whoever reads the audit file later.")
+    @Option(names = "--reason", paramLabel = "TEXT", description = "The reason to record in the audit file.")
     private String reason = "";
 
-    @Option(names = "--json", description = "Print JSON.")
+    @Option(names = "--json", description = "Print the results as JSON.")
     private boolean json;
 
     @Mixin
@@ -75,7 +77,9 @@ final class ForceReleaseCommand extends BaseCommand {
     @Mixin
     private LockChoice choice = new LockChoice();
 
-    @Option(names = "--dry-run", description = "Print each key and token that would be released, and send nothing.")
+    @Option(
+            names = "--dry-run",
+            description = "Print each key and token that would be released, without releasing anything.")
     private boolean dryRun;
 
     private Key key = Key.of("-");
@@ -103,16 +107,19 @@ final class ForceReleaseCommand extends BaseCommand {
                 ? Optional.of(keyArgument.read())
                 : Optional.empty();
         if (choice.isOnStandardInput() && !yes && !dryRun) {
-            throw wrong("--from - takes standard input, so the command cannot ask. Add --yes, or name a file.");
+            throw wrong("--from - reads standard input, so the command cannot ask for confirmation. Add --yes, or use"
+                    + " a file.");
         }
         choice.read(named, Optional.ofNullable(seenToken), keyArgument::readLikeKey);
         if (yes && !dryRun && seenToken == null && !choice.isListed()) {
             return fail(
                     ExitCode.USAGE,
                     named.isPresent()
-                            ? "--yes needs --token: name the token that you saw, so that nobody else is hit."
-                            : "--yes needs the tokens that you saw, so that nobody else is hit. Save the output of"
-                                    + " --dry-run, and give it to --from.");
+                            ? "--yes needs --token, so that a newer holder is not released by mistake. Give the"
+                                    + " token that you saw."
+                            : "--yes needs the tokens that you saw, so that newer holders are not released by"
+                                    + " mistake. Save the output of --dry-run to a file, and pass that file to"
+                                    + " --from.");
         }
         return choice.isOneKey() && !dryRun ? releaseOne(named.orElseThrow()) : releaseMany();
     }
@@ -218,7 +225,7 @@ final class ForceReleaseCommand extends BaseCommand {
                         + Long.toUnsignedString(holder.owner()) + ") with token "
                         + Long.toUnsignedString(holder.fencingToken()) + "?",
                 observed.isCopy()
-                        ? "Who waits for it is not known, nor whether the holder is connected."
+                        ? "The leader cannot be observed, so the waiters and the holder's connection state are unknown."
                         : presenceWords(holder) + " " + nextWords(seen));
     }
 
@@ -258,7 +265,7 @@ final class ForceReleaseCommand extends BaseCommand {
         Optional<ObservedHolder> next = observed.key(key, PATIENCE_SECONDS, now -> tokenOf(now) != token)
                 .flatMap(now -> Optional.ofNullable(now.holder()));
         if (next.isPresent() && next.get().fencingToken() == token) {
-            return tellReleased("released " + key + "; what follows is not yet known", "");
+            return tellReleased("released " + key + "; the next holder is not yet known", "");
         }
         audit.ended(new RequestStatus.Released(after(next)));
         return next.isEmpty()
@@ -289,7 +296,7 @@ final class ForceReleaseCommand extends BaseCommand {
     private ExitCode notCurrent(ObservedTable observed, long token) throws InterruptedException {
         Optional<ReportedKey> seen = observed.key(key, PATIENCE_SECONDS, state -> tokenOf(state) != token);
         if (tokenOf(seen) == token) {
-            return notCurrent("Who holds it now is not yet known.");
+            return notCurrent("The current holder is not yet known.");
         }
         return notCurrent(seen.flatMap(state -> Optional.ofNullable(state.holder()))
                 .map(holder -> who(holder) + " holds " + key + " now with token "

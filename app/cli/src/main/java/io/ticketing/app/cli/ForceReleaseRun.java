@@ -33,7 +33,7 @@ final class ForceReleaseRun {
      */
     boolean isConfirmed(String question, List<SeenLock> locks) throws InterruptedException {
         boolean production = markedTarget().safeguards().production();
-        errors.line(question + " A holder is not told and may still be working. Type "
+        errors.line(question + " A holder is not notified and may still be working. Type "
                 + (production ? ReleaseOrder.confirmationOf(locks) : "yes") + " to release:");
         CompletableFuture<String> typed =
                 CompletableFuture.supplyAsync(StandardStreams::readLine, Thread::startVirtualThread);

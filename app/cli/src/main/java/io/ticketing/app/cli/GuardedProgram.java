@@ -49,10 +49,11 @@ final class GuardedProgram {
         ExitCode ran = toldToEnd.isDone() ? ExitCode.OK : runToItsEnd(token);
         ExitCode after = release.get();
         if (toldToEnd.isDone() && after == ExitCode.OK) {
-            err.line("ticketing: Told to end. Nothing of " + command.getFirst() + " runs, and the lock is released.");
+            err.line("ticketing: Stopped by a signal. No process of " + command.getFirst()
+                    + " is running, and the lock is released.");
         }
         if (!toldToEnd.isDone() && ran == ExitCode.OK && after != ExitCode.OK) {
-            err.line("ticketing: That is about the release: " + command.getFirst() + " has run, and ended with 0.");
+            err.line("ticketing: Only the release failed. " + command.getFirst() + " ran and exited with code 0.");
         }
         return ran == ExitCode.OK ? after : ran;
     }
@@ -79,7 +80,7 @@ final class GuardedProgram {
         if (!hasWarned && lease.remaining().isZero()) {
             hasWarned = true;
             err.line("ticketing: The lease of " + leaseSeconds + " s has ended while " + command.getFirst()
-                    + " still runs; somebody else may hold the lock now.");
+                    + " is still running. Another client may hold the lock now.");
         }
     }
 
@@ -100,8 +101,8 @@ final class GuardedProgram {
         for (List<ProcessHandle> left = left(tree); !left.isEmpty(); left = left(tree)) {
             warnIfLeaseHasEnded();
             if (ticks++ == TICKS_PER_SECOND) {
-                err.line("ticketing: The lock is kept until all that " + command.getFirst()
-                        + " started has ended; waiting for process "
+                err.line("ticketing: The lock is kept until all processes that " + command.getFirst()
+                        + " started have exited. Waiting for process "
                         + left.getFirst().pid() + ".");
             }
             Thread.sleep(TICK_MILLIS);
@@ -118,7 +119,7 @@ final class GuardedProgram {
         if (code == 0) {
             return ExitCode.OK;
         }
-        err.line("ticketing: " + command.getFirst() + " ended with " + code + ".");
+        err.line("ticketing: " + command.getFirst() + " exited with code " + code + ".");
         return ExitCode.COMMAND_FAILED;
     }
 }

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code ticketing history check}. */
 @CommandLine.Command(
         name = "check",
-        description = "Check whether a correct lock service could have answered as a history tells.",
+        description = "Check whether a correct lock service could have given the replies in a client history.",
         footer = "  ticketing drill --history drill.jsonl && ticketing history check drill.jsonl")
 final class HistoryCheckCommand extends BaseCommand {
     private static final int MOST_SHOWN = 10;
@@ -29,10 +29,14 @@ final class HistoryCheckCommand extends BaseCommand {
             names = "--slack",
             paramLabel = "MILLIS",
             converter = DurationArgument.Millis.class,
-            description = "How much too early a lease may end, for servers whose clock runs faster (0).")
+            description = "How many milliseconds early a lease may end, to allow for a server whose clock runs fast"
+                    + " (default: 0).")
     private int slackMillis;
 
-    @Parameters(index = "0", paramLabel = "FILE", description = "One operation of JSON a line.")
+    @Parameters(
+            index = "0",
+            paramLabel = "FILE",
+            description = "The client history, with one JSON object for each operation on its own line.")
     private Path file = Path.of("");
 
     @Override
@@ -54,27 +58,29 @@ final class HistoryCheckCommand extends BaseCommand {
             when content.isCut() ->
                 fail(
                         ExitCode.UNCHECKED,
-                        "Not judged. " + file
-                                + " breaks off in its last line; nothing is wrong before it. Copy it again, or remove that line.");
+                        "The check is incomplete. " + file
+                                + " is truncated in its last line. The lines before it contain no violation. Copy"
+                                + " the file again, or remove that line.");
             case Verdict.Possible _
             when history.operations().isEmpty() ->
                 fail(
                         ExitCode.UNCHECKED,
-                        "Not judged. " + file + " holds no operation; check that it is the right file.");
+                        "The check is incomplete. " + file
+                                + " contains no operations. Check that it is the right file.");
             case Verdict.Possible possible -> possible(possible);
-            case Verdict.GaveUp gaveUp -> fail(ExitCode.UNCHECKED, "Not judged. " + gaveUp.reason());
+            case Verdict.GaveUp gaveUp -> fail(ExitCode.UNCHECKED, "The check is incomplete. " + gaveUp.reason());
             case Verdict.Broken broken -> broken(broken.violations(), origin(history));
         };
     }
 
     private ExitCode possible(Verdict.Possible possible) {
         words().line(Formats.counted(possible.operations(), "operation")
-                + ": a correct lock service could have answered so.");
+                + ": a correct lock service could have given these replies.");
         return ExitCode.OK;
     }
 
     private ExitCode broken(List<Violation> violations, long originNanos) {
-        words().line("No correct lock service answers so. Violations: " + violations.size() + ".");
+        words().line("No correct lock service could have given these replies. Violations: " + violations.size() + ".");
         violations.stream().limit(MOST_SHOWN).forEach(violation -> show(violation, originNanos));
         if (violations.size() > MOST_SHOWN) {
             words().line("");

@@ -5,6 +5,6 @@ import picocli.CommandLine;
 /** Groups the subcommands of {@code ticketing history}. */
 @CommandLine.Command(
         name = "history",
-        description = "What clients saw of a lock service, as it was written down.",
+        description = "Work with client histories: files of the requests and replies that clients saw.",
         subcommands = HistoryCheckCommand.class)
 final class HistoryCommand extends CommandGroup {}

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /** Formats the warning that a command could not use the server's history. */
 final class HistoryNote {
-    private static final String INSTEAD = "only its keys and its last events were looked at.";
+    private static final String INSTEAD = "only its current keys and its latest events were examined.";
 
     private HistoryNote() {}
 
@@ -17,8 +17,9 @@ final class HistoryNote {
         return switch (history) {
             case History.Read _, History.NotReached _ -> Optional.empty();
             case History.NotKept _ ->
-                Optional.of("The server keeps no history (it is of the first release, or runs with --history-memory 0),"
-                        + " so " + INSTEAD);
+                Optional.of("The server keeps no history (it runs the first release, or was started with"
+                        + " --history-memory 0), so "
+                        + INSTEAD);
             case History.Failed failed ->
                 Optional.of("The server's history could not be read, so " + INSTEAD + " " + failed.problem());
         };

@@ -8,7 +8,7 @@ import picocli.CommandLine.Parameters;
 
 /** The KEY parameter of a command, as a picocli mixin. */
 final class KeyArgument extends CommandPart {
-    @Parameters(index = "0", paramLabel = "KEY", description = "1..128 bytes, no space.")
+    @Parameters(index = "0", paramLabel = "KEY", description = "The name of the lock: 1 to 128 bytes, without spaces.")
     private String typed = "";
 
     @Mixin
@@ -52,7 +52,7 @@ final class KeyArgument extends CommandPart {
 
     private void suggestEscaped() {
         if (!escaped.isGiven() && !KeyText.ofField(typed).equals(typed)) {
-            warn("the key's backslashes are taken as typed; for a key that is printed so, add --escaped.");
+            warn("the backslashes in the key are taken literally. If you copied the key from a table, add --escaped.");
         }
     }
 }

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 /** Implements {@code ticketing keys}. */
 @CommandLine.Command(
         name = "keys",
-        description = "Print the keys that the server holds, as they stand now.",
+        description = "List the server's current keys with their holders and waiters.",
         footer = {
             "  ticketing keys --contended --sort waiters --first 20",
             "  ticketing keys --filter '/^order:/' --json",
@@ -41,14 +41,14 @@ final class KeysCommand extends BaseCommand {
 
     @Option(
             names = "--patterns",
-            description =
-                    "Group the keys by pattern, such as order:*, and compare the holds of the last 5 minutes with their leases.")
+            description = "Group the keys by pattern, such as order:*, and compare the hold times of the last 5 minutes"
+                    + " with the leases.")
     private boolean patterns;
 
-    @Option(names = "--json", description = "Print one JSON document, a list.")
+    @Option(names = "--json", description = "Print the table as one JSON array.")
     private boolean json;
 
-    @Option(names = "--csv", description = "Print a table as CSV.")
+    @Option(names = "--csv", description = "Print the table as CSV.")
     private boolean csv;
 
     @Override
@@ -64,7 +64,7 @@ final class KeysCommand extends BaseCommand {
                 return fail(ExitCode.NO_CONNECTION, observed.problem());
             }
             if (observed.isCopy() && subscription.contendedOnly()) {
-                return fail(ExitCode.NO_CONNECTION, "Only the leader knows who waits. " + observed.problem());
+                return fail(ExitCode.NO_CONNECTION, "Only the leader knows the waiters. " + observed.problem());
             }
             if (observed.isCopy()) {
                 warn(observed.problem());

@@ -46,14 +46,14 @@ final class LinkProblem {
                 .findFirst()
                 .flatMap(LinkProblem::of)
                 .map(why -> "The leader " + leader + " cannot be observed: " + why
-                        + " If it runs, open its observer port with serve --observer.");
+                        + " If it is running, open its observer port with serve --observer.");
     }
 
     private static Optional<String> of(NodeState node) {
         return switch (node.link()) {
             case Link.Lost lost -> Optional.of(lost.reason().toString());
             case Link.Refused refused -> Optional.of(refused.problem().toString());
-            case Link.Silent _ -> Optional.of(node.id() + " is silent.");
+            case Link.Silent _ -> Optional.of(node.id() + " has stopped responding.");
             case Link.None _, Link.Connecting _, Link.Reading _, Link.Live _, Link.NoLeader _ -> Optional.empty();
         };
     }

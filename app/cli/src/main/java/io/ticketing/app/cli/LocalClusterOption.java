@@ -18,7 +18,11 @@ import picocli.CommandLine.Option;
 final class LocalClusterOption extends CommandPart {
     private static final int HIGHEST_PORT = 65_535 - ClusterPlan.HIGHEST_OFFSET;
 
-    @Option(names = "--nodes", paramLabel = "3|5", defaultValue = "3", description = "How many nodes (default: 3).")
+    @Option(
+            names = "--nodes",
+            paramLabel = "3|5",
+            defaultValue = "3",
+            description = "The number of nodes (default: 3).")
     private int nodes;
 
     @Option(
@@ -26,23 +30,25 @@ final class LocalClusterOption extends CommandPart {
             paramLabel = "WIRE",
             split = ",",
             defaultValue = "0.4",
-            description = "The clients' wire, 0.3 or 0.4, or both with a comma: the second is 10 ports above"
-                    + " (default: ${DEFAULT-VALUE}).")
+            description = "The version of the client protocol: 0.3, 0.4, or both separated by a comma. The second one"
+                    + " uses the client ports + 10 (default: ${DEFAULT-VALUE}).")
     private List<WireVersion> wires = new ArrayList<>();
 
     @Option(
             names = "--port",
             paramLabel = "PORT",
             defaultValue = "5225",
-            description = "The client port of the first node; the others follow it, observers are 100 above, logs 200"
-                    + " (default: ${DEFAULT-VALUE}).")
+            description =
+                    "The client port of the first node. The other nodes use the following ports. Observer ports are"
+                            + " 100 higher, and Raft ports 200 higher (default: ${DEFAULT-VALUE}).")
     private int port;
 
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
             converter = PathArgument.DataDirectory.class,
-            description = "Where the nodes keep their data (default: a directory that goes with the cluster).")
+            description = "The directory for the nodes' data (default: a temporary directory that is deleted when the"
+                    + " cluster stops).")
     private @Nullable Path directory;
 
     /**
@@ -51,10 +57,11 @@ final class LocalClusterOption extends CommandPart {
      */
     ClusterPlan plan(Optional<IdentityFingerprint> identity) {
         if (nodes != 3 && nodes != 5) {
-            throw wrong("A cluster has 3 or 5 nodes, not " + nodes + ".");
+            throw wrong("A cluster must have 3 or 5 nodes, not " + nodes + ".");
         }
         if (port < 1 || port > HIGHEST_PORT) {
-            throw wrong("The first port is 1 to " + HIGHEST_PORT + ", so that all others have room, not " + port + ".");
+            throw wrong("--port must be from 1 to " + HIGHEST_PORT
+                    + ", which leaves room for the cluster's other ports, not " + port + ".");
         }
         Path data = directory();
         return new ClusterPlan(
@@ -67,7 +74,7 @@ final class LocalClusterOption extends CommandPart {
                     ? Files.createTempDirectory("ticketing-cluster-")
                     : Files.createDirectories(directory).toAbsolutePath();
         } catch (IOException failed) {
-            throw wrong("Cannot make the data directory (" + failed + "); name one with --data-dir.");
+            throw wrong("The data directory cannot be created (" + failed + "). Choose another with --data-dir.");
         }
     }
 
@@ -92,7 +99,7 @@ final class LocalClusterOption extends CommandPart {
         try {
             DataRemoval.of(plan.directory());
         } catch (IOException failed) {
-            warn(plan.directory() + " is still there (" + failed + "); remove it by hand.");
+            warn(plan.directory() + " could not be deleted (" + failed + "). Delete it by hand.");
         }
     }
 }

@@ -18,23 +18,25 @@ import picocli.CommandLine.Option;
 
 /** The options that select the locks for {@code force-release}, as a picocli mixin. */
 final class LockChoice extends CommandPart {
-    @Option(names = "--same-client", description = "All keys of the client that holds KEY.")
+    @Option(names = "--same-client", description = "Release all keys of the client that holds KEY.")
     private boolean sameClient;
 
-    @Option(names = "--gone", description = "Instead of KEY: the keys whose holder's connections have closed.")
+    @Option(names = "--gone", description = "Instead of KEY, release the keys whose holder has disconnected.")
     private boolean gone;
 
     @Option(
             names = "--prefix",
             paramLabel = "TEXT",
-            description = "Instead of KEY: the keys that begin with this. It also narrows --gone and --same-client.")
+            description = "Instead of KEY, release the keys that start with this text. It also restricts --gone and"
+                    + " --same-client.")
     private String prefix = "";
 
     @Option(
             names = "--from",
             paramLabel = "FILE",
             description =
-                    "Instead of KEY: the keys and tokens in a file, as --dry-run prints them; - is standard input.")
+                    "Instead of KEY, release the keys and tokens listed in this file, in the format that --dry-run"
+                            + " prints. Use - for standard input.")
     private @Nullable String from;
 
     private Optional<Key> key = Optional.empty();
@@ -56,10 +58,11 @@ final class LockChoice extends CommandPart {
     private void checkCombination() {
         boolean isFiltered = gone || !prefix.isEmpty();
         if (isGiven("--prefix") && prefix.isEmpty()) {
-            throw wrong("--prefix is empty, which would match every key. Name the beginning of the keys.");
+            throw wrong("--prefix is empty, which would match every key. Give the text that the keys start with.");
         }
         if (isListed() && (key.isPresent() || isFiltered || sameClient)) {
-            throw wrong("--from names the locks exactly. Give it without KEY, --same-client, --gone and --prefix.");
+            throw wrong("--from lists the exact locks, so it cannot be combined with KEY, --same-client, --gone or"
+                    + " --prefix.");
         }
         if (key.isEmpty() && (sameClient || token.isPresent())) {
             throw wrong((sameClient ? "--same-client" : "--token") + " needs a KEY.");
@@ -68,7 +71,7 @@ final class LockChoice extends CommandPart {
             throw wrong("Name a KEY, or choose locks with --gone, --prefix or --from.");
         }
         if (key.isPresent() && isFiltered && !sameClient) {
-            throw wrong("Give either a KEY or --gone and --prefix. With --same-client they can be combined.");
+            throw wrong("A KEY can be combined with --gone or --prefix only if you add --same-client.");
         }
     }
 
@@ -118,8 +121,9 @@ final class LockChoice extends CommandPart {
             return _ -> false;
         }
         if (sameClient && holder.get().address().isEmpty()) {
-            warn("the server has not seen the holder of " + named + " since a change of leader or a restart, so its"
-                    + " other keys cannot be identified. Choose them with --prefix instead.");
+            warn("the server has not seen the holder of " + named
+                    + " since a change of leader or a restart, so its other keys cannot be identified."
+                    + " Choose them with --prefix instead.");
         }
         return sameClient
                 ? HolderClient.of(holder.get())::holds
@@ -129,7 +133,7 @@ final class LockChoice extends CommandPart {
     /** Returns a message that explains why {@link #among} found no lock. */
     String whyNone() {
         if (isListed()) {
-            return "The list names no lock.";
+            return "The list contains no locks.";
         }
         if (key.isEmpty() || gone || !prefix.isEmpty()) {
             return "No held key matches.";

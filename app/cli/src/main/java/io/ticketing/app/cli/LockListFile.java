@@ -42,8 +42,9 @@ final class LockListFile {
             int number = i + 1;
             if (!lines.get(i).isBlank()) {
                 locks.add(parse(lines.get(i))
-                        .orElseThrow(() -> wrong.apply("--from: line " + number + " does not begin with a key and its"
-                                + " token, as --dry-run prints them without --json. Nothing was released.")));
+                        .orElseThrow(() -> wrong.apply("--from: line " + number
+                                + " does not start with a key and its token. Use the format"
+                                + " that --dry-run prints without --json. Nothing was released.")));
             }
         }
         return locks;

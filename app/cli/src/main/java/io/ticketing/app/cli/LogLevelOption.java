@@ -12,8 +12,7 @@ final class LogLevelOption {
             paramLabel = "LEVEL",
             defaultValue = "${env:TICKETING_LOG_LEVEL:-info}",
             converter = Argument.class,
-            description =
-                    "How much goes into the log: error, warn, info or debug (default: $TICKETING_LOG_LEVEL, or info).")
+            description = "The log level: error, warn, info or debug (default: $TICKETING_LOG_LEVEL, or info).")
     private Level level = Level.INFO;
 
     Level level() {

@@ -24,15 +24,16 @@ import picocli.CommandLine.Parameters;
         name = "members",
         modelTransformer = MembersCommand.Options.class,
         subcommands = {MembersFoundCommand.class, MembersRecoverCommand.class},
-        description =
-                "Look after the nodes of a cluster: list them, hand leadership over, take a node out, take one in.",
+        description = "Manage a cluster: list, add and remove nodes, and transfer leadership.",
         footer = {
             "  ticketing members list --peers 127.0.0.1:5225,127.0.0.1:5226,127.0.0.1:5227",
             "  ticketing members transfer 1",
-            "  ticketing members remove 2      (then start its successor, and)",
+            "  ticketing members remove 2      # then start its replacement, and:",
             "  ticketing members add 2 10.0.0.9:5425"
         })
 final class MembersCommand extends BaseCommand {
+    private static final String SLOT_HELP = "The node's position in the list of peers, from 0 to 4.";
+
     /** Adds the server settings that this command accepts as options. */
     static final class Options extends SettingOptions {
         Options() {
@@ -48,10 +49,14 @@ final class MembersCommand extends BaseCommand {
     @Override
     ExitCode run() {
         return fail(
-                ExitCode.USAGE, "Say what to do: list, transfer, remove, add, found or recover; --help has examples.");
+                ExitCode.USAGE,
+                "A command is missing. Use list, transfer, remove, add, found or recover. See ticketing members"
+                        + " --help.");
     }
 
-    @CommandLine.Command(name = "list", description = "Show the nodes with their part, as the cluster itself has them.")
+    @CommandLine.Command(
+            name = "list",
+            description = "List the cluster's current members with their slots, Raft addresses and roles.")
     int list() {
         return with((_, admin) -> {
             List<Member> members = admin.list();
@@ -69,12 +74,17 @@ final class MembersCommand extends BaseCommand {
                 .orElse("does not answer");
     }
 
-    @CommandLine.Command(name = "transfer", description = "Hand leadership to the node at SLOT, or to any follower.")
-    int transfer(@Parameters(paramLabel = "SLOT", arity = "0..1", description = "0..4") @Nullable Integer slot) {
+    @CommandLine.Command(
+            name = "transfer",
+            description = "Transfer leadership to the node at SLOT, or to any follower if SLOT is omitted.")
+    int transfer(@Parameters(paramLabel = "SLOT", arity = "0..1", description = SLOT_HELP) @Nullable Integer slot) {
         return with((_, admin) -> {
             Optional<Integer> successor = Optional.ofNullable(slot).or(() -> anyFollower(admin));
             return successor.isEmpty()
-                    ? fail(ExitCode.NO_CONNECTION, "There is no follower that answers and could lead.")
+                    ? fail(
+                            ExitCode.NO_CONNECTION,
+                            "No voting follower responds, so leadership cannot be transferred. Check the nodes with"
+                                    + " ticketing members list.")
                     : tell(admin.transferTo(successor.get()), "The node at slot " + successor.get() + " leads now.");
         });
     }
@@ -86,18 +96,20 @@ final class MembersCommand extends BaseCommand {
                 .findFirst();
     }
 
-    @CommandLine.Command(name = "remove", description = "Take the node at SLOT out for good; it stops by itself.")
-    int remove(@Parameters(paramLabel = "SLOT", description = "0..4") int slot) {
+    @CommandLine.Command(
+            name = "remove",
+            description = "Remove the node at SLOT from the cluster permanently. The node then stops by itself.")
+    int remove(@Parameters(paramLabel = "SLOT", description = SLOT_HELP) int slot) {
         return with((_, admin) ->
                 tell(admin.remove(slot), "The node at slot " + slot + " does not belong to the cluster any more."));
     }
 
     @CommandLine.Command(
             name = "add",
-            description = "Take in a node that runs at SLOT with an empty data directory, its log at HOST:PORT.")
+            description = "Add a node to the cluster. The node must be running at SLOT with an empty data directory.")
     int add(
-            @Parameters(paramLabel = "SLOT", description = "0..4") int slot,
-            @Parameters(paramLabel = "HOST:PORT") String address) {
+            @Parameters(paramLabel = "SLOT", description = SLOT_HELP) int slot,
+            @Parameters(paramLabel = "HOST:PORT", description = "The Raft address of the new node.") String address) {
         return with((cluster, admin) -> tell(
                 admin.add(slot, logAddress(address, slot, cluster)),
                 "The node at slot " + slot + " belongs to the cluster now."));

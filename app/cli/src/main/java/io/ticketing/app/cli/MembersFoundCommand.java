@@ -19,9 +19,11 @@ import picocli.CommandLine.Option;
 /** Implements {@code ticketing members found}. */
 @CommandLine.Command(
         name = "found",
-        description =
-                "Begin a cluster on this node, which is stopped and has no data: without waiting for all the others, or"
-                        + " with the locks of a single server. Nodes that all start empty need no command.",
+        description = {
+            "Create a new cluster with this node as its only member.",
+            "Use it to start without waiting for all other nodes, or to take over the locks of a single server. The"
+                    + " node must be stopped and have no data. If all nodes start empty, you do not need this command."
+        },
         footer = {
             "  ticketing members found --config server.yaml",
             "  ticketing members found --config server.yaml --from 127.0.0.1:5325"
@@ -34,14 +36,16 @@ final class MembersFoundCommand extends NewGenerationCommand {
     private static final long UNSEEN_TOKENS = 1_000_000_000L;
 
     private static final String LOSS =
-            "every lock that a node which does not answer may know of. If this cluster has served before,"
-                    + " start it no sooner than the longest lease after it stopped.";
+            "any lock that is stored only on an unreachable node. If this cluster has served clients before, wait"
+                    + " for the longest lease after it stopped before you start it.";
 
     @Option(
             names = "--from",
             paramLabel = "HOST:PORT",
-            description = "The observer port of a single server: follow it until you stop it, and begin with its locks."
-                    + " Ends with 13 if its last grants may be missing.")
+            description =
+                    "Take over the locks of the single server with this observer address. The command follows that"
+                            + " server until you stop the server. It exits with code 13 if the last grants may be"
+                            + " missing.")
     private @Nullable String from;
 
     @Mixin
@@ -77,7 +81,7 @@ final class MembersFoundCommand extends NewGenerationCommand {
                 return fail(ExitCode.NO_CONNECTION, problem.get() + " Nothing was changed.");
             }
             words().line("Following the locks of " + server.address()
-                    + ". Stop that server now, with SIGTERM or Ctrl-C, and see that nothing starts it again.");
+                    + ". Stop that server now, with SIGTERM or Ctrl-C, and make sure that nothing restarts it.");
             return beginWith(copy.awaitEnd(), node, generation);
         }
     }
@@ -94,8 +98,9 @@ final class MembersFoundCommand extends NewGenerationCommand {
         } catch (IOException failed) {
             throw new IOException(
                     "The server's locks cannot be written to " + node.dataDirectory() + " (" + failed.getMessage()
-                            + "). If that server has a data directory, start it again and repeat this. Otherwise its locks are lost:"
-                            + " found the cluster without --from, no sooner than the longest lease from now.",
+                            + "). If that server has a data directory, restart it and run this command again."
+                            + " Otherwise its locks are lost: wait for the longest lease, and then run this command"
+                            + " without --from.",
                     failed);
         }
     }
@@ -104,8 +109,9 @@ final class MembersFoundCommand extends NewGenerationCommand {
         return fail(
                 ExitCode.UNCHECKED,
                 "The server did not confirm its final state, so its last grants and releases may be missing. " + doubt
-                        + "\nIf it still runs, empty this node's data directory and do this again."
-                        + "\nIf no client could reach it since this command began, nothing is missing."
-                        + "\nOtherwise start this node no sooner than the longest lease after the server ended.");
+                        + "\nIf the server is still running, empty this node's data directory and run this command"
+                        + " again.\nIf no client could reach the server since this command began, nothing is"
+                        + " missing.\nOtherwise wait for the longest lease after the server stopped before you"
+                        + " start this node.");
     }
 }

@@ -10,9 +10,11 @@ import picocli.CommandLine;
 /** Implements {@code ticketing members recover}. */
 @CommandLine.Command(
         name = "recover",
-        description =
-                "Give up a majority that is lost for good, and go on from the data of this node, which is stopped:"
-                        + " its own, or a backup. Says what is kept and what is lost, and asks.",
+        description = {
+            "Rebuild a cluster from one node after the majority is permanently lost.",
+            "Run it on a stopped node that has its own data or a restored backup. The command shows what will be"
+                    + " kept and what will be lost, and asks for confirmation."
+        },
         footer = "  ticketing members recover --config server.yaml")
 final class MembersRecoverCommand extends NewGenerationCommand {
     @Override
@@ -26,8 +28,9 @@ final class MembersRecoverCommand extends NewGenerationCommand {
             return isConfirmed(
                             node,
                             generation,
-                            "every grant and release after that entry. Such a key would be granted again while its holder"
-                                    + " works, so start this node no sooner than the longest lease after the cluster stopped.")
+                            "every grant and release after that entry. A key from a lost grant could be granted"
+                                    + " again while its holder is still working, so wait for the longest lease"
+                                    + " after the cluster stopped before you start this node.")
                     ? begin(node, generation, known.holders(), 0)
                     : declined();
         }

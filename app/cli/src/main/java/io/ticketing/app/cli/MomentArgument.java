@@ -43,7 +43,7 @@ final class MomentArgument {
         long ageMillis =
                 isOffset() ? 0 : nowMillis - wallMillis(nowMillis).min().orElseThrow();
         if (ageMillis < 0) {
-            throw command.wrong("--at " + typed + " lies in the future.");
+            throw command.wrong("--at " + typed + " is in the future.");
         }
         return Duration.ofMillis(ageMillis);
     }
@@ -65,14 +65,14 @@ final class MomentArgument {
         long[] inside = readings.filter(nanos -> nanos >= recording.startNanos() && nanos <= recording.endNanos())
                 .toArray();
         if (inside.length == 0) {
-            throw command.wrong("--at " + typed + " lies outside of " + what + ", which goes from "
+            throw command.wrong("--at " + typed + " is outside " + what + ", which runs from "
                     + Instant.ofEpochMilli(recording.startWallMillis()) + " to "
                     + Instant.ofEpochMilli(recording.wallMillis(recording.endNanos())) + ".");
         }
         if (inside.length > 1) {
-            command.warn("--at " + typed + " occurs twice in " + what + ", because the clocks went back. This is the"
-                    + " first; for the second, use --at " + Instant.ofEpochMilli(recording.wallMillis(inside[1]))
-                    + ".");
+            command.warn("--at " + typed + " occurs twice in " + what
+                    + ", because the clocks went back. The first occurrence is used. For the second, use --at "
+                    + Instant.ofEpochMilli(recording.wallMillis(inside[1])) + ".");
         }
         return inside[0];
     }
@@ -84,7 +84,8 @@ final class MomentArgument {
     private long offset(Recording recording) {
         return recording.startNanos()
                 + DurationText.read(typed.strip().substring(1), ChronoUnit.SECONDS)
-                        .orElseThrow(() -> command.wrong("--at " + typed + " is no duration, such as +12.5 or +2min."))
+                        .orElseThrow(() -> command.wrong(
+                                "--at " + typed + " is not a valid offset. Use a form such as +12.5 or +2min."))
                         .toNanos();
     }
 
@@ -93,7 +94,8 @@ final class MomentArgument {
         long[] readings =
                 new TimeText(ZoneId.systemDefault(), endMillis).readings(typed).toArray();
         if (readings.length == 0) {
-            throw command.wrong("--at " + typed + " is no time, such as 19:25:48, 2026-03-02 12:03, +90s or -5m.");
+            throw command.wrong("--at " + typed
+                    + " is not a valid time. Use a form such as 19:25:48, 2026-03-02 12:03, +90s or -5m.");
         }
         return LongStream.of(readings);
     }

@@ -22,7 +22,10 @@ import picocli.CommandLine.Option;
 @CommandLine.Command(modelTransformer = NewGenerationCommand.Options.class)
 abstract class NewGenerationCommand extends BaseCommand {
 
-    @Option(names = "--config", paramLabel = "FILE", description = "The node's YAML file, as for serve.")
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "The node's YAML configuration file, the same as for serve.")
     private @Nullable Path config;
 
     @Option(
@@ -30,11 +33,11 @@ abstract class NewGenerationCommand extends BaseCommand {
             paramLabel = "TOKEN",
             converter = UnsignedArgument.class,
             description =
-                    "New fencing tokens lie above this one too: the highest that any resource has seen. Needed with"
-                            + " --consecutive-tokens, or if a clock was wrong.")
+                    "Make all new fencing tokens higher than this one. Give the highest token that any resource has"
+                            + " seen. This is needed with --consecutive-tokens, or if a clock was wrong.")
     private long aboveToken;
 
-    @Option(names = "--yes", description = "Do not ask.")
+    @Option(names = "--yes", description = "Do not ask for confirmation.")
     private boolean yes;
 
     /** Adds the server settings that these commands accept as options. */
@@ -58,7 +61,7 @@ abstract class NewGenerationCommand extends BaseCommand {
     @Override
     final ExitCode run() throws InterruptedException {
         if (aboveToken < 0) {
-            throw wrong("--above leaves too few fencing tokens; name one below 2^63.");
+            throw wrong("--above must be below 2^63, so that enough fencing tokens remain.");
         }
 
         try {
@@ -71,8 +74,9 @@ abstract class NewGenerationCommand extends BaseCommand {
                     run(
                             valid.config()
                                     .cluster()
-                                    .orElseThrow(() -> wrong(
-                                            "Name the node as for serve: with --config, or with --self and --peers.")),
+                                    .orElseThrow(
+                                            () -> wrong("No cluster node is configured. Identify the node as for serve:"
+                                                    + " with --config, or with --self and --peers.")),
                             valid.config().observerToken());
             };
         } catch (IOException failed) {
@@ -82,16 +86,18 @@ abstract class NewGenerationCommand extends BaseCommand {
 
     /** Prints the data directory and what will be lost, and asks for confirmation unless {@code --yes} is given. */
     final boolean isConfirmed(ClusterConfig node, NewGeneration generation, String loss) {
-        words().line("Data directory: " + node.dataDirectory() + ". The node must start with the same.");
+        words().line("Data directory: " + node.dataDirectory() + ". Start the node with the same directory.");
         words().line("Lost: " + loss);
-        words().line("Other nodes that have data must be stopped, and emptied before they start again.");
+        words().line("Other nodes that have data must be stopped, and their data directories emptied before they"
+                + " restart.");
         if (!generation.unheard().isEmpty()) {
-            warn("Something listens at the slots " + generation.unheard() + " and does not answer."
-                    + " Nodes that run there would be ended for good, with their locks."
-                    + " Give this command the nodes' TLS settings and fingerprint.");
+            warn("The ports of the slots " + generation.unheard()
+                    + " are open, but do not answer this command. Any nodes running there would be shut"
+                    + " down permanently and lose their locks. Give this command the nodes' TLS settings"
+                    + " and fingerprint.");
         }
         if (!yes) {
-            errors().line("Type yes to go on:");
+            errors().line("Type yes to continue:");
         }
         return yes || "yes".equalsIgnoreCase(StandardStreams.readLine().strip());
     }
@@ -107,9 +113,10 @@ abstract class NewGenerationCommand extends BaseCommand {
     final ExitCode begin(ClusterConfig node, NewGeneration generation, List<InitialHolder> holders, long highestToken)
             throws IOException {
         generation.write(holders, Math.max(highestToken, aboveToken)).ifPresent(kept -> words().line(
-                        "The data of before are kept in " + kept + "."));
-        words().line("The node at slot " + node.slot() + " is the cluster's only member now. Start it, start the others"
-                + " empty and with --join, and take them in:");
+                        "The previous data is kept in " + kept + "."));
+        words().line("The node at slot " + node.slot()
+                + " is the cluster's only member now. Start it, then start the other nodes with"
+                + " empty data directories and --join, and add them:");
         for (int slot = 0; slot < node.nodes().size(); slot++) {
             if (slot != node.slot()) {
                 words().line("  ticketing members add " + slot + " "

@@ -121,8 +121,8 @@ final class ObservedTable implements AutoCloseable {
     /** Returns why the keys are not the current keys of the server or leader, or an empty string if they are. */
     String problem() {
         return follower()
-                        .map(node ->
-                                "This is the copy of " + node.name() + ", which may be behind and shows no waiters. ")
+                        .map(node -> "These keys come from the follower " + node.name()
+                                + ", which may be behind and does not know the waiters. ")
                         .orElse("")
                 + problem;
     }
@@ -147,7 +147,7 @@ final class ObservedTable implements AutoCloseable {
                 () -> currentKeys().isPresent() || !nodes().link().isReading());
         if (currentKeys().isEmpty() && problem.isEmpty()) {
             problem = nodes().link().isReading()
-                    ? "The server answers, but its keys have not all come within "
+                    ? "The server answers, but it has not sent all its keys within "
                             + (1 + PATIENCES_FOR_A_TABLE) * seconds + " s. Try again when it is less busy."
                     : "The server did not answer within " + seconds + " s.";
         }

@@ -19,9 +19,17 @@ final class OutcomePrinter {
         return switch (outcome) {
             case AcquireOutcome.Granted granted -> granted(key, owner, granted.fencingToken());
             case AcquireOutcome.TimedOut _ ->
-                failed(ExitCode.TIMED_OUT, key, "timed out", key + " stayed held for as long as the wait lasted.");
+                failed(
+                        ExitCode.TIMED_OUT,
+                        key,
+                        "timed out",
+                        key + " was still held when the wait ended. Try again, or use a longer --wait.");
             case AcquireOutcome.Busy _ ->
-                failed(ExitCode.BUSY, key, "busy", "A queue or the server is at its limit. Try again later.");
+                failed(
+                        ExitCode.BUSY,
+                        key,
+                        "busy",
+                        "The key's queue or the server has reached its limit. Try again later.");
             case AcquireOutcome.Moved moved -> failed(key, moved(moved.leader().toString()));
             case AcquireOutcome.Refused refused -> failed(key, refused(refused.refusal()));
             case AcquireOutcome.Unknown unknown ->
@@ -81,7 +89,8 @@ final class OutcomePrinter {
                 new Ending(
                         ExitCode.NOT_CURRENT,
                         "other key set",
-                        "The token belongs to a set of keys, so nothing was released. force-release frees the whole set.");
+                        "The token belongs to a set of keys, so nothing was released. Use force-release to release"
+                                + " the whole set.");
             case ReleaseOutcome.Moved moved -> moved(moved.leader().toString());
             case ReleaseOutcome.Refused refused -> refused(refused.refusal());
             case ReleaseOutcome.Unknown unknown -> new Ending(ExitCode.UNKNOWN, "unknown", unknown.what());
@@ -89,7 +98,8 @@ final class OutcomePrinter {
     }
 
     private static Ending moved(String leader) {
-        return new Ending(ExitCode.NO_CONNECTION, "moved", "The leader is " + leader + "; name it with --server.");
+        return new Ending(
+                ExitCode.NO_CONNECTION, "moved", "The leader is " + leader + ". Connect to it with --server.");
     }
 
     private static Ending refused(Refusal refusal) {

@@ -22,7 +22,7 @@ class PathArgument implements ITypeConverter<Path> {
     }
 
     static String sentence(InvalidPathException bad) {
-        return bad.getInput() + " is not a path: " + bad.getReason() + ".";
+        return bad.getInput() + " is not a valid path: " + bad.getReason() + ".";
     }
 
     /** Parses the path of a node's data directory. */

@@ -25,8 +25,10 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code ticketing record}. */
 @CommandLine.Command(
         name = "record",
-        description = "Record what a server, or the nodes of a cluster, let be seen into a file, until Ctrl-C or"
-                + " SIGTERM.",
+        description = {
+            "Record the keys and events of a server or cluster to a file.",
+            "The recording runs until Ctrl-C, SIGTERM or the end of --seconds."
+        },
         footer = {
             "  ticketing record monday.rec",
             "  ticketing record --server a:5225,b:5225,c:5225 --limit 500 --seconds 3600 monday.rec"
@@ -37,7 +39,7 @@ final class RecordCommand extends BaseCommand {
     private static final long BYTES_PER_MEBIBYTE = 1024L * 1024;
     private static final int MAX_LIMIT_MEBIBYTES = 100_000;
 
-    @Parameters(index = "0", paramLabel = "FILE", description = "A new file.")
+    @Parameters(index = "0", paramLabel = "FILE", description = "The file to write. It must not exist yet.")
     private Path file = Path.of("ticketing.rec");
 
     @Mixin
@@ -47,8 +49,9 @@ final class RecordCommand extends BaseCommand {
             names = "--limit",
             paramLabel = "MIB",
             defaultValue = "1000",
-            description = "The most MiB on the disk. At half of them FILE becomes FILE.1 and a new one begins"
-                    + " (default: ${DEFAULT-VALUE}).")
+            description =
+                    "The maximum disk space, in MiB. When FILE reaches half of it, FILE is renamed to FILE.1 and a"
+                            + " new FILE is started (default: ${DEFAULT-VALUE}).")
     private int limitMebibytes;
 
     @Mixin
@@ -63,7 +66,7 @@ final class RecordCommand extends BaseCommand {
     @Override
     ExitCode run() throws InterruptedException {
         if (limitMebibytes < 1 || limitMebibytes > MAX_LIMIT_MEBIBYTES) {
-            throw wrong("--limit is 1 to " + MAX_LIMIT_MEBIBYTES + ", not " + limitMebibytes + ".");
+            throw wrong("--limit must be from 1 to " + MAX_LIMIT_MEBIBYTES + ", not " + limitMebibytes + ".");
         }
         Target target = server.observedTarget();
         try (DeferredShutdown _ = DeferredShutdown.telling(() -> isStopped = true)) {
@@ -82,10 +85,10 @@ final class RecordCommand extends BaseCommand {
         try {
             return Recorder.create(file, limitMebibytes * BYTES_PER_MEBIBYTE, System::nanoTime, InstantSource.system());
         } catch (FileAlreadyExistsException _) {
-            throw wrong(file + " is there already and is left as it is. Name a new file.");
+            throw wrong(file + " already exists and was not changed. Choose a new file name.");
         } catch (IOException failed) {
             throw wrong(file + " cannot be written: " + AppProblem.ofWriting(failed)
-                    + ". Make room, or name another place.");
+                    + ". Free some disk space, or choose another path.");
         }
     }
 
@@ -93,7 +96,9 @@ final class RecordCommand extends BaseCommand {
     private void warnOfOlderHalf() {
         Path older = Recorder.olderHalfOf(file);
         if (Files.exists(older)) {
-            warn(older + " is no part of this recording, and is replaced at half of --limit. Move it to keep it.");
+            warn(older
+                    + " is not part of this recording, and will be overwritten when the recording reaches"
+                    + " half of --limit. Move it if you want to keep it.");
         }
     }
 
@@ -103,9 +108,10 @@ final class RecordCommand extends BaseCommand {
         } catch (IOException failed) {
             return fail(
                     ExitCode.USAGE,
-                    "The recording has ended, since " + file + " cannot be written any more: "
-                            + AppProblem.ofWriting(failed) + ". What was written until now can be read. Make room, and"
-                            + " begin a new one.");
+                    "The recording has stopped, because " + file + " cannot be written any more: "
+                            + AppProblem.ofWriting(failed)
+                            + ". The part written so far is readable. Free some disk space, and start a new"
+                            + " recording.");
         }
     }
 
@@ -168,14 +174,15 @@ final class RecordCommand extends BaseCommand {
                 : fail(
                         ExitCode.NO_CONNECTION,
                         "No server was reached, so " + file
-                                + " has no keys or events. Find out why with ticketing doctor.");
+                                + " has no keys or events. Run ticketing doctor to find the cause.");
     }
 
     private ExitCode endFor(long neededBytes) {
         return fail(
                 ExitCode.USAGE,
-                "The recording has ended, since all keys together leave too little room for what happens under --limit "
-                        + limitMebibytes + ". What was written until now can be read. Record again with --limit "
+                "The recording has stopped, because the snapshot of all keys leaves too little space for events"
+                        + " with --limit "
+                        + limitMebibytes + ". The part written so far is readable. Record again with --limit "
                         + Math.ceilDiv(neededBytes, BYTES_PER_MEBIBYTE) + " or more.");
     }
 

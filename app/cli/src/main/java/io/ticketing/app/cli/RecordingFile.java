@@ -29,9 +29,9 @@ final class RecordingFile {
             if (changed.getCause() instanceof NoRecording none) {
                 throw command.wrong(String.valueOf(none.getMessage()));
             }
-            throw command.wrong("Cannot read on: "
+            throw command.wrong("The rest of the recording cannot be read: "
                     + Objects.requireNonNull(changed.getCause()).getMessage()
-                    + ". Take a copy that is whole, and that nothing writes to.");
+                    + ". Use a complete copy that is not being written to.");
         } catch (IOException unreadable) {
             throw command.wrong(String.valueOf(unreadable.getMessage()));
         }

@@ -11,13 +11,13 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code ticketing release}. */
 @CommandLine.Command(
         name = "release",
-        description = "Release a key with the token of its grant.",
+        description = "Release a key, using the fencing token of its grant.",
         footer = "  ticketing release order:42 5012")
 final class ReleaseCommand extends BaseCommand {
     @Mixin
     private ServerOption server = new ServerOption();
 
-    @Option(names = "--json", description = "Print JSON.")
+    @Option(names = "--json", description = "Print the result as JSON.")
     private boolean json;
 
     @Mixin

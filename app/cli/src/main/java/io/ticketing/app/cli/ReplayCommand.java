@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code ticketing replay}. */
 @CommandLine.Command(
         name = "replay",
-        description = "Read a recording, without any server: its events, or the keys as they stood at a time.",
+        description = {"Print the events in a recording, or its keys at a given time.", "No server is needed."},
         footer = {
             "  ticketing replay monday.rec --json | jq 'select(.row == \"A5\")'",
             "  ticketing replay monday.rec --at 2026-03-02T12:03:07+01:00",
@@ -41,7 +41,10 @@ final class ReplayCommand extends BaseCommand {
     private static final double MIN_SPEED = 0.1;
     private static final double MAX_SPEED = 100;
 
-    @Parameters(index = "0", paramLabel = "FILE", description = "What ticketing record wrote.")
+    @Parameters(
+            index = "0",
+            paramLabel = "FILE",
+            description = "A recording, such as one written by the record command.")
     private Path file = Path.of("ticketing.rec");
 
     @Mixin
@@ -50,29 +53,29 @@ final class ReplayCommand extends BaseCommand {
     @Option(
             names = "--at",
             paramLabel = "TIME",
-            description = "Print the keys as they stood then: 19:25:48, 2026-03-02 12:03, ISO 8601, +90s from the"
-                    + " beginning, or -5m from the end.")
+            description = "Print the keys at this time, such as 19:25:48, 2026-03-02 12:03 or an ISO 8601 time. +90s"
+                    + " counts from the start of the recording, and -5m counts back from its end.")
     private @Nullable String at;
 
     @Option(
             names = "--speed",
             paramLabel = "TIMES",
-            description = "Print each event when it comes, this many times as fast as it was: 0.1 to 100 (default:"
-                    + " without waiting).")
+            description =
+                    "Print the events with their original timing, sped up by this factor, from 0.1 to 100 (default:"
+                            + " no delays).")
     private @Nullable Double speed;
 
     @Option(
             names = "--compare",
             paramLabel = "OTHER",
-            description =
-                    "Print what differs in another recording, from the beginnings of both: figures over the whole, or"
-                            + " with --at the keys then.")
+            description = "Compare FILE with this recording, aligning their starts. It compares the overall statistics,"
+                    + " or with --at the keys at that time.")
     private @Nullable Path other;
 
-    @Option(names = "--json", description = "Print events as JSON, one object a line; keys as one JSON list.")
+    @Option(names = "--json", description = "Print JSON: one object on each line for events, or one array for keys.")
     private boolean json;
 
-    @Option(names = "--csv", description = "Print events, or keys, as CSV.")
+    @Option(names = "--csv", description = "Print the events or keys as CSV.")
     private boolean csv;
 
     private Predicate<Key> wanted = _ -> true;
@@ -82,10 +85,10 @@ final class ReplayCommand extends BaseCommand {
     ExitCode run() {
         checkOneShape(json, csv);
         if (speed != null && !(speed >= MIN_SPEED && speed <= MAX_SPEED)) {
-            throw wrong("--speed is 0.1 to 100, not " + speed + ".");
+            throw wrong("--speed must be from 0.1 to 100, not " + speed + ".");
         }
         if (csv && other != null) {
-            throw wrong("A comparison is printed as text or with --json, not with --csv.");
+            throw wrong("--compare cannot be combined with --csv. Use --json, or omit both for text.");
         }
         wanted = filter.checkedKeys();
         return RecordingFile.read(file, this, recording -> {
@@ -119,7 +122,7 @@ final class ReplayCommand extends BaseCommand {
         Stream.of(comparison.first(), comparison.second())
                 .filter(totals -> totals.leftOut() > 0)
                 .forEach(totals -> warn(totals.file() + " has more than " + RecordingTotals.MOST_KEYS
-                        + " keys: the later ones count in the totals, but are not listed."));
+                        + " keys. The remaining keys are included in the totals, but are not listed."));
         List<KeyFigures> keys = comparison.figures().stream()
                 .filter(key -> wanted.test(key.key()))
                 .toList();
@@ -176,7 +179,9 @@ final class ReplayCommand extends BaseCommand {
     }
 
     private void warnOfUnseen(Path recording) {
-        warn(recording + " saw nothing of the server at that time: its keys are the last that it saw before, if any.");
+        warn(recording
+                + " has no data from the server at that time. The keys shown are the last ones recorded"
+                + " before it, if any.");
     }
 
     private void keys(Recording recording, long atNanos) {

@@ -44,7 +44,7 @@ final class SavedNames {
             content.warnings().forEach(warning -> warn.accept(file + ": " + warning));
             return new NameTable(content.rows());
         } catch (InvalidValue | InvalidPathException wrong) {
-            warn.accept("Names are left out. " + file + ": " + wrong.getMessage());
+            warn.accept("The table of names is ignored. " + file + ": " + wrong.getMessage());
             return NameTable.EMPTY;
         }
     }

@@ -50,8 +50,8 @@ final class SavedServer {
         this.prompt = prompt;
         this.wrong = wrong;
         this.target = profile.target()
-                .orElseThrow(() -> wrong.apply("The profile " + profile.name()
-                        + " has no addresses that can be read. Save it anew in the console."));
+                .orElseThrow(() -> wrong.apply(
+                        "The profile " + profile.name() + " has no valid addresses. Save it again in the console."));
     }
 
     /** Returns the addresses and connection settings, without tokens. */
@@ -74,8 +74,8 @@ final class SavedServer {
     private char[] ask(String question) {
         return prompt.secret(question)
                 .orElseThrow(() -> wrong.apply("The profile " + profile.name()
-                        + " needs somebody at a terminal who types a secret. Give the tokens by TICKETING_CLIENT_TOKEN and"
-                        + " TICKETING_OBSERVER_TOKEN, or keep them in the key ring."));
+                        + " asks for a secret, but there is no terminal to type it in. Set"
+                        + " TICKETING_CLIENT_TOKEN and TICKETING_OBSERVER_TOKEN, or store the tokens in the keyring."));
     }
 
     private Tokens kept() {
@@ -91,7 +91,7 @@ final class SavedServer {
             case Lookup.Failed(Problem problem) -> throw noTokens(problem);
             case Lookup.Sealed(boolean isNew) when isNew -> Tokens.NONE;
             case Lookup.Sealed _ -> {
-                tokenStore.open(ask("Passphrase of the file of tokens:")).ifPresent(problem -> {
+                tokenStore.open(ask("Passphrase of the token file:")).ifPresent(problem -> {
                     throw noTokens(problem);
                 });
                 yield lookUp();
@@ -101,6 +101,6 @@ final class SavedServer {
 
     private RuntimeException noTokens(Problem problem) {
         return wrong.apply("The tokens of " + profile.name() + " cannot be read. " + problem
-                + " They can also be given by TICKETING_CLIENT_TOKEN and TICKETING_OBSERVER_TOKEN.");
+                + " You can instead set TICKETING_CLIENT_TOKEN and TICKETING_OBSERVER_TOKEN.");
     }
 }

@@ -5,6 +5,6 @@ import picocli.CommandLine;
 /** Groups the subcommands of {@code ticketing scenario}. */
 @CommandLine.Command(
         name = "scenario",
-        description = "Play stories that show the rows of the specification, and check what comes of them.",
+        description = "Run scenarios: scripted requests that demonstrate and check the rules of the lock service.",
         subcommands = {ScenarioRunCommand.class, ScenarioListCommand.class})
 final class ScenarioCommand extends CommandGroup {}

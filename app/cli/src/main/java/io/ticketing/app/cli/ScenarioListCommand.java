@@ -10,10 +10,11 @@ import picocli.CommandLine.Option;
 /** Implements {@code ticketing scenario list}. */
 @CommandLine.Command(
         name = "list",
-        description = "List the scenarios and lessons that come with the program, with the rows that they show.",
+        description =
+                "List the bundled scenarios and lessons, with the rows of the specification that they demonstrate.",
         footer = "  ticketing scenario list --json | jq -r 'select(.rows | index(\"A5\")).name'")
 final class ScenarioListCommand extends BaseCommand {
-    @Option(names = "--json", description = "Print JSON, one scenario a line.")
+    @Option(names = "--json", description = "Print one JSON object for each scenario.")
     private boolean json;
 
     @Override

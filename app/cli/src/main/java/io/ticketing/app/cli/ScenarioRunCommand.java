@@ -27,9 +27,10 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code ticketing scenario run}. */
 @CommandLine.Command(
         name = "run",
-        description =
-                "Play scenarios on a lock table of their own, or with --server on a real server, and say where one does"
-                        + " not go as written.",
+        description = {
+            "Run scenarios and report the steps that do not behave as expected.",
+            "They run on a simulated lock table, or with --server on a real server."
+        },
         footer = {
             "  ticketing scenario run",
             "  ticketing scenario run a1-new-key my/scenario.yaml",
@@ -44,12 +45,12 @@ final class ScenarioRunCommand extends BaseCommand {
             paramLabel = "SECONDS",
             converter = DurationArgument.Seconds.class,
             defaultValue = "60",
-            description = "With --server: how long one scenario may take (${DEFAULT-VALUE}).")
+            description = "The time limit for each scenario with --server, in seconds (default: ${DEFAULT-VALUE}).")
     private int limitSeconds;
 
     @Parameters(
             paramLabel = "FILE",
-            description = "A file, or the name of a scenario that comes with the program; without any, all of those.")
+            description = "A scenario file, or the name of a bundled scenario (default: all bundled scenarios).")
     private List<String> files = new ArrayList<>();
 
     @Override

@@ -8,7 +8,7 @@ final class SecondsOption {
             names = "--seconds",
             paramLabel = "SECONDS",
             converter = DurationArgument.Seconds.class,
-            description = "End after this long, such as 90 or 5min; 0 goes on (default).")
+            description = "Exit after this many seconds, or after a duration such as 5min (default: 0, no limit).")
     private int seconds;
 
     /** Returns the limit, or 0 for none. */

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 @CommandLine.Command(
         name = "serve",
         modelTransformer = ServeCommand.Options.class,
-        description = "Run a server, single or a node of a cluster, until SIGTERM or Ctrl-C, which stop it cleanly.",
+        description = {"Run a single server or one node of a cluster.", "Ctrl-C or SIGTERM stops it cleanly."},
         footer = {
             "  ticketing serve",
             "  ticketing serve --listen 0.3=127.0.0.1:5225 --observer 127.0.0.1:5325",
@@ -39,19 +39,22 @@ final class ServeCommand extends BaseCommand {
     /** The timeout for closing the server. With a broken Raft log or a hanging disk, closing may never finish. */
     private static final Duration LONGEST_STOP = Duration.ofSeconds(20);
 
-    @Option(names = "--config", paramLabel = "FILE", description = "A YAML file; see docs/configuration.md.")
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "Read the settings from this YAML file. See docs/configuration.md.")
     private @Nullable Path config;
 
     @Option(
             names = "--check",
-            description = "Start nothing; check settings, tokens, certificates, ports, data directory and cluster, and"
-                    + " end with 0 or 2.")
+            description = "Check the settings, tokens, certificates, ports, data directory and cluster without starting"
+                    + " the server. Exits with code 0 if the server would start, and with 2 if not.")
     private boolean check;
 
     @Option(
             names = "--stop-with-stdin",
             hidden = true,
-            description = "Stop when standard input ends: for a parent that may be killed.")
+            description = "Stop when standard input is closed, for example because the parent process was killed.")
     private boolean stopWithStdin;
 
     /** Adds all server settings as options. */
@@ -170,8 +173,8 @@ final class ServeCommand extends BaseCommand {
             Thread closing =
                     Thread.ofPlatform().daemon().name("ticketing-close").start(server::close);
             if (!closing.join(LONGEST_STOP)) {
-                complain("The server did not close within " + LONGEST_STOP.toSeconds()
-                        + " s, and ends as it is. Look at its disk.");
+                complain("The server did not shut down within " + LONGEST_STOP.toSeconds()
+                        + " s, so it exits without finishing. Check its disk.");
             }
         } catch (InterruptedException hurried) {
             Thread.currentThread().interrupt();

@@ -89,9 +89,9 @@ final class ServerCopy implements Consumer<Signal> {
 
     private void welcomed(HostPort address, Welcome welcome) {
         if (begun.isDone() && !welcome.getServerId().equals(serverId)) {
-            end(Optional.of("Another server has started at " + address + "; stop it."));
+            end(Optional.of("Another server has started at " + address + ". Stop it."));
         } else if (welcome.getMode() != Mode.MODE_SINGLE) {
-            end(Optional.of(address + " is a node of a cluster. Name the observer port of a single server."));
+            end(Optional.of(address + " is a node of a cluster. Give the observer address of a single server."));
         }
         serverId = welcome.getServerId();
         connected = true;

@@ -36,22 +36,22 @@ final class ServerOption extends CommandPart {
             paramLabel = "HOST:PORT[,...]",
             defaultValue = "127.0.0.1:5225",
             converter = ClientAddressList.class,
-            description = "The server's client port, or those of all nodes of a cluster in slot order (default:"
-                    + " ${DEFAULT-VALUE}).")
+            description = "The client address of the server, or the addresses of all nodes of a cluster in slot order"
+                    + " (default: ${DEFAULT-VALUE}).")
     private List<HostPort> servers = List.of(HostPort.DEFAULT);
 
     @Option(
             names = {"-o", "--observer"},
             paramLabel = "HOST:PORT",
-            description =
-                    "Its observer port; of a cluster any node's, which tells of the others (default: each client port + 100).")
+            description = "The observer address of the server. For a cluster, give that of any node; the others are"
+                    + " discovered (default: each client port + 100).")
     private @Nullable String observer;
 
     @Option(
             names = "--profile",
             paramLabel = "NAME",
-            description = "Instead of --server: one that the console has saved, with its TLS, and its tokens from the"
-                    + " key ring or wherever they are.")
+            description = "Instead of --server, use the server saved under this name in the console, with its TLS"
+                    + " settings and tokens.")
     private @Nullable String profile;
 
     @Mixin
@@ -66,7 +66,8 @@ final class ServerOption extends CommandPart {
     private Optional<SavedServer> saved() {
         if (saved == null && profile != null) {
             SettingsFile settings = SettingsFile.standard()
-                    .orElseThrow(() -> wrong("This user has no home folder, and so no saved servers. Set HOME."));
+                    .orElseThrow(() ->
+                            wrong("Saved servers cannot be found, because this user has no home folder. Set HOME."));
             saved = new SavedServer(
                     named(profile, settings), TokenStore.beside(settings), SavedServer.Prompt::atTerminal, this::wrong);
         }
@@ -144,8 +145,8 @@ final class ServerOption extends CommandPart {
     private void checkWritable(Safeguards safeguards) {
         if (safeguards.readOnly()) {
             throw wrong(target().clientText()
-                    + " is marked as read-only: nothing is sent to it."
-                    + " Take the mark away in the console first, from each saved server that has one of its nodes.");
+                    + " is marked as read-only, so nothing was sent. In the console, remove the mark from"
+                    + " every saved server that includes one of its nodes.");
         }
     }
 

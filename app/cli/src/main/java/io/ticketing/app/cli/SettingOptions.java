@@ -45,8 +45,8 @@ abstract class SettingOptions implements CommandLine.IModelTransformer {
                     .auxiliaryTypes(String.class, String.class)
                     .converters(this::limitName)
                     .completionCandidates(limits.keySet())
-                    .description(
-                            "A limit beyond which an acquire gets B, or a connection is closed: ${COMPLETION-CANDIDATES}.")
+                    .description("Set a limit. Beyond it, an acquire is answered with busy (B) or a connection is"
+                            + " closed. NAME is one of ${COMPLETION-CANDIDATES}.")
                     .build());
         }
         return command;

@@ -11,23 +11,23 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code ticketing support-bundle}. */
 @CommandLine.Command(
         name = "support-bundle",
-        description = "Put versions, settings, logs and facts of this machine into a zip file, without tokens.",
+        description = "Collect versions, settings, logs and system information in a zip file, without tokens.",
         footer = {"  ticketing support-bundle help.zip"})
 final class SupportBundleCommand extends BaseCommand {
-    @Parameters(index = "0", paramLabel = "FILE.zip", description = "A file that is not there yet.")
+    @Parameters(index = "0", paramLabel = "FILE.zip", description = "The file to write. It must not exist yet.")
     private Path file = Path.of("ticketing-support.zip");
 
     @Override
     ExitCode run() {
         try {
             List<String> names = SupportBundle.ofThisProgram().writeTo(file);
-            words().line(file + " holds " + String.join(", ", names)
-                    + ". Tokens are left out; look through it before you give it to anybody.");
+            words().line(file + " contains " + String.join(", ", names)
+                    + ". Tokens are left out. Review the file before you share it.");
             return ExitCode.OK;
         } catch (FileAlreadyExistsException there) {
-            return fail(ExitCode.USAGE, file + " is there already; name another file.");
+            return fail(ExitCode.USAGE, file + " already exists. Choose another file name.");
         } catch (IOException failed) {
-            return fail(ExitCode.USAGE, file + " cannot be written (" + failed + "); name another file.");
+            return fail(ExitCode.USAGE, file + " cannot be written (" + failed + "). Choose another path.");
         }
     }
 }

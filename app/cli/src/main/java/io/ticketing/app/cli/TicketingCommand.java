@@ -15,18 +15,27 @@ import picocli.CommandLine.Option;
  */
 @CommandLine.Command(
         name = "ticketing",
-        description = "Named locks: a server, its client, and a console to see inside.",
+        description = "A lock service: server, command-line client and desktop console.",
         versionProvider = TicketingCommand.Version.class,
         footerHeading = "%nExit codes:%n",
         footer = {
-            "  0 granted, released, done    5 not current          10 a node had to stop",
-            "  1 a bug                      6 no connection        11 wrong result",
-            "  2 wrong flag, no start       7 outcome unknown      12 a finding or an alarm",
-            "  3 timed out                  8 declined             13 not all was checked",
-            "  4 busy                       9 the command failed",
+            "   0 success",
+            "   1 a bug in this program",
+            "   2 invalid flag, value or file, or the server cannot start",
+            "   3 the wait for the key timed out",
+            "   4 the server is busy, because a limit was reached",
+            "   5 the fencing token is not current, so nothing was released",
+            "   6 the server is unreachable or refused the connection",
+            "   7 no reply arrived, so the outcome is unknown",
+            "   8 you did not confirm",
+            "   9 the command run by acquire failed",
+            "  10 a server had to stop or cannot start yet, or memory ran out",
+            "  11 a drill, client history or scenario showed a violation",
+            "  12 diagnose found a problem, or watch raised an alarm",
+            "  13 a check or a copy of locks may be incomplete",
             "",
-            "Tokens come from TICKETING_CLIENT_TOKEN and TICKETING_OBSERVER_TOKEN, or from",
-            "--client-token-file and --observer-token-file."
+            "Access tokens are read from TICKETING_CLIENT_TOKEN and TICKETING_OBSERVER_TOKEN,",
+            "or from the files given with --client-token-file and --observer-token-file."
         })
 final class TicketingCommand extends CommandGroup {
     /** The commands, in the order in which the help lists them. */

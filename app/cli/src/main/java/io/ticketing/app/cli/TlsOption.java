@@ -16,16 +16,18 @@ final class TlsOption extends CommandPart {
 
     /** These options are mutually exclusive. */
     static final class Choice {
-        @Option(names = "--tls", description = "Speak TLS, and trust the authorities that this Java trusts.")
+        @Option(names = "--tls", description = "Use TLS, and trust the JVM's default certificate authorities.")
         private boolean systemRoots;
 
         @Option(
                 names = "--tls-ca",
                 paramLabel = "FILE",
-                description = "Speak TLS, and trust the authorities in this PEM file alone.")
+                description = "Use TLS, and trust only the certificate authorities in this PEM file.")
         private @Nullable Path caFile;
 
-        @Option(names = "--tls-insecure", description = "Speak TLS with anybody; for tests only.")
+        @Option(
+                names = "--tls-insecure",
+                description = "Use TLS without verifying the server's certificate. Use this only for tests.")
         private boolean insecure;
     }
 
@@ -42,7 +44,7 @@ final class TlsOption extends CommandPart {
             throw wrong(broken.sentence());
         }
         if (tls instanceof ClientTls.Insecure) {
-            warn("with --tls-insecure anybody can pretend to be the server.");
+            warn("--tls-insecure does not verify the certificate, so anybody can pretend to be the server.");
         }
         return tls;
     }

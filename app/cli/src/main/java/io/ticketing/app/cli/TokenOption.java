@@ -23,13 +23,13 @@ final class TokenOption extends CommandPart {
     @Option(
             names = "--client-token-file",
             paramLabel = "FILE",
-            description = "A file that holds the client token (default: $TICKETING_CLIENT_TOKEN).")
+            description = "Read the client token from this file (default: $TICKETING_CLIENT_TOKEN).")
     private @Nullable String clientTokenFile;
 
     @Option(
             names = "--observer-token-file",
             paramLabel = "FILE",
-            description = "A file that holds the observer token (default: $TICKETING_OBSERVER_TOKEN).")
+            description = "Read the observer token from this file (default: $TICKETING_OBSERVER_TOKEN).")
     private @Nullable String observerTokenFile;
 
     /** Creates the picocli mixin. */

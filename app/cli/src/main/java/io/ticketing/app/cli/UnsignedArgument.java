@@ -10,6 +10,6 @@ final class UnsignedArgument implements ITypeConverter<Long> {
     public Long convert(String text) {
         return UnsignedText.read(text)
                 .orElseThrow(() -> new TypeConversionException(
-                        "A number from 0 to 18446744073709551615 is wanted, not \"" + text + "\"."));
+                        "The value must be a number from 0 to 18446744073709551615, not \"" + text + "\"."));
     }
 }

@@ -19,8 +19,10 @@ import picocli.CommandLine.Option;
 @CommandLine.Command(
         name = "watch",
         description = {
-            "Show the keys live. In a pipe, or with --events, print each request and outcome as a line.",
-            "With --fail-if, print when a threshold is passed and when no more; end with 12 if one was."
+            "Show a live table of keys, or print events or alarms as they happen.",
+            "In a pipe or with --events, each request and outcome is printed as a line.",
+            "With --fail-if, a line is printed when an alarm starts or ends, and the command exits with code 12 if"
+                    + " any alarm started."
         },
         footer = {
             "  ticketing watch --sort waiters",
@@ -29,7 +31,8 @@ import picocli.CommandLine.Option;
             "  ticketing watch --server a:5225,b:5225,c:5225 --fail-if node-down",
             "",
             "Thresholds: waiters>10, wait>5s, busy-rate>1%%, timeout-rate>1/s, expiries>3/min,",
-            "leader-changes>1/10min, node-down. Without --seconds it ends at the first.",
+            "leader-changes>1/10min, node-down.",
+            "Without --seconds, --fail-if exits at the first alarm.",
             "In the table: q quits, s changes the order, / filters."
         })
 final class WatchCommand extends BaseCommand {
@@ -47,10 +50,12 @@ final class WatchCommand extends BaseCommand {
     @Option(
             names = "--fail-if",
             paramLabel = "THRESHOLD",
-            description = "Watch this threshold, of the keys that --prefix and --filter let pass; again for more.")
+            description =
+                    "Raise an alarm when this threshold is exceeded, for the keys that match --prefix and --filter."
+                            + " Repeat the option for more thresholds.")
     private List<Threshold> thresholds = new ArrayList<>();
 
-    @Option(names = "--json", description = "Print events or alarms as JSON, one object a line.")
+    @Option(names = "--json", description = "Print events or alarms as JSON, with one object on each line.")
     private boolean json;
 
     @Option(names = "--csv", description = "Print events as CSV.")
@@ -86,7 +91,8 @@ final class WatchCommand extends BaseCommand {
 
     private ExitCode failIf() throws InterruptedException {
         if (events || csv) {
-            throw wrong("--events and --csv print events, --fail-if alarms. Give one of them.");
+            throw wrong(
+                    "--fail-if prints alarms, so it cannot be combined with --events or --csv, which print events.");
         }
         filter.warnWithoutTable("alarms");
         ThresholdMonitor monitor = new ThresholdMonitor(filter.checkedKeys());

@@ -38,8 +38,8 @@ final class WatchTimer {
         if (hasSeen) {
             return ExitCode.OK;
         }
-        err.line("ticketing: Nothing was seen of the server in " + seconds
-                + " s. \"ticketing doctor\" looks for the cause.");
+        err.line("ticketing: The server could not be observed within " + seconds
+                + " s. Run \"ticketing doctor\" to find the cause.");
         return ExitCode.NO_CONNECTION;
     }
 

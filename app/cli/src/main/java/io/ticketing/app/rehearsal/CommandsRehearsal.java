@@ -92,7 +92,8 @@ public final class CommandsRehearsal {
         StringWriter err = new StringWriter();
         int code = CommandLines.run(new PrintWriter(out), new PrintWriter(err), arguments);
         if (code != 0) {
-            throw new IOException("ticketing " + String.join(" ", arguments) + " ended with " + code + ": " + err);
+            throw new IOException(
+                    "ticketing " + String.join(" ", arguments) + " exited with code " + code + ": " + err);
         }
         return out.toString().strip();
     }

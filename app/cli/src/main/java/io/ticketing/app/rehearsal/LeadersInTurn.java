@@ -21,7 +21,7 @@ final class LeadersInTurn implements Runnable {
     private static final Duration AFTER = Duration.ofMillis(700);
     private static final DrillPlan TRANSFER = new DrillPlan(Fault.TRANSFER, 16, 8, 10, 3, BEFORE, AFTER, Duration.ZERO);
 
-    private Optional<String> problem = Optional.of("It did not end.");
+    private Optional<String> problem = Optional.of("The run did not finish.");
 
     /** Returns why the run failed, if it did. Call it after {@link #run} has returned. */
     Optional<String> problem() {

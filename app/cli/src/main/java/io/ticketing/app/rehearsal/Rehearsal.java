@@ -21,7 +21,8 @@ public final class Rehearsal {
         int code = Main.run("demo", "--port", "0", "--seconds", SECONDS);
         cluster.join();
         leaders.problem()
-                .ifPresent(problem -> System.err.println("ticketing: the cluster was not rehearsed: " + problem));
+                .ifPresent(
+                        problem -> System.err.println("ticketing: the training run of the cluster failed: " + problem));
         System.exit(code == 0 && leaders.problem().isEmpty() ? 0 : 1);
     }
 }

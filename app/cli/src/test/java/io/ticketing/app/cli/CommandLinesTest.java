@@ -74,7 +74,7 @@ class CommandLinesTest {
         assertThat(run(out, "drill", "--attach", "127.0.0.1:1,127.0.0.1:2,127.0.0.1:3", "--fault", fault))
                 .isEqualTo(ExitCode.USAGE.number());
         assertThat(err.toString())
-                .startsWith("ticketing: --fault " + fault + " is for a cluster that the drill started itself")
+                .startsWith("ticketing: --fault " + fault + " works only on a cluster that the drill starts itself")
                 .hasLineCount(1);
     }
 
@@ -128,7 +128,7 @@ class CommandLinesTest {
 
         onServer("record", "--seconds", "1", recordings.resolve("monday.rec").toString());
 
-        assertThat(err.toString()).contains(older + " is no part of this recording");
+        assertThat(err.toString()).contains(older + " is not part of this recording");
         assertThat(older).hasContent("of last week");
     }
 
@@ -205,7 +205,7 @@ class CommandLinesTest {
     @Test
     void aCommandThatFailsIsNineAndItsLockIsReleased() {
         assertThat(onServer("acquire", "k", "--", "false")).isEqualTo(ExitCode.COMMAND_FAILED.number());
-        assertThat(err.toString()).contains("false ended with 1");
+        assertThat(err.toString()).contains("false exited with code 1");
         assertThat(onServer("acquire", "k", "--", "/no/such/command")).isEqualTo(ExitCode.USAGE.number());
         assertThat(onServer("acquire", "k")).isZero();
     }
@@ -218,12 +218,12 @@ class CommandLinesTest {
         try (RunningCommand outlived = new RunningCommand(
                 "acquire", "k", "-s", address(), "--wait", "60", "--lease", "1", "--", "sh", "-c", work)) {
             await().untilAsserted(() ->
-                    assertThat(outlived.err()).contains("The lease of 1 s has ended while sh still runs"));
+                    assertThat(outlived.err()).contains("The lease of 1 s has ended while sh is still running"));
             assertThat(onServer("acquire", "k", "--wait", "60")).isZero();
 
             Files.delete(busy);
             outlived.endedWith(ExitCode.NOT_CURRENT.number());
-            assertThat(outlived.err()).contains("sh has run, and ended with 0");
+            assertThat(outlived.err()).contains("sh ran and exited with code 0");
         }
     }
 
@@ -347,7 +347,7 @@ class CommandLinesTest {
         assertThat(run(out, "replay", file, "--at", "+3")).isZero();
         assertThat(out.toString()).contains("recorded").contains("held");
         assertThat(run(out, "replay", file, "--at", "+9999")).isEqualTo(ExitCode.USAGE.number());
-        assertThat(err.toString()).contains("outside of the recording");
+        assertThat(err.toString()).contains("is outside the recording");
         String end = err.toString().replaceFirst("(?s).* to \\S+T(\\S+Z).*", "$1");
         for (String time : List.of("+3,0 s", "-1ms", end)) {
             out.getBuffer().setLength(0);
@@ -368,7 +368,7 @@ class CommandLinesTest {
                 .isZero();
         assertThat(out.toString()).isEqualToIgnoringNewLines("[]");
         assertThat(run(out, "record", file)).isEqualTo(ExitCode.USAGE.number());
-        assertThat(err.toString()).contains("is there already and is left as it is");
+        assertThat(err.toString()).contains("already exists and was not changed");
     }
 
     @ParameterizedTest

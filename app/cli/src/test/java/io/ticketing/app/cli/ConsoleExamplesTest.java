@@ -60,7 +60,8 @@ class ConsoleExamplesTest extends ExampleFixture {
 
     @Test
     void withoutADisplayThatIsSaid() throws Exception {
-        assertThat(shell.run("unset DISPLAY; ticketing console")).startsWith("ticketing: There is no display here.");
+        assertThat(shell.run("unset DISPLAY; ticketing console"))
+                .startsWith("ticketing: The console cannot open, because there is no display.");
     }
 
     /**

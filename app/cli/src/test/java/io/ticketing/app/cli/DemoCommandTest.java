@@ -104,6 +104,6 @@ class DemoCommandTest {
     @Test
     void refusesAPortWithoutRoomForObservers() {
         assertThat(run("demo --terminal --port 65436")).isEqualTo(2);
-        assertThat(out.toString()).contains("--port is 0 to 65435");
+        assertThat(out.toString()).contains("--port must be from 0 to 65435");
     }
 }

@@ -129,7 +129,7 @@ class DiagnoseCommandTest {
         assertThat(new RunningCommand("diagnose", file, "--at", "+4h")
                         .endedWith(2)
                         .err())
-                .contains("lies outside of the recording");
+                .contains("is outside the recording");
     }
 
     @Test

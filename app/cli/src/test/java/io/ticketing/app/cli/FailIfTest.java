@@ -84,8 +84,8 @@ class FailIfTest {
                 .satisfiesExactly(
                         line -> assertThat(line)
                                 .startsWith("{\"time\":\"2025-")
-                                .endsWith("Z\",\"alarm\":\"started\",\"number\":1,\"threshold\":\"wait>5s\","
-                                        + "\"key\":\"k\",\"worst\":5.25}"),
+                                .endsWith(
+                                        "Z\",\"alarm\":\"started\",\"number\":1,\"threshold\":\"wait>5s\",\"key\":\"k\",\"worst\":5.25}"),
                         line -> assertThat(line).contains("\"alarm\":\"ended\"", "\"worst\":6.0,", "\"seconds\":1.0}"),
                         line -> assertThat(line)
                                 .contains("\"threshold\":\"node-down\",\"node\":\"10.0.3.1:5225\",\"worst\":"));
@@ -98,7 +98,7 @@ class FailIfTest {
         assertThat(steps(judge, 60)).contains(ExitCode.NO_CONNECTION);
         assertThat(server.now).isEqualTo(110 * SECOND);
         assertThat(err.toString())
-                .contains("no connection: Nothing listens. Trying again.", "Nothing is seen of the server");
+                .contains("no connection: Nothing listens. Trying again.", "The server cannot be observed");
     }
 
     @Test
@@ -160,7 +160,7 @@ class FailIfTest {
         server.cluster();
         server.loseNode(0);
         assertThat(steps(judge, 61)).contains(ExitCode.NO_CONNECTION);
-        assertThat(err.toString()).contains("Nothing is seen of the server: The leader n0 cannot be observed");
+        assertThat(err.toString()).contains("The server cannot be observed: The leader n0 cannot be observed");
     }
 
     @Test
@@ -172,7 +172,7 @@ class FailIfTest {
         server.script().granted(1, 6, "k");
         server.seen(3);
         assertThat(steps(judge, 3)).contains(ExitCode.OK);
-        assertThat(err.toString()).contains("warning: 3 events not seen, and not counted.");
+        assertThat(err.toString()).contains("warning: 3 events not seen. The thresholds do not count missed events.");
     }
 
     @Test

@@ -120,7 +120,7 @@ class HistoryCommandTest {
         Files.writeString(file(), text.substring(0, text.length() - 20));
 
         assertThat(check()).isEqualTo(ExitCode.UNCHECKED.number());
-        assertThat(err.toString()).contains("breaks off in its last line");
+        assertThat(err.toString()).contains("is truncated in its last line");
     }
 
     @Test
@@ -173,17 +173,15 @@ class HistoryCommandTest {
                 "{\"id\":1,\"client\":\"c\",\"request\":\"release\",\"keys\":[],\"fencingToken\":\"1\"}",
                 "{\"id\":1,\"client\":\"c\",\"request\":\"release\",\"keys\":[\"a b\"],\"fencingToken\":\"1\"}",
                 "{\"id\":1,\"client\":\"c\",\"request\":\"release\",\"keys\":[\"a\"],\"fencingToken\":\"x\"}",
-                "{\"id\":1,\"client\":\"c\",\"request\":\"release\",\"keys\":[\"a\"],\"fencingToken\":\"1\",\"callNanos\":1,"
-                        + "\"returnNanos\":2,\"outcome\":\"granted\"}",
-                "{\"id\":1,\"client\":\"c\",\"request\":\"release\",\"keys\":[\"a\"],\"fencingToken\":\"1\",\"callNanos\":3,"
-                        + "\"returnNanos\":2,\"outcome\":\"released\"}"
+                "{\"id\":1,\"client\":\"c\",\"request\":\"release\",\"keys\":[\"a\"],\"fencingToken\":\"1\",\"callNanos\":1,\"returnNanos\":2,\"outcome\":\"granted\"}",
+                "{\"id\":1,\"client\":\"c\",\"request\":\"release\",\"keys\":[\"a\"],\"fencingToken\":\"1\",\"callNanos\":3,\"returnNanos\":2,\"outcome\":\"released\"}"
             })
     void aLineThatIsNoOperationIsNamed(String line) throws IOException {
         record(new Outcome.Granted(1));
         Files.writeString(file(), Files.readString(file()) + line + "\n");
 
         assertThat(check()).isEqualTo(ExitCode.USAGE.number());
-        assertThat(err.toString()).contains("history.jsonl, line 3 is no operation of a history: ");
+        assertThat(err.toString()).contains("history.jsonl, line 3 is not a valid operation: ");
     }
 
     @Test

@@ -47,7 +47,7 @@ class LocalesTest extends ShellWithServer {
     @Tag("clusters")
     void whatDidNotArriveWholeIsRefused(String line) throws Exception {
         assertThat(shell.run(line + there + "; echo $?"))
-                .contains("did not arrive whole", "LC_ALL")
+                .contains("could not be decoded", "LC_ALL")
                 .endsWith("\n2\n");
     }
 

@@ -117,7 +117,7 @@ class MarkedServersTest {
 
         assertThat(CommandLines.run(out, out, "drill", "--attach", node + ",db8:5225,db9:5225"))
                 .isEqualTo(ExitCode.USAGE.number());
-        assertThat(said.toString()).contains("no drill puts load on it");
+        assertThat(said.toString()).contains("the drill will not put load on it");
     }
 
     @Test

@@ -82,6 +82,6 @@ class NamedCommandsTest extends ShellWithServer {
         Files.writeString(folder.resolve("names.csv"), "addresses,service\nnowhere,shop\n");
 
         assertThat(shell.run("ticketing keys" + there + "; echo exit $?"))
-                .contains("Names are left out.", "names.csv: Line 2", "ROW\n", "pay:1", "exit 0");
+                .contains("The table of names is ignored.", "names.csv: Line 2", "ROW\n", "pay:1", "exit 0");
     }
 }

@@ -126,7 +126,8 @@ final class NewGenerationCommandsTest {
         try (ServerSocket wantsTls = new ServerSocket(plan.raft(1).port())) {
             Thread.startVirtualThread(() -> hangUpOnAll(wantsTls));
 
-            assertThat(members("found").endedWith(8).err()).containsSubsequence("listens at the slots [1]", "Type yes");
+            assertThat(members("found").endedWith(8).err())
+                    .containsSubsequence("The ports of the slots [1] are open", "Type yes");
         }
     }
 
@@ -163,9 +164,9 @@ final class NewGenerationCommandsTest {
     void foundingNamesTheLossAsksAndSaysHowToTakeTheOthersIn() {
         answer("Yes \n");
         RunningCommand found = members("found").endedWith(0);
-        assertThat(found.err()).contains("Type yes to go on:");
+        assertThat(found.err()).contains("Type yes to continue:");
         assertThat(found.out())
-                .contains("Lost: every lock", "members add 1 " + plan.raft(1), "members add 2 " + plan.raft(2))
+                .contains("Lost: any lock", "members add 1 " + plan.raft(1), "members add 2 " + plan.raft(2))
                 .doesNotContain("members add 0");
         assertThat(members("found", "--yes").endedWith(2).err()).contains("already has data of a cluster");
     }
@@ -203,7 +204,8 @@ final class NewGenerationCommandsTest {
                         .err())
                 .contains("below 2^63");
         assertThat(members("found", "--from", "127.0.0.1:x").endedWith(2).err()).contains("--from: A port is a number");
-        assertThat(new RunningCommand("members", "recover").endedWith(2).err()).contains("Name the node as for serve");
+        assertThat(new RunningCommand("members", "recover").endedWith(2).err())
+                .contains("Identify the node as for serve");
     }
 
     @Test
@@ -261,7 +263,7 @@ final class NewGenerationCommandsTest {
             server.destroyForcibly();
         }
         assertThat(found.endedWith(13).err())
-                .contains("last grants and releases may be missing", "no sooner than the longest lease");
+                .contains("last grants and releases may be missing", "wait for the longest lease");
         assertThat(written().holders()).hasSize(1);
         assertThat(written().progress().highestToken()).isEqualTo(1_000_000_001L);
     }

@@ -101,7 +101,7 @@ class NodeExamplesTest extends ExampleFixture {
     private void drillsWhileTheLeaderIsStopped() throws Exception {
         startNodes(nodes.plan.slots());
         set("--seconds", "4");
-        assertEndsWellAfter("Node (\\d) leads. Do it now", (drill, leader) -> {
+        assertEndsWellAfter("Node (\\d) leads. Cause the fault now", (drill, leader) -> {
             drill.outputWriter().append('\n').flush();
             nodes.stop(Integer.parseInt(leader));
         });

@@ -103,7 +103,7 @@ class ObservedClusterTest {
 
         assertThat(observed.snapshot(2)).isEmpty();
         assertThat(nowNanos - askedNanos).isGreaterThan(16 * stepNanos);
-        assertThat(observed.problem()).contains("have not all come within 18 s");
+        assertThat(observed.problem()).contains("has not sent all its keys within 18 s");
     }
 
     @Test
@@ -145,7 +145,8 @@ class ObservedClusterTest {
         report(2, lost(2, nowNanos));
         answerWith(1, COPY);
         assertThat(observed.snapshot(0)).contains(List.of(COPY));
-        assertThat(observed.problem()).contains("copy of n1", "shows no waiters", "The leader n2 cannot be observed");
+        assertThat(observed.problem())
+                .contains("the follower n1", "does not know the waiters", "The leader n2 cannot be observed");
 
         join(2, leads(2, 1, 5));
         answerWith(2, CONTENDED);

@@ -110,9 +110,9 @@ class ReplayCommandTest {
         assertThat(replay("cut.rec --at +1")).isZero();
         assertThat(err.toString()).isEmpty();
         assertThat(replay("cut.rec --at +20")).isZero();
-        assertThat(err.toString()).contains("cut.rec saw nothing of the server");
+        assertThat(err.toString()).contains("cut.rec has no data from the server");
         assertThat(replay("cut.rec --compare full.rec --at +20")).isZero();
-        assertThat(err.toString()).contains("full.rec saw nothing of the server");
+        assertThat(err.toString()).contains("full.rec has no data from the server");
     }
 
     @Test
@@ -134,7 +134,7 @@ class ReplayCommandTest {
     @Test
     void aCountBelowZeroIsAWrongArgument() {
         assertThat(replay("full.rec --at +5 --first -1")).isEqualTo(ExitCode.USAGE.number());
-        assertThat(err.toString()).contains("--first is a count, or 0 for all, not -1.");
+        assertThat(err.toString()).contains("--first must be a positive count, or 0 for all keys, not -1.");
     }
 
     /** Berlin's clocks go back at 01:00 UTC. Each key is named after the minute in which it is held. */
@@ -142,7 +142,7 @@ class ReplayCommandTest {
     @CsvSource({
         "20, 40, minute-30, ''",
         "80, 100, minute-90, ''",
-        "20, 100, minute-30, 'for the second, use --at 2026-10-25T01:30:10Z.'"
+        "20, 100, minute-30, 'For the second, use --at 2026-10-25T01:30:10Z.'"
     })
     void aTimeInTheRepeatedHourIsOfTheRoundThatWasRecorded(int fromMinute, int toMinute, String key, String warning)
             throws IOException {

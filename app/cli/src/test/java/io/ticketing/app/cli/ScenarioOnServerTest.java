@@ -67,7 +67,7 @@ class ScenarioOnServerTest {
                 .containsExactly(
                         "passed  r1-hand-over, 5 steps",
                         "passed  rule-disconnect, 7 steps",
-                        "not run a5-full-queue: It sets limits, which a client cannot set at a server.");
+                        "not run a5-full-queue: It sets limits, which a client cannot change on a real server.");
     }
 
     @Test

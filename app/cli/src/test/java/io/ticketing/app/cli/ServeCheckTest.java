@@ -57,7 +57,7 @@ class ServeCheckTest {
                 .isEqualTo(ExitCode.USAGE.number());
         assertThat(lines("WRONG")).hasSize(3).allSatisfy(line -> assertThat(line)
                 .contains("settings", "--"));
-        assertThat(out.toString()).endsWith("The server would not start: 3 wrong.\n");
+        assertThat(out.toString()).endsWith("The server would not start: 3 errors.\n");
     }
 
     @Test

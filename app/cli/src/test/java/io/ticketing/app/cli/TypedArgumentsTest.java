@@ -45,7 +45,7 @@ class TypedArgumentsTest {
         assertThatThrownBy(() -> ClientAddressList.byConvention(
                         new ClientAddressList().convert("65500"), CommandLines.describe()))
                 .isInstanceOf(CommandLine.ParameterException.class)
-                .hasMessageContaining("over 65535");
+                .hasMessageContaining("above 65535");
     }
 
     @Test

@@ -74,14 +74,14 @@ class WatchCommandTest {
         String nobody = TestPorts.next().toString();
         assertThat(run(nobody, nobody, "--fail-if", "waiters>1", "--seconds", "1"))
                 .isEqualTo(6);
-        assertThat(err.toString()).contains("Nothing is seen of the server");
+        assertThat(err.toString()).contains("The server cannot be observed");
     }
 
     @Test
     void eventsOfAServerThatWasNeverSeenEndWithSixToo() {
         String nobody = TestPorts.next().toString();
         assertThat(run(nobody, nobody, "--events", "--seconds", "1")).isEqualTo(6);
-        assertThat(err.toString()).contains("Nothing was seen of the server in 1 s");
+        assertThat(err.toString()).contains("The server could not be observed within 1 s");
     }
 
     @Test
@@ -94,7 +94,7 @@ class WatchCommandTest {
     @Test
     void eventsBesideThresholdsAreTwo() {
         assertThat(watch("--fail-if", "node-down", "--events")).isEqualTo(2);
-        assertThat(err.toString()).contains("Give one of them.");
+        assertThat(err.toString()).contains("cannot be combined with --events or --csv");
     }
 
     @Test

@@ -59,7 +59,7 @@ class WithoutJavaFxTest {
                     .filteredOn(line -> !line.endsWith(" 0"))
                     .containsExactly("console ended with " + ExitCode.USAGE.number());
             assertThat(said)
-                    .contains("The console needs JavaFX", "There is no JavaFX here")
+                    .contains("The console needs JavaFX", "No JavaFX is available")
                     .doesNotContain("NoClassDefFound");
         }
     }

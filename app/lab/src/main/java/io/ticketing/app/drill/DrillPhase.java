@@ -3,17 +3,17 @@ package io.ticketing.app.drill;
 /** The phases of a drill. */
 public enum DrillPhase {
     /** The nodes are starting, or recovering from the previous run. */
-    STARTING("waiting until all nodes are there"),
+    STARTING("waiting until all nodes are ready"),
     /** The load runs, and the fault has not begun. */
     LOAD("load"),
     /** The drill waits for the operator to cause the fault. */
-    WAITING("waiting for somebody's hand"),
+    WAITING("waiting for you to cause the fault"),
     /** The load runs while the fault is active. */
-    FAULT("load, and the fault"),
+    FAULT("load during the fault"),
     /** The load runs after the fault was undone. */
-    UNDONE("load, and the fault is undone"),
+    UNDONE("load after the fault was undone"),
     /** The load has stopped, and the replies are being checked. */
-    CHECKING("checking every answer");
+    CHECKING("checking every reply");
 
     private final String words;
 

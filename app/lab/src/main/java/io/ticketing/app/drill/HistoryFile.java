@@ -50,8 +50,8 @@ public final class HistoryFile {
         Map<Long, Operation> operations = new LinkedHashMap<>();
         for (int i = 0; i < lines.size() - (isCut ? 1 : 0); i++) {
             if (!lines.get(i).isBlank() && !add(operation(lines.get(i), path, i + 1), operations)) {
-                throw new IOException(
-                        path + ", line " + (i + 1) + " has the id of another operation; give each its own.");
+                throw new IOException(path + ", line " + (i + 1)
+                        + " has the id of another operation. Give each operation a unique id.");
             }
         }
         return new Content(History.of(new ArrayList<>(operations.values())), isCut);
@@ -78,7 +78,7 @@ public final class HistoryFile {
             return HistoryJson.operation(line);
         } catch (IllegalArgumentException none) {
             throw new IOException(
-                    path + ", line " + number + " is no operation of a history: " + none.getMessage() + ".", none);
+                    path + ", line " + number + " is not a valid operation: " + none.getMessage() + ".", none);
         }
     }
 }

@@ -105,7 +105,8 @@ final class HistoryJson {
         try {
             return JSON.readTree(line);
         } catch (JacksonException problem) {
-            throw new IllegalArgumentException("it is no JSON; each line holds one whole object", problem);
+            throw new IllegalArgumentException(
+                    "it is not valid JSON; each line must contain one complete object", problem);
         }
     }
 
@@ -138,7 +139,7 @@ final class HistoryJson {
         List<Key> keys = new ArrayList<>();
         JsonNode listed = field(node, "keys");
         if (!listed.isArray() || !listed.valueStream().allMatch(key -> key.isString() || key.isIntegralNumber())) {
-            throw new IllegalArgumentException("its \"keys\" is no list of texts");
+            throw new IllegalArgumentException("its \"keys\" is not a list of strings");
         }
         listed.forEach(key -> keys.add(Key.of(key.asString())));
         return KeySet.sorted(keys);
@@ -149,14 +150,14 @@ final class HistoryJson {
         try {
             return Long.parseUnsignedLong(field.isIntegralNumber() ? field.asString() : text(node, name));
         } catch (NumberFormatException none) {
-            throw new IllegalArgumentException("its \"" + name + "\" is no unsigned number of 64 bits", none);
+            throw new IllegalArgumentException("its \"" + name + "\" is not an unsigned 64-bit number", none);
         }
     }
 
     private static long number(JsonNode node, String name) {
         JsonNode field = field(node, name);
         if (!field.isIntegralNumber() || !field.canConvertToLong()) {
-            throw new IllegalArgumentException("its \"" + name + "\" is no whole number of 64 bits");
+            throw new IllegalArgumentException("its \"" + name + "\" is not a 64-bit integer");
         }
         return field.longValue();
     }
@@ -164,7 +165,7 @@ final class HistoryJson {
     private static String text(JsonNode node, String name) {
         JsonNode field = field(node, name);
         if (!field.isString()) {
-            throw new IllegalArgumentException("its \"" + name + "\" is no text");
+            throw new IllegalArgumentException("its \"" + name + "\" is not a string");
         }
         return field.stringValue();
     }

@@ -68,17 +68,19 @@ public final class LocalFaults implements FaultInjector {
             case CUT_CLIENTS -> network().cutFromClients(node.slot());
             case SLOW_DISK -> disk(node).setSlow(true);
             case FULL_DISK -> disk(node).setFull(true);
-            case BY_HAND -> throw new IOException("What is done by hand is not done here.");
+            case BY_HAND -> throw new IOException("The fault by-hand cannot be injected automatically.");
         }
         return atNanos;
     }
 
     private LocalNetwork network() throws IOException {
-        return cluster.network().orElseThrow(() -> new IOException("This cluster's network is not one to cut."));
+        return cluster.network()
+                .orElseThrow(() -> new IOException("This cluster was started without a network that can be cut."));
     }
 
     private static FaultyDisk disk(LocalNode node) throws IOException {
-        return node.disk().orElseThrow(() -> new IOException("This node's disk is not one that can fail."));
+        return node.disk()
+                .orElseThrow(() -> new IOException("This node was started without a disk that can be made to fail."));
     }
 
     /** Undoes one fault, if the node has it. If the fault stopped the node, the node is restarted. */

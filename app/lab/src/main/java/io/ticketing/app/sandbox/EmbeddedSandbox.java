@@ -84,7 +84,7 @@ public final class EmbeddedSandbox implements Sandbox {
      * @throws IOException if another program has taken a port in between; no server runs then
      */
     public synchronized void restart() throws IOException {
-        TicketingServer old = Objects.requireNonNull(server, "The sandbox does not run.");
+        TicketingServer old = Objects.requireNonNull(server, "The sandbox is not running.");
         List<Listener> listeners = old.addresses();
         HostPort observer = old.observerAddress().orElseThrow();
         old.close();

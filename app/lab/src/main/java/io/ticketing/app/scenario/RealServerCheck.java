@@ -19,16 +19,16 @@ public final class RealServerCheck {
      */
     public static Optional<String> problem(Scenario scenario, String prefix, boolean cluster, long mostSeconds) {
         if (scenario.ownLimits()) {
-            return Optional.of("It sets limits, which a client cannot set at a server.");
+            return Optional.of("It sets limits, which a client cannot change on a real server.");
         }
         if (scenario.steps().stream().anyMatch(step -> step instanceof Step.Pass pass && pass.lateTimers())) {
-            return Optional.of("It needs timers that are late, which a client cannot bring about.");
+            return Optional.of("It needs late timers, which a client cannot cause on a real server.");
         }
         if (scenario.steps().stream()
                 .flatMap(RealServerCheck::keysSentBy)
                 .anyMatch(key -> Key.problemOf(prefix + key.text()).isPresent())) {
             return Optional.of("A key leaves no room for the prefix \"" + prefix + "\" within " + Key.MAX_BYTES
-                    + " bytes; shorten it.");
+                    + " bytes. Shorten the key.");
         }
         if (secondsOf(scenario) > mostSeconds) {
             return Optional.of("It takes " + secondsOf(scenario) + " s, more than the limit of " + mostSeconds + " s.");
@@ -37,8 +37,9 @@ public final class RealServerCheck {
                 ? Optional.empty()
                 : Optional.of(
                         cluster
-                                ? "A cluster answers it otherwise: it shows what a single server does."
-                                : "What comes of it depends on when the server sweeps, or on a cluster's leader.");
+                                ? "It demonstrates a single server, and a cluster replies differently."
+                                : "Its replies depend on when the server sweeps expired keys, or on a cluster's"
+                                        + " leader.");
     }
 
     private static Stream<Key> keysSentBy(Step step) {

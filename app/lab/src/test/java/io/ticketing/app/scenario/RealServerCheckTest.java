@@ -33,7 +33,7 @@ class RealServerCheckTest {
     @Test
     void theReasonIsTold() {
         assertThat(problem("a5-full-queue", false, 60)).contains("limits");
-        assertThat(problem("rule-no-fifo-on-expiry", false, 60)).contains("timers that are late");
+        assertThat(problem("rule-no-fifo-on-expiry", false, 60)).contains("late timers");
         assertThat(problem("rule-cluster-expire", false, 60)).contains("sweeps");
         assertThat(problem("a4-granted-by-release", false, 10)).contains("takes 29 s, more than the limit of 10 s");
     }
