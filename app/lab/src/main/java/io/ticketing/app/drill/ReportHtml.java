@@ -68,10 +68,10 @@ public final class ReportHtml {
         ReportChart chart = new ReportChart(result, words);
         html.within("figure", () -> {
             html.drawing(chart.draw());
-            html.text(
-                    "figcaption",
-                    texts.text("page.strip", chart.peak()) + " "
-                            + texts.text(result.undoneTenth().isPresent() ? "page.undone" : "page.fault"));
+            html.within("figcaption", () -> {
+                html.text("span", texts.text("page.strip", chart.peak()));
+                html.text("span", texts.text(result.undoneTenth().isPresent() ? "page.undone" : "page.fault"));
+            });
         });
     }
 
