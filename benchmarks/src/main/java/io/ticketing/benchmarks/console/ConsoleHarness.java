@@ -114,13 +114,13 @@ record ConsoleHarness(ConsoleWindow window, String client, String observer) {
         return done.get();
     }
 
-    private static Process start(int keys, int eventsPerSecond) throws IOException {
+    static Process start(int keys, int eventsPerSecond) throws IOException {
         return ChildJvm.of(List.of(), CrowdedServer.class, Integer.toString(keys), Integer.toString(eventsPerSecond))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
     }
 
-    private static String[] awaitReady(Process server) throws IOException {
+    static String[] awaitReady(Process server) throws IOException {
         BufferedReader lines =
                 new BufferedReader(new InputStreamReader(server.getInputStream(), StandardCharsets.UTF_8));
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {

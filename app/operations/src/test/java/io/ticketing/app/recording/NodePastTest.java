@@ -29,7 +29,7 @@ class NodePastTest {
     private Path folder;
 
     private static ReportedKey key(long atNanos) {
-        ReportedKey held = Observed.held("k", 1, atNanos + 5, List.of(Observed.waiter(2, atNanos)));
+        ReportedKey held = Observed.held("k", 1, atNanos + 5_000_000, List.of(Observed.waiter(2, atNanos)));
         return new ReportedKey(
                 held.key(),
                 held.holding(),

@@ -129,9 +129,9 @@ class RecordingTest {
     void anotherVersionAndAnotherFileAreNamed() throws IOException {
         recordSeconds(1);
         byte[] newer = Files.readAllBytes(file);
-        newer[Long.BYTES + Integer.BYTES - 1] = 2;
+        newer[Long.BYTES + Integer.BYTES - 1] = 99;
         Files.write(file, newer);
-        assertThatThrownBy(this::signals).hasMessageContaining("version 2").hasMessageContaining("reads version 1");
+        assertThatThrownBy(this::signals).hasMessageContaining("99").hasMessageContaining("up to 2");
 
         Files.writeString(file, "a".repeat(100));
         assertThatThrownBy(this::signals).hasMessageContaining("is no recording");
