@@ -13,51 +13,60 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The client over one working connection at a time, of either wire, on one event loop of its own. It speaks what the server's first
- * bytes tell. Of a cluster it keeps to the node that leads, and hears from all of them which that is.
+ * The implementation of {@link TicketingClient}. It has its own event loop, sends requests over one connection at a
+ * time, and detects the wire version from the server's first bytes. In a cluster it sends requests to the leader, and
+ * listens to all nodes for leader changes.
  *
- * <p>What becomes of a request, by what is known of its last try. "May have acted" means that an earlier or this try was
- * sent, has no reply, and is not known to have done nothing; from then on only a success is certain, and each ending in
- * this table that is marked * is unknown instead.
+ * <p>The table shows what happens to a request. A request is <i>in doubt</i> once an attempt was sent, got no reply,
+ * and may have been executed. From then on only a success is certain, so each outcome that is marked * is reported as
+ * unknown instead. The letters are the opcodes of the replies; see {@code docs/wire.md}.
  *
  * <table>
- * <caption>Transitions</caption>
- * <tr><th>request</th><th>situation</th><th>then</th></tr>
- * <tr><td>any</td><td>breaks a rule of the wire, is one acquire too many, or the owner is in use</td><td>refused</td></tr>
- * <tr><td>any</td><td>no connection, time left</td><td>waits for one</td></tr>
- * <tr><td>any</td><td>no connection, time over</td><td>refused*: no connection, not active or no leader</td></tr>
- * <tr><td>acquire</td><td>A</td><td>granted</td></tr>
- * <tr><td>acquire</td><td>T or B</td><td>timed out* or busy*: an earlier try may hold the key</td></tr>
- * <tr><td>release</td><td>R</td><td>released</td></tr>
- * <tr><td>release</td><td>N</td><td>not current*: an earlier try may have released it</td></tr>
- * <tr><td>acquire</td><td>connection lost, wait left, retry on</td><td>may have acted; sent again with the same owner and
- *     what is left of the wait</td></tr>
- * <tr><td>release</td><td>connection lost, time left, retry on</td><td>may have acted; sent again. Its time starts
- *     anew at the first such loss, so there is always time left then</td></tr>
- * <tr><td>any</td><td>connection lost, otherwise</td><td>unknown</td></tr>
- * <tr><td>any</td><td>0.3: E not_active or no_leader</td><td>as with a lost connection, but has not acted if the node answered
- *     nothing on this connection before; without another try refused* with that reason</td></tr>
- * <tr><td>any</td><td>0.3: M to an address of the list, retry on</td><td>sent again there; has not acted if the node answered
- *     nothing on this connection before</td></tr>
- * <tr><td>any</td><td>0.3: M, otherwise</td><td>moved*</td></tr>
- * <tr><td>any</td><td>E auth_failed, a refused certificate, or no Ticketing server</td><td>has not acted; with retry on it is
- *     sent to the next node. When that is so at most addresses: refused*, and so are all later ones</td></tr>
- * <tr><td>any</td><td>no reply within wait and grace, though something came in the grace period</td><td>unknown; a grant that still comes
- *     is given back. With retry on, a release first waits a second grace period, in case the connection fell silent later</td></tr>
- * <tr><td>any</td><td>no reply within wait and grace, and nothing else came in the grace period</td><td>the connection counts as
- *     lost</td></tr>
- * <tr><td>acquire</td><td>the server says nothing for 50 s, although it was sent a probe</td><td>the connection counts as lost</td></tr>
- * <tr><td>any</td><td>0.4: I</td><td>unknown</td></tr>
- * <tr><td>any</td><td>0.4: M to an address of the list</td><td>has not acted; sent again there. The connection ends when
- *     the others on it have their answers, or 200 ms later</td></tr>
- * <tr><td>any</td><td>0.4: E not_active or no_leader, or M without a slot; time left, retry on</td><td>has not acted;
- *     sent again 50 ms later. After a second without any other answer, to the next node</td></tr>
- * <tr><td>any</td><td>0.4: E, or M to a slot that is none of the list</td><td>refused* with that reason, not sent again;
- *     a release with a token of another set: other key set</td></tr>
- * <tr><td>any</td><td>another node says that the leader changed to an address of the list</td><td>goes there; may have acted
- *     if the node that was asked does not answer within 200 ms</td></tr>
- * <tr><td>any</td><td>client closed, never sent</td><td>refused*: closed</td></tr>
- * <tr><td>any</td><td>client closed, sent</td><td>unknown</td></tr>
+ * <caption>What happens to a request</caption>
+ * <tr><th>Request</th><th>Situation</th><th>Result</th></tr>
+ * <tr><td>any</td><td>The request is invalid on this wire, exceeds {@code maxInFlight}, or its owner is in
+ *     use.</td><td>It is refused.</td></tr>
+ * <tr><td>any</td><td>There is no connection, and time is left.</td><td>It waits for a connection.</td></tr>
+ * <tr><td>any</td><td>There is no connection, and its time is over.</td><td>It is refused* because there is no
+ *     connection, no active node or no leader.</td></tr>
+ * <tr><td>acquire</td><td>The reply is A.</td><td>It is granted.</td></tr>
+ * <tr><td>acquire</td><td>The reply is T or B.</td><td>It ends as timed out* or busy*.</td></tr>
+ * <tr><td>release</td><td>The reply is R.</td><td>It ends as released.</td></tr>
+ * <tr><td>release</td><td>The reply is N.</td><td>It ends as not current*.</td></tr>
+ * <tr><td>acquire</td><td>The connection is lost, wait is left, and retries are on.</td><td>It is in doubt, and is
+ *     resent with the same owner and the remaining wait.</td></tr>
+ * <tr><td>release</td><td>The connection is lost, time is left, and retries are on.</td><td>It is in doubt, and is
+ *     resent. Its time restarts at the first such loss, so time is always left then.</td></tr>
+ * <tr><td>any</td><td>The connection is lost in any other case.</td><td>The outcome is unknown.</td></tr>
+ * <tr><td>any</td><td>Wire 0.3: the reply is E with not_active or no_leader.</td><td>It is handled like a lost
+ *     connection, but is not in doubt if the node has answered nothing on this connection. If it is not retried, it is
+ *     refused* with that reason.</td></tr>
+ * <tr><td>any</td><td>Wire 0.3: the reply is M to a configured address, and retries are on.</td><td>It is resent to
+ *     that address. It is not in doubt if the node has answered nothing on this connection.</td></tr>
+ * <tr><td>any</td><td>Wire 0.3: the reply is M in any other case.</td><td>It ends as moved*.</td></tr>
+ * <tr><td>any</td><td>The reply is E with auth_failed, the certificate is rejected, or the peer is not a Ticketing
+ *     server.</td><td>It was not executed. If retries are on, it is sent to the next node. Once a majority of the
+ *     addresses fail in this way, it is refused*, and so are all later requests.</td></tr>
+ * <tr><td>any</td><td>No reply arrives within the wait and the grace period, but other data arrived in the grace
+ *     period.</td><td>The outcome is unknown, and a grant that arrives later is released. If retries are on, a release
+ *     first waits a second grace period, in case the connection fell silent later.</td></tr>
+ * <tr><td>any</td><td>No reply arrives within the wait and the grace period, and nothing else arrived in the grace
+ *     period.</td><td>The connection counts as lost.</td></tr>
+ * <tr><td>acquire</td><td>The server sends nothing for 50 s, although it was sent a probe.</td><td>The connection
+ *     counts as lost.</td></tr>
+ * <tr><td>any</td><td>Wire 0.4: the reply is I.</td><td>The outcome is unknown.</td></tr>
+ * <tr><td>any</td><td>Wire 0.4: the reply is M to a configured address.</td><td>It was not executed, and is resent to
+ *     that address. The old connection closes when its other requests are answered, or after 200 ms.</td></tr>
+ * <tr><td>any</td><td>Wire 0.4: the reply is E with not_active or no_leader, or M without a slot. Time is left, and
+ *     retries are on.</td><td>It was not executed, and is resent after 50 ms. After a second without any other answer,
+ *     it is sent to the next node.</td></tr>
+ * <tr><td>any</td><td>Wire 0.4: the reply is E in any other case, or M to a slot that is not configured.</td><td>It is
+ *     refused* with that reason, and is not resent. A release with the token of another set ends as
+ *     {@link ReleaseOutcome.OtherKeySet}.</td></tr>
+ * <tr><td>any</td><td>Another node announces that a configured address is the new leader.</td><td>The client switches
+ *     to that address. The request is in doubt if the old node does not answer it within 200 ms.</td></tr>
+ * <tr><td>any</td><td>The client is closed before the request was sent.</td><td>It is refused* as closed.</td></tr>
+ * <tr><td>any</td><td>The client is closed after the request was sent.</td><td>The outcome is unknown.</td></tr>
  * </table>
  */
 public final class NettyTicketingClient implements TicketingClient {

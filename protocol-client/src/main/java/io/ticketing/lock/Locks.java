@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 
 /**
- * The locks of one server or cluster. Safe for any thread; a program needs one.
+ * Acquires locks from one server or cluster. This class is thread-safe, and a program needs only one instance.
  *
  * <pre>{@code
  * try (HeldLock lock = locks.acquire("order:42", Duration.ofSeconds(10), Duration.ofSeconds(60))) {
@@ -22,17 +22,20 @@ import java.util.concurrent.locks.Lock;
  * }
  * }</pre>
  *
- * <p>A key is 1..128 bytes of UTF-8 without spaces and line ends. A lease is above 0 and at most 65,535 seconds, and is rounded up to
- * seconds. Others throw {@link IllegalArgumentException}; wire 0.4 refuses a lease over 250 seconds. A wait is of any length, and none
- * if it is zero or less. One request waits 255 seconds at most, so a longer wait is made of several, and each starts at the end of the queue.
- * Any number of callers may wait: those beyond {@link ClientOptions#maxInFlight()} queue in this program.
+ * <p>A key is 1 to 128 bytes of UTF-8 without spaces or line endings. A lease must be positive and at most 65,535
+ * seconds, and is rounded up to whole seconds. An invalid key or lease causes an {@link IllegalArgumentException}. On
+ * wire 0.4, a lease over 250 seconds is refused.
  *
- * <p>A wait goes on while the service is unreachable or has no leader, and the outage is logged. If the service is still unavailable
- * when the wait ends, after two seconds at the earliest, {@link LockException} is thrown. It is thrown at once where waiting cannot
- * help, such as for a wrong client token, and when the server is full.
+ * <p>A wait can have any length, and zero or less means no wait. One request waits at most 255 seconds, so a longer
+ * wait consists of several requests, and each starts at the end of the queue. Any number of callers may wait: those
+ * beyond {@link ClientOptions#maxInFlight()} are queued in this program.
  *
- * <p>A grant that is not {@linkplain LeaseEstimate#isUsable() usable}, as after a long pause of this program, never reaches the caller.
- * It is released, and the lock is asked for again.
+ * <p>A wait continues while the service is unreachable or has no leader, and the outage is logged. If the service is
+ * still unavailable when the wait ends, but after two seconds at the earliest, a {@link LockException} is thrown. It is
+ * thrown at once if the server is full or if waiting cannot help, for example because the client token is wrong.
+ *
+ * <p>A grant that is not {@linkplain LeaseEstimate#isUsable() usable}, for example after a long pause of this program,
+ * never reaches the caller. The library releases it and requests the lock again.
  */
 public final class Locks implements AutoCloseable {
     private static final Duration DEFAULT_GRACE = Duration.ofSeconds(2);

@@ -17,7 +17,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** However a port greets the client, and whatever it then says unasked, the connection ends once and for a reason that has words. */
+/**
+ * Checks that, whatever bytes a server sends, the connection ends exactly once and with a reason that has a message.
+ */
 class ClientHandshakeFuzzTest extends FuzzTarget {
     @Override
     protected List<byte[]> examples() {

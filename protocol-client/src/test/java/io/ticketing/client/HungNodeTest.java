@@ -13,7 +13,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** A cluster whose first node takes connections and says nothing: its machine is off behind a proxy, or its process is paused. */
+/**
+ * Tests a cluster whose first node accepts connections but never answers, as when it is paused or is down behind a
+ * proxy.
+ */
 class HungNodeTest {
     @AutoClose
     private final Stage stage = new Stage();

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** Wire 0.3 on connections that have nothing to say. {@link Session04Test} has the same for wire 0.4. */
+/** Tests idle connections on wire 0.3. {@link Session04Test} does the same for wire 0.4. */
 class KeepAliveTest {
     private static final Key K = Key.of("k");
     private static final Release PROBE = new Release(-1, Key.of("ticketing:keep-alive"));

@@ -15,7 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever answers at the address: the error names it, and what was seen, and what to try. */
+/**
+ * Tests connecting to other kinds of services. The error must name the service, show what it sent, and say what to try.
+ */
 class OtherServersTest {
     private static final String CHECK = "Check host and port";
     private static final String NO_HANDSHAKE = "which is no Ticketing handshake";
@@ -85,7 +87,10 @@ class OtherServersTest {
         }
     }
 
-    /** Without a space, since any line with one is how a 0.3 server may say hello, and not as TLS begins. */
+    /**
+     * Returns random bytes that look like neither TLS nor a wire 0.3 greeting. Any line with a space could be such a
+     * greeting.
+     */
     private static byte[] garbage(Random random) {
         byte[] garbage = new byte[200];
         random.nextBytes(garbage);

@@ -47,7 +47,7 @@ final class Peer extends ChannelInboundHandlerAdapter {
         flushes++;
     }
 
-    /** Bursts in which the client's bytes came. */
+    /** Returns the number of separate bursts in which the client's bytes arrived. */
     int flushes() {
         return flushes;
     }
@@ -56,12 +56,12 @@ final class Peer extends ChannelInboundHandlerAdapter {
         return context().channel().isActive();
     }
 
-    /** The client's line, without its LF. */
+    /** Returns the client's handshake line, without its LF. */
     String answer() {
         return new String(received.toByteArray(), 0, answerLength(), StandardCharsets.US_ASCII);
     }
 
-    /** All requests so far, in order. */
+    /** Returns all requests received so far, in order. */
     List<Object> requests() {
         byte[] all = received.toByteArray();
         return Channels.decode(new RequestDecoder(), Arrays.copyOfRange(all, answerLength() + 1, all.length));
@@ -77,7 +77,7 @@ final class Peer extends ChannelInboundHandlerAdapter {
         throw new AssertionError("The client has not answered the handshake.");
     }
 
-    /** All bytes so far. */
+    /** Returns all bytes received so far. */
     byte[] received() {
         return received.toByteArray();
     }

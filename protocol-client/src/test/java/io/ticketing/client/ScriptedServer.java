@@ -10,7 +10,10 @@ import io.ticketing.protocol.HostPort;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A server that does what the test says: greets or stays silent, and sends the replies it is told. */
+/**
+ * A fake server that the test controls. It sends a greeting or stays silent, and sends only the replies that the test
+ * gives it.
+ */
 final class ScriptedServer {
     private static final String GREETING = "TICKETING abc\n";
 
@@ -36,7 +39,7 @@ final class ScriptedServer {
                 .channel();
     }
 
-    /** What new connections hear first; empty for silence. */
+    /** Sets the greeting for new connections. An empty greeting makes the server silent. */
     ScriptedServer greetingWith(String line) {
         greeting = line;
         return this;
@@ -46,7 +49,7 @@ final class ScriptedServer {
         return peers.size();
     }
 
-    /** The newest connection. */
+    /** Returns the most recent connection. */
     Peer peer() {
         return peers.getLast();
     }

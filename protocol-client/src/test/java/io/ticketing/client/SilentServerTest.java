@@ -15,7 +15,9 @@ import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** A connection that leads nowhere any more, as after a change of network: it takes every byte, and nothing comes. */
+/**
+ * Tests a connection that has died without an error, as after a change of network: writes succeed, but nothing arrives.
+ */
 class SilentServerTest {
     private static final Key K = Key.of("k");
     private static final Duration GRACE = Duration.ofMillis(5_010);

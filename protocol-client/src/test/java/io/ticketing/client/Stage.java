@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A client and scripted servers on one loop that the test turns by hand, in virtual time: nothing happens meanwhile. */
+/**
+ * Runs a client and scripted servers on one event loop in virtual time. Nothing runs until the test advances the loop.
+ */
 final class Stage implements AutoCloseable {
     private static final AtomicInteger STAGES = new AtomicInteger();
     private static final Duration STEP = Duration.ofMillis(10);
@@ -25,7 +27,7 @@ final class Stage implements AutoCloseable {
     private final MockTicker ticker = Ticker.newMockTicker();
     private final List<ScriptedServer> servers = new ArrayList<>();
     private final List<NettyTicketingClient> clients = new ArrayList<>();
-    /** The pauses before new attempts, in order. */
+    /** The delays before each reconnect, in order. */
     final List<Long> pausesMillis = new ArrayList<>();
 
     /** For each attempt, the number that chooses which address of the host is tried first. */
@@ -35,7 +37,7 @@ final class Stage implements AutoCloseable {
     final ManualIoEventLoop loop =
             new ManualIoEventLoop(null, Thread.currentThread(), LocalIoHandler.newFactory(), ticker);
 
-    /** An address of this stage alone; nothing listens on it yet. */
+    /** Returns an address that no other test uses. Nothing listens on it yet. */
     HostPort address(String host) {
         return new HostPort(host + "-" + number, HostPort.DEFAULT_CLIENT_PORT);
     }
@@ -66,12 +68,12 @@ final class Stage implements AutoCloseable {
         return client;
     }
 
-    /** Runs all that can run now. */
+    /** Runs all tasks that are due, without advancing the time. */
     void settle() {
         while (loop.runNow() > 0) {}
     }
 
-    /** Lets this much time pass, in small steps. */
+    /** Advances the time in small steps, and runs the tasks that become due. */
     void pass(Duration time) {
         for (Duration left = time; left.isPositive(); left = left.minus(STEP)) {
             ticker.advance(STEP.toNanos(), TimeUnit.NANOSECONDS);
@@ -100,6 +102,6 @@ final class Stage implements AutoCloseable {
         clients.forEach(NettyTicketingClient::close);
         servers.forEach(ScriptedServer::stop);
         settle();
-        // The loop has no thread or handle to give back, and its shutdown would sleep in real time.
+        // The loop is not shut down, because it holds no thread or handle, and its shutdown would sleep in real time.
     }
 }

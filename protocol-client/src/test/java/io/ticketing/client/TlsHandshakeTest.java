@@ -21,7 +21,7 @@ import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** A client with TLS, and servers that answer it otherwise. What may be better next time is tried again. */
+/** Tests a TLS client against servers whose TLS handshake fails. Failures that may be temporary are retried. */
 class TlsHandshakeTest {
     @AutoClose
     private final Stage stage = new Stage();

@@ -5,7 +5,10 @@ import io.ticketing.protocol.KeySet;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A history as a test tells it, in seconds; what is told first has the lower id. */
+/**
+ * Builds a client history for a test. Times are in seconds, and operations get their ids in the order in which they are
+ * added.
+ */
 final class HistoryBuilder {
     static final long SECOND = 1_000_000_000L;
     private static final long LEASE = 10 * SECOND;
@@ -27,7 +30,7 @@ final class HistoryBuilder {
         return Math.round(seconds * SECOND);
     }
 
-    /** An acquire with a lease of 10 s. */
+    /** Adds an acquire with a lease of 10 s. */
     HistoryBuilder acquire(String names, double call, double end, Outcome outcome) {
         return add(new Request.Acquire(keys(names), 1, 5 * SECOND, LEASE), call, end, outcome);
     }
@@ -68,7 +71,7 @@ final class HistoryBuilder {
         return HistoryChecker.STRICT.check(history());
     }
 
-    /** The operation that was told so many-th, from 1. */
+    /** Returns the operation that was added at this position, counting from 1. */
     Operation the(int number) {
         return operations.get(number - 1);
     }

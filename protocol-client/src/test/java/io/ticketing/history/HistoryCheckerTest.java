@@ -14,7 +14,7 @@ class HistoryCheckerTest {
         assertThat(told.verdict()).isInstanceOf(Verdict.Possible.class);
     }
 
-    /** One violation, shown by these operations. */
+    /** Asserts that the checker finds exactly one violation, of this rule, with these operations as its evidence. */
     private static void breaks(Rule rule, HistoryBuilder told, Integer... shownBy) {
         assertThat(told.verdict()).isInstanceOfSatisfying(Verdict.Broken.class, broken -> {
             assertThat(broken.violations()).extracting(Violation::rule).containsExactly(rule);
@@ -24,7 +24,7 @@ class HistoryCheckerTest {
         });
     }
 
-    // ---- possible
+    // ---- valid client histories
 
     @Test
     void nothingAtAllIsPossible() {
@@ -104,7 +104,7 @@ class HistoryCheckerTest {
         isPossible(new HistoryBuilder().granted("a", Long.MAX_VALUE, 0, 1).granted("b", Long.MIN_VALUE, 2, 3));
     }
 
-    // ---- broken
+    // ---- violations
 
     @Test
     void tokenZeroIsNone() {
@@ -234,7 +234,7 @@ class HistoryCheckerTest {
         breaks(Rule.NO_ORDER, new HistoryBuilder().granted("a+b", 1, 0, 1).released("a", 1, 2, 3), 1, 2);
     }
 
-    // ---- what cannot be judged
+    // ---- client histories that cannot be checked completely
 
     @Test
     void aHistoryThatLacksItsLaterOperationsIsNotCalledPossible() {
@@ -266,7 +266,7 @@ class HistoryCheckerTest {
         assertThat(HistoryChecker.STRICT.check(two.history())).isInstanceOf(Verdict.Broken.class);
     }
 
-    /** Its release was not kept: the next holder would seem to be a second one. */
+    /** The first holder's release was not kept, so the next grant could be mistaken for a second holder. */
     @Test
     void whatReturnsAfterTheFirstOperationThatWasNotKeptShowsNothing() {
         AtomicLong clock = new AtomicLong();

@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Notes requests. Acquires are answered by the test, releases at once unless it says otherwise. */
+/**
+ * A client that records its requests. The test answers the acquires. Releases are answered at once unless the test
+ * delays them.
+ */
 final class FakeClient implements TicketingClient {
     final List<AcquireRequest> acquires = new ArrayList<>();
     final List<CompletableFuture<AcquireOutcome>> outcomes = new ArrayList<>();
@@ -21,16 +24,16 @@ final class FakeClient implements TicketingClient {
     CompletableFuture<AcquireOutcome> lastAcquire = new CompletableFuture<>();
     WireTap lastTap = WireTap.NONE;
     ReleaseOutcome releaseOutcome = new ReleaseOutcome.Released();
-    /** What happens while an acquire is on its way. */
+    /** An action that runs while an acquire is being sent. */
     Runnable meanwhile = () -> {};
 
-    /** Releases are answered when this completes. */
+    /** Releases are answered when this future completes. */
     CompletableFuture<Boolean> releasesAnswered = CompletableFuture.completedFuture(true);
 
     boolean isConnected = true;
     boolean isClosed;
 
-    /** With the default limit of requests, and a client of its own for each release after closing. */
+    /** Returns a connection with the default request limit. A release after closing gets a new fake client. */
     LockConnection lockConnection(Scheduler scheduler) {
         return new LockConnection(new SharedClient(this, FakeClient::new), 1_024, scheduler);
     }
@@ -48,7 +51,7 @@ final class FakeClient implements TicketingClient {
         return lastAcquire;
     }
 
-    /** With the number of the acquire as its token. */
+    /** Grants the last acquire, with the number of acquires so far as its token. */
     void grant() {
         lastAcquire.complete(new AcquireOutcome.Granted(acquires.size()));
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The threads of a program beside the client's own. */
+/** Tests how the threads of an application interact with the client's own threads. */
 @Tag("slow")
 class LocksThreadsTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -6,7 +6,7 @@ import java.util.PriorityQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 
-/** Virtual time; timers and callbacks run only in {@link #pass}. */
+/** A scheduler with virtual time. Timers and callbacks run only in {@link #pass}. */
 final class ManualScheduler implements Scheduler {
     private record Timer(long atNanos, FutureTask<?> task) {}
 
@@ -45,12 +45,12 @@ final class ManualScheduler implements Scheduler {
         now = end;
     }
 
-    /** As under SIGSTOP: the clocks go on, and no timer runs. */
+    /** Simulates SIGSTOP: both clocks advance, but no timer runs. */
     void pause(Duration time) {
         now += time.toNanos();
     }
 
-    /** As when the machine is suspended, or its clock is set: only the time of day changes. */
+    /** Changes only the wall clock, as when the machine is suspended or its clock is set. */
     void moveTimeOfDay(Duration time) {
         wallAheadMillis += time.toMillis();
     }

@@ -27,7 +27,7 @@ class AddressRaceTest {
     private final List<Attempt> attempts = new ArrayList<>();
     private final List<Object> conversed = new ArrayList<>();
 
-    /** A connection that stays pending until the test decides. */
+    /** A connection attempt that stays pending until the test completes it. */
     private record Attempt(EmbeddedChannel channel, ChannelPromise promise) {}
 
     private void race(int addresses, Duration within) {
@@ -46,7 +46,7 @@ class AddressRaceTest {
                         within);
     }
 
-    @SuppressWarnings("UnusedVariable") // The connector's signature.
+    @SuppressWarnings("UnusedVariable") // The connector's signature requires the address.
     private ChannelFuture connect(SocketAddress address, ChannelHandler handler) {
         EmbeddedChannel channel = new EmbeddedChannel();
         channel.pipeline().addLast(handler);

@@ -24,7 +24,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** One conversation without sockets and in virtual time; the test plays the server, byte by byte if it likes. */
+/**
+ * Runs one observer connection without sockets and in virtual time. The test acts as the server, and can send single
+ * bytes.
+ */
 final class Conversation implements ConversationEvents {
     static final HostPort ADDRESS = new HostPort("127.0.0.1", 5_325);
     static final long START_NANOS = 5_000_000_000L;
@@ -61,7 +64,7 @@ final class Conversation implements ConversationEvents {
         this(ObserverSubscription.EVERYTHING, new EventSequence());
     }
 
-    /** A conversation that was welcomed, and whose first requests were taken. */
+    /** Returns a connection that has received its welcome, and whose first requests have already been read. */
     static Conversation welcomed() {
         Conversation it = new Conversation();
         it.say(welcome("life-1"));
@@ -110,7 +113,7 @@ final class Conversation implements ConversationEvents {
         }
     }
 
-    /** What the observer has asked since the last call. */
+    /** Returns the requests that the observer has sent since the last call. */
     List<ObserverRequest> requests() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         for (ByteBuf buffer = channel.readOutbound(); buffer != null; buffer = channel.readOutbound()) {
@@ -129,7 +132,7 @@ final class Conversation implements ConversationEvents {
         return found;
     }
 
-    /** Time goes by, and every timer runs at its instant. */
+    /** Advances the time, and runs each timer when it is due. */
     void passMillis(long millis) {
         for (long i = 0; i < millis; i += 10) {
             nowNanos += 10_000_000L;

@@ -11,7 +11,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 
-/** A server that the test plays over a real socket, one observer at a time. */
+/** A fake observer port on a real socket. The test acts as the server, for one observer at a time. */
 final class FakeObserverPort implements AutoCloseable {
     private final ServerSocket listening;
 
@@ -24,7 +24,7 @@ final class FakeObserverPort implements AutoCloseable {
         return new HostPort("127.0.0.1", listening.getLocalPort());
     }
 
-    /** The next observer that connects. */
+    /** Waits for the next observer to connect. */
     Guest accept() throws IOException {
         Socket socket = listening.accept();
         socket.setSoTimeout(60_000);
@@ -36,9 +36,9 @@ final class FakeObserverPort implements AutoCloseable {
         listening.close();
     }
 
-    /** One observer, as its server sees it. */
+    /** The server's end of the connection to one observer. */
     record Guest(Socket socket) {
-        /** Hears Hello, welcomes it and hears what it subscribes to. */
+        /** Reads the observer's {@code Hello}, sends a welcome, and returns the subscription that follows. */
         Subscribe welcome(String serverId) throws IOException {
             next(ObserverRequest.KindCase.HELLO);
             say(Conversation.welcome(serverId));

@@ -18,7 +18,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Whatever a server says, the session goes on or ends with one reason, and what it reported can be recorded. */
+/**
+ * Checks that, whatever a server sends, the session continues or ends with one reason, and that its signals can be
+ * recorded.
+ */
 class ObserverClientFuzzTest extends FuzzTarget {
     private static final String KEY =
             """

@@ -166,7 +166,7 @@ class ObserverConversationTest {
         assertThat(it.requests()).noneMatch(ObserverRequest::hasSubscribe);
     }
 
-    /** As a server does whose monotonic clock is ahead by so much. */
+    /** Answers the pings like a server whose monotonic clock is {@code aheadNanos} ahead. */
     private static void answerPings(Conversation it, long aheadNanos) {
         for (ObserverRequest request : it.requests()) {
             if (request.hasPing()) {

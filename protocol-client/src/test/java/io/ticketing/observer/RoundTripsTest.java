@@ -37,7 +37,10 @@ class RoundTripsTest {
         assertThat(trips.pong(99, Clock.getDefaultInstance())).isEmpty();
     }
 
-    /** There and back, with the server's wall clock ahead by so much. */
+    /**
+     * Simulates one ping with these delays in each direction, to a server whose wall clock is {@code aheadMillis}
+     * ahead.
+     */
     private Signal.RoundTrip trip(long thereMillis, long backMillis, long aheadMillis) {
         long id = trips.nextPing();
         nowMillis += thereMillis;

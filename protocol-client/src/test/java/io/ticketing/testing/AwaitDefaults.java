@@ -6,8 +6,9 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Lets every {@code await()} look at once, then less and less often, and for long enough on a busy machine: a minute, or
- * {@code -Dticketing.await.seconds}. JUnit finds it in each module that has these classes on its path.
+ * Configures Awaitility. Each {@code await()} polls at once and then less and less often. Its timeout is a minute,
+ * which is enough on a busy machine, or {@code -Dticketing.await.seconds}. JUnit finds this extension in every module
+ * that has these test classes.
  */
 public final class AwaitDefaults implements BeforeAllCallback {
     @Override

@@ -17,27 +17,27 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A reader of bytes that others have made, and what must hold of it whatever they are (docs/testing.md). Subclasses are named
- * {@code *FuzzTest}, and keep nothing from one input to the next.
+ * The base class for fuzz tests of code that parses untrusted bytes. Subclasses are named {@code *FuzzTest}, and must
+ * keep no state between inputs. See {@code docs/testing.md}.
  */
 public abstract class FuzzTarget {
-    /** Sound inputs, from which the fuzzer starts. */
+    /** Returns valid inputs from which the fuzzer starts. */
     protected abstract List<byte[]> examples() throws Exception;
 
     /**
-     * Reads one input. Whatever this throws is a finding, so it catches the errors that the reader declares, and no others.
+     * Parses one input. Any exception counts as a failure, so catch only the errors that the parser declares.
      *
-     * @param folder for the files that it needs
-     * @return whether the reader made something of it
+     * @param folder a directory for temporary files
+     * @return whether the parser accepted the input
      */
     protected abstract boolean read(byte[] input, Path folder) throws Exception;
 
-    /** How many inputs the seeded run tries: what takes a second or two. */
+    /** Returns how many inputs the seeded run tries. Choose a number that takes a second or two. */
     protected int seededInputs() {
         return 2_000;
     }
 
-    /** Otherwise the fuzzer might never get past the first check. */
+    /** If the examples were invalid, the fuzzer might never get past the parser's first check. */
     @Test
     public void theExamplesAreAccepted(@TempDir Path folder) throws Exception {
         for (byte[] example : examples()) {
@@ -62,7 +62,7 @@ public abstract class FuzzTarget {
         Fuzzer.run(this);
     }
 
-    /** Examples of a format that is text. */
+    /** Encodes the examples of a text format as UTF-8. */
     protected static List<byte[]> utf8(String... texts) {
         return Stream.of(texts)
                 .map(text -> text.getBytes(StandardCharsets.UTF_8))

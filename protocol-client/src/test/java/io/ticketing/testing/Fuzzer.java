@@ -19,11 +19,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs Jazzer on one target, in a Java of its own: Jazzer takes over its process, and a small heap makes a finding of each reader that
- * believes a length. With {@code -Dticketing.fuzz.minutes} the run is random, and goes on from the corpus of those before it.
+ * Runs Jazzer on one target in a separate JVM, because Jazzer takes over its process. The JVM's small heap exposes any
+ * parser that trusts a length field. With {@code -Dticketing.fuzz.minutes} the run is random, and continues from the
+ * corpus of earlier runs.
  */
 final class Fuzzer {
-    /** After which the reading of one input counts as endless. */
+    /** The time after which parsing one input counts as a hang. */
     static final Duration PATIENCE = Duration.ofSeconds(Integer.getInteger("ticketing.await.seconds", 60));
 
     private static final @Nullable String MINUTES = System.getProperty("ticketing.fuzz.minutes");
@@ -72,13 +73,13 @@ final class Fuzzer {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx96m",
                 "-XX:+UseSerialGC",
-                // A seeded run is over before the optimizing compiler has paid for itself.
+                // A seeded run is too short to benefit from the optimizing compiler.
                 "-XX:TieredStopAtLevel=" + (MINUTES == null ? 1 : 4),
                 "-XX:+EnableDynamicAgentLoading",
                 "--enable-native-access=ALL-UNNAMED",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-Djdk.attach.allowAttachSelf=true",
-                // No name that the fuzzer makes up reaches a name server.
+                // An empty hosts file keeps the host names that the fuzzer generates from reaching a name server.
                 "-Djdk.net.hosts.file=" + Files.writeString(folder.resolve("hosts"), ""),
                 "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
                 // Jazzer begins by reading every class that it can see, which would take longer than a seeded run.
@@ -95,7 +96,7 @@ final class Fuzzer {
                 "--custom_hook_includes=io.ticketing.**",
                 "--instrumentation_excludes=io.ticketing.observer.proto.**",
                 "--custom_hook_excludes=io.ticketing.observer.proto.**",
-                // They look for injections into SQL, LDAP and the like, and slow the start.
+                // These hooks look for SQL, LDAP and similar injections, and slow the start.
                 "--disabled_hooks=" + String.join(File.pathSeparator, Constants.SANITIZER_HOOK_NAMES),
                 "--mutator_framework=false",
                 "--keep_going=10",
@@ -106,7 +107,7 @@ final class Fuzzer {
                 "-reload=0");
     }
 
-    /** When it ends, and where it keeps the inputs that reached new code. */
+    /** Returns the arguments that set the length of the run and the directory for its corpus. */
     private static List<String> extent(FuzzTarget target, Path folder) throws IOException {
         if (MINUTES == null) {
             return List.of(

@@ -11,13 +11,16 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What Jazzer calls in the process of {@link Fuzzer}. It loads the target from a class path that Jazzer does not scan. */
+/**
+ * The entry point that Jazzer calls in the process of {@link Fuzzer}. It loads the target from a class path that Jazzer
+ * does not scan.
+ */
 public final class FuzzerEntry {
     private static @Nullable MethodHandle read;
 
     private FuzzerEntry() {}
 
-    /** With the target's class and the folder for its files. */
+    /** Loads the target. The arguments are the target's class name and the directory for its files. */
     public static void fuzzerInitialize(String[] arguments) throws Exception {
         List<URL> classPath = new ArrayList<>();
         for (String entry : System.getProperty("ticketing.fuzz.class.path").split(File.pathSeparator, -1)) {

@@ -4,20 +4,23 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jetbrains.lincheck.Lincheck;
 
 /**
- * Runs a test under Lincheck's model checker, which switches between its threads at each access to shared memory, in the same orders
- * each time. A failure shows the order that led to it.
+ * Runs a test under Lincheck's model checker, which switches threads at each access to shared memory. Every run tries
+ * the same interleavings, and a failure shows the interleaving that caused it.
  */
 public final class Interleavings {
     private static final int MOST = 300;
 
     private Interleavings() {}
 
-    /** The test makes all that it uses anew, and starts its threads with {@link #together}. {@code -Dticketing.seeds=N} tries more orders. */
+    /**
+     * Runs the test with many interleavings. The test must create all of its state itself, and start its threads with
+     * {@link #together}. {@code -Dticketing.seeds=N} sets the number of interleavings.
+     */
     public static void check(Runnable test) {
         Lincheck.runConcurrentTest(Integer.getInteger("ticketing.seeds", MOST), test);
     }
 
-    /** Runs the two on a thread each, and returns when both have ended. */
+    /** Runs the two actions concurrently, and returns when both have ended. */
     public static void together(Runnable one, Runnable other) {
         AtomicReference<Throwable> failure = new AtomicReference<>();
         Thread thread = new Thread(() -> {
@@ -39,7 +42,10 @@ public final class Interleavings {
         }
     }
 
-    /** In place of AssertJ, all of which the model checker would step through. */
+    /**
+     * Asserts a condition. Use it instead of AssertJ, because the model checker would step through all of AssertJ's
+     * code.
+     */
     public static void require(boolean holds, String what) {
         if (!holds) {
             throw new AssertionError("It does not hold that " + what + ".");

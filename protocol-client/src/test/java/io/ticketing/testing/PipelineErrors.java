@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The errors in a pipeline whose last handler answers all alike, by closing: from outside, a bug there looks like a refusal. */
+/**
+ * Collects the exceptions in a pipeline whose last handler closes the connection on any exception. Without it, a test
+ * could not tell a bug from a deliberate refusal.
+ */
 public final class PipelineErrors extends ChannelInboundHandlerAdapter {
     private final ChannelHandlerContext last;
     private final List<Throwable> errors = new ArrayList<>();
@@ -19,14 +22,14 @@ public final class PipelineErrors extends ChannelInboundHandlerAdapter {
         this.last = last;
     }
 
-    /** From now on. */
+    /** Starts to collect the channel's exceptions. */
     public static PipelineErrors of(Channel channel) {
         PipelineErrors errors = new PipelineErrors(channel.pipeline().lastContext());
         channel.pipeline().addBefore(errors.last.name(), null, errors);
         return errors;
     }
 
-    /** Calls the last handler itself, so that what that throws comes by here. */
+    /** Calls the last handler directly, so that the exceptions that it throws are collected too. */
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) throws Exception {
         ((ChannelInboundHandler) last.handler()).channelRead(last, message);
@@ -38,7 +41,7 @@ public final class PipelineErrors extends ChannelInboundHandlerAdapter {
         context.fireExceptionCaught(error);
     }
 
-    /** Each must say what the peer did wrong. */
+    /** Asserts that every exception describes a mistake by the peer, and is not a bug. */
     public void assertOnlyDeclared() {
         for (Throwable error : errors) {
             if (Stream.of(error, error.getCause())

@@ -10,13 +10,13 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Random tests that are the same in every run. {@code -Dticketing.seed=N} runs one seed alone, {@code -Dticketing.seeds=N} so
- * many.
+ * Runs randomised tests with the same seeds every time. {@code -Dticketing.seed=N} runs only seed N, and
+ * {@code -Dticketing.seeds=N} runs N seeds.
  */
 public final class Seeds {
     private Seeds() {}
 
-    /** The seeds from 0 on: so many, unless the command line says otherwise. */
+    /** Returns the first {@code count} seeds from 0, unless a system property selects others. */
     public static LongStream first(int count) {
         Long one = Long.getLong("ticketing.seed");
         return one == null ? LongStream.range(0, Long.getLong("ticketing.seeds", count)) : LongStream.of(one);
@@ -24,11 +24,11 @@ public final class Seeds {
 
     /** Runs the test for each of the {@link #first} seeds, until one fails. */
     public static void each(int count, Consumer<Random> test) {
-        // Mixed, since Randoms of neighbouring seeds begin with nearly the same number.
+        // Scramble the seed, because Random starts with nearly the same number for neighbouring seeds.
         each(first(count), seed -> test.accept(new Random(new SplittableRandom(seed).nextLong())));
     }
 
-    /** Runs the test for each of these; a failure names its seed. */
+    /** Runs the test for each seed. A failure reports its seed. */
     public static void each(LongStream seeds, LongConsumer test) {
         seeds.forEach(seed -> {
             try {
@@ -39,17 +39,20 @@ public final class Seeds {
         });
     }
 
-    /** One of these; what stands there twice comes twice as often. */
+    /** Picks a random element. A value that is listed twice is twice as likely. */
     public static <T> T oneOf(Random random, List<T> values) {
         return values.get(random.nextInt(values.size()));
     }
 
-    /** From none to so many elements. */
+    /** Returns a list of random length, from 0 to {@code longest}. */
     public static <T> List<T> list(Random random, int longest, Supplier<T> element) {
         return Stream.generate(element).limit(length(random, 0, longest)).toList();
     }
 
-    /** Bytes of a length within these bounds, both included. Many are 0, 1 or -1, as in lengths and counts. */
+    /**
+     * Returns random bytes of a length within these inclusive bounds. Many bytes are 0, 1 or -1, as in length and count
+     * fields.
+     */
     public static byte[] bytes(Random random, int shortest, int longest) {
         byte[] bytes = new byte[length(random, shortest, longest)];
         for (int i = 0; i < bytes.length; i++) {
@@ -58,7 +61,7 @@ public final class Seeds {
         return bytes;
     }
 
-    /** Short ones are likelier: a failure is then easier to read. */
+    /** Picks a random length. Short lengths are more likely, because they make a failure easier to read. */
     private static int length(Random random, int shortest, int longest) {
         return random.ints(2, shortest, longest + 1).min().orElseThrow();
     }

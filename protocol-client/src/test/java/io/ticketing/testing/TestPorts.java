@@ -7,11 +7,12 @@ import java.net.ServerSocket;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Ports of loopback that stay a test's own while nothing listens on them. They lie below those that the system hands out, in a
- * block that this process reserves against other test runs by holding the port before it. Thread-safe.
+ * Provides loopback ports that stay reserved for a test even while nothing listens on them. They are below the
+ * ephemeral range, in a block that this process reserves against other test runs by listening on the port before it.
+ * This class is thread-safe.
  */
 public final class TestPorts {
-    /** How many there are from {@link #first()} on. */
+    /** The number of ports in the block, starting at {@link #first()}. */
     public static final int COUNT = 499;
 
     private static final int LOWEST = 12_000;
@@ -26,18 +27,18 @@ public final class TestPorts {
             try {
                 return listenOn(port);
             } catch (IOException taken) {
-                // Another run has this block.
+                // Another test run has reserved this block.
             }
         }
         throw new IllegalStateException("No block of ports is free from " + LOWEST + " to " + HIGHEST + ".");
     }
 
-    /** The lowest of the block. */
+    /** Returns the lowest port of the block. */
     public static int first() {
         return RESERVATION.getLocalPort() + 1;
     }
 
-    /** The next that nobody listens on; it comes again only after all others. */
+    /** Returns the next free port. A port is reused only after all others have had their turn. */
     public static HostPort next() {
         for (int i = 0; i < COUNT; i++) {
             int port = first() + GIVEN.getAndIncrement() % COUNT;
@@ -48,7 +49,7 @@ public final class TestPorts {
         throw new IllegalStateException("None of the " + COUNT + " ports from " + first() + " on is free.");
     }
 
-    /** Whether a server could listen there now. */
+    /** Returns whether a server could listen on this port now. */
     public static boolean isFree(int port) {
         try (ServerSocket _ = listenOn(port)) {
             return true;

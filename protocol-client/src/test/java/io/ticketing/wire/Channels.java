@@ -7,18 +7,18 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Feeds bytes to a decoder in pieces, and sees that nothing is left behind. */
+/** Feeds bytes to a decoder in pieces, and checks that nothing is left in the channel. */
 public final class Channels {
     private Channels() {}
 
-    /** What a decoder makes of the pieces. */
+    /** Returns the messages that the decoder produces from the pieces. */
     public static List<Object> decode(ChannelHandler decoder, byte[]... pieces) {
         EmbeddedChannel channel = new EmbeddedChannel(decoder);
         for (byte[] piece : pieces) {
             channel.writeInbound(Unpooled.copiedBuffer(piece));
         }
         List<Object> messages = received(channel);
-        // The decoder of wire 0.3 answers keep-alives.
+        // Discard the output, because the decoder of wire 0.3 answers keep-alives.
         channel.releaseOutbound();
         if (channel.finish()) {
             throw new AssertionError("The channel still held " + channel.inboundMessages());
@@ -26,7 +26,7 @@ public final class Channels {
         return messages;
     }
 
-    /** All messages that have come through so far. */
+    /** Removes and returns all messages that the channel has decoded so far. */
     public static List<Object> received(EmbeddedChannel channel) {
         List<Object> messages = new ArrayList<>();
         for (Object message = channel.readInbound(); message != null; message = channel.readInbound()) {
@@ -35,12 +35,12 @@ public final class Channels {
         return messages;
     }
 
-    /** The bytes in two pieces, cut before this index. */
+    /** Splits the bytes into two pieces before this index. */
     public static byte[][] cut(byte[] bytes, int at) {
         return new byte[][] {Arrays.copyOf(bytes, at), Arrays.copyOfRange(bytes, at, bytes.length)};
     }
 
-    /** Every byte as a piece of its own. */
+    /** Splits the bytes into pieces of one byte each. */
     public static byte[][] singly(byte[] bytes) {
         byte[][] pieces = new byte[bytes.length][];
         for (int i = 0; i < bytes.length; i++) {
@@ -49,7 +49,7 @@ public final class Channels {
         return pieces;
     }
 
-    /** Pieces one behind the other. */
+    /** Concatenates the pieces. */
     public static byte[] join(List<byte[]> pieces) {
         byte[] joined = new byte[pieces.stream().mapToInt(piece -> piece.length).sum()];
         int at = 0;

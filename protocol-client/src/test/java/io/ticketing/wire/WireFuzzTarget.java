@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** What holds of the decoders of either wire. */
+/** Checks the properties that the decoders of both wires must have. */
 public abstract class WireFuzzTarget extends FuzzTarget {
 
-    /** Writes a message as its sender would have; nothing for one that only stands for bad bytes. */
+    /** Encodes a message as its sender would. It writes nothing for a message that only represents invalid bytes. */
     protected abstract void encode(Object message, ByteBuf out);
 
-    /** The published frames of this version. */
+    /** Returns the example frames of this wire version from the test vectors. */
     protected static List<byte[]> frames(String version) {
         return Stream.of("request", "reply")
                 .flatMap(direction -> Vectors.of(version).frames(direction).stream())
@@ -27,9 +27,10 @@ public abstract class WireFuzzTarget extends FuzzTarget {
     }
 
     /**
-     * It keeps less than a frame, says the same however the bytes are cut, and makes up no message.
+     * Checks that the decoder buffers less than one frame, gives the same result however the input is split, and
+     * invents no message.
      *
-     * @return whether it found one
+     * @return whether the decoder found a message
      */
     protected boolean check(Supplier<ChannelHandler> decoder, int longestFrame, byte[] input) {
         List<Object> messages = decode(decoder.get(), longestFrame, input);
@@ -47,7 +48,7 @@ public abstract class WireFuzzTarget extends FuzzTarget {
         return rest.readableBytes() < input.length;
     }
 
-    /** The messages, and the code of each refusal in its place. */
+    /** Returns the decoded messages, with a problem code in place of each protocol error. */
     private static List<Object> decode(ChannelHandler decoder, int longestFrame, byte[]... pieces) {
         EmbeddedChannel channel = new EmbeddedChannel(decoder);
         for (byte[] piece : pieces) {

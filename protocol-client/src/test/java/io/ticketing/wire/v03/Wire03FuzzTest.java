@@ -28,7 +28,7 @@ class Wire03FuzzTest extends WireFuzzTarget {
             case Acquire acquire -> RequestEncoder.encode(acquire, out);
             case Release release -> RequestEncoder.encode(release, out);
             case Skipped _ -> {}
-            // A text that was no UTF-8 has lost its bytes.
+            // A text that was not valid UTF-8 cannot be encoded back to its original bytes.
             case Reply reply when !reply.toString().contains("\uFFFD") -> ReplyEncoder.encode(reply, out);
             default -> {}
         }

@@ -153,7 +153,7 @@ class BadFramesTest {
         }
     }
 
-    /** A decoder that leaves hands on what it held. */
+    /** Returns how many bytes the decoder has buffered. Removing a decoder makes it pass those bytes on. */
     private static int heldBytes(EmbeddedChannel channel, FrameDecoder decoder) {
         channel.pipeline().remove(decoder);
         ByteBuf held = channel.readInbound();
