@@ -80,6 +80,6 @@ class HungNodeTest {
                 .filteredOn(ConnectionState.Waiting.class::isInstance)
                 .first()
                 .satisfies(state -> assertThat(((ConnectionState.Waiting) state).reason())
-                        .startsWith("Each node names another as the leader."));
+                        .startsWith("Each node redirects to another node as the leader."));
     }
 }

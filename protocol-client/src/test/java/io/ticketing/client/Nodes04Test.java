@@ -181,8 +181,8 @@ class Nodes04Test {
 
         assertThat(acquire).isDone();
         assertThat(((AcquireOutcome.Refused) acquire.join()).refusal().sentence())
-                .contains("place 4")
-                .contains("Name the addresses of all nodes");
+                .contains("slot 4")
+                .contains("Give the addresses of all nodes");
     }
 
     @Test

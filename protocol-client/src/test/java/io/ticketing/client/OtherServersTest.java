@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class OtherServersTest {
     private static final String CHECK = "Check host and port";
-    private static final String NO_HANDSHAKE = "which is no Ticketing handshake";
+    private static final String NO_HANDSHAKE = "which is not a Ticketing handshake";
 
     @AutoClose
     private final Stage stage = new Stage();
@@ -40,8 +40,8 @@ class OtherServersTest {
                 Arguments.of("\u0016\u0003\u0003\u0000z\u0002", "is a TLS server", "Connect with TLS"),
                 Arguments.of("hello\n", "\"hello\\u{A}\", " + NO_HANDSHAKE, CHECK),
                 Arguments.of("\u0007\u0000\u001b[2J\n", "\\u{7}\\u{0}\\u{1B}[2J\\u{A}\", " + NO_HANDSHAKE, CHECK),
-                Arguments.of("x".repeat(300), "x\". The handshake line has no end within 192 bytes", CHECK),
-                Arguments.of("TCKCLI3\0\0\u0004\0\u00ff" + "n".repeat(16), "says hello with version 4", CHECK));
+                Arguments.of("x".repeat(300), "x\". The handshake line does not end within 192 bytes", CHECK),
+                Arguments.of("TCKCLI3\0\0\u0004\0\u00ff" + "n".repeat(16), "hello has version 4", CHECK));
     }
 
     @ParameterizedTest
@@ -82,7 +82,7 @@ class OtherServersTest {
             assertThat(client.connection())
                     .isInstanceOfSatisfying(ConnectionState.Rejected.class, rejected -> assertThat(
                                     rejected.refusal().sentence())
-                            .contains(address.toString(), "greeted with", CHECK));
+                            .contains(address.toString(), " sent ", CHECK));
             client.close();
         }
     }
@@ -110,7 +110,7 @@ class OtherServersTest {
 
         assertThat(server.peer().isOpen()).isFalse();
         assertThat(waitingReason())
-                .contains(address.toString(), "said nothing for 10 s", "TLS port", "check host and port", "with TLS");
+                .contains(address.toString(), "sent nothing for 10 s", "TLS port", CHECK, "with TLS");
         stage.pass(Duration.ofMillis(200));
         assertThat(server.connections()).isEqualTo(2);
     }
@@ -123,7 +123,7 @@ class OtherServersTest {
 
         assertThat(client.connection()).isInstanceOfSatisfying(ConnectionState.Rejected.class, rejected -> {
             assertThat(rejected.refusal().reason()).isEqualTo(Refusal.Reason.OTHER_WIRE);
-            assertThat(rejected.refusal().sentence()).contains("speaks wire 0.3", "only 0.4");
+            assertThat(rejected.refusal().sentence()).contains("uses wire 0.3", "set to wire 0.4");
         });
         assertThat(peer.received()).isEmpty();
     }
@@ -143,7 +143,7 @@ class OtherServersTest {
         server.peer().close();
 
         assertThat(waitingReason())
-                .contains(address.toString(), "closed the connection before its handshake", "connections");
+                .contains(address.toString(), "closed the connection before the handshake", "connection limit");
     }
 
     private void assertNotTicketing(NettyTicketingClient client, String seen, String toTry) {

@@ -74,7 +74,7 @@ class SilentServerTest {
         assertThat(lost)
                 .isCompletedWithValue(
                         new ReleaseOutcome.Unknown("The reply was lost, and the request may have been carried out. "
-                                + address + " said nothing for 5 s. Connecting again."));
+                                + address + " sent nothing for 5 s. Reconnecting."));
     }
 
     @Test

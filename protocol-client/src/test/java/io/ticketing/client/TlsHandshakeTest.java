@@ -48,7 +48,8 @@ class TlsHandshakeTest {
     void aServerThatHangsUpInTheHandshakeIsTriedAgain() {
         server.peer().close();
 
-        assertThat(waitingReason()).contains(address.toString(), "hung up at the TLS handshake", "without TLS");
+        assertThat(waitingReason())
+                .contains(address.toString(), "closed the connection during the TLS handshake", "without TLS");
         stage.pass(Duration.ofMillis(200));
         assertThat(server.connections()).isEqualTo(2);
     }
@@ -93,7 +94,7 @@ class TlsHandshakeTest {
 
         Refusal refusal = ((AcquireOutcome.Refused) acquire.join()).refusal();
         assertThat(refusal.reason()).isEqualTo(Refusal.Reason.NO_CONNECTION);
-        assertThat(refusal.sentence()).contains(List.of(address).toString(), "TLS handshake is not done yet");
+        assertThat(refusal.sentence()).contains(List.of(address).toString(), "TLS handshake has not finished yet");
     }
 
     @Test
@@ -103,7 +104,7 @@ class TlsHandshakeTest {
         stage.pass(Duration.ofSeconds(3));
 
         assertThat(((AcquireOutcome.Refused) acquire.join()).refusal().sentence())
-                .contains("connect with TLS");
+                .contains("Connect with TLS");
     }
 
     private String waitingReason() {

@@ -27,6 +27,6 @@ class TextFileTest {
     @Test
     void anotherEncodingIsRefusedWithItsLine() {
         assertThatThrownBy(() -> TextFile.decode("a\r\nGröße".getBytes(StandardCharsets.ISO_8859_1)))
-                .hasMessage("The file is not UTF-8 text in line 2; save it as UTF-8.");
+                .hasMessage("The file is not valid UTF-8 in line 2; save it as UTF-8.");
     }
 }

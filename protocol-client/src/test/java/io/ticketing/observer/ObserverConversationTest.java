@@ -328,7 +328,7 @@ class ObserverConversationTest {
         Conversation it = Conversation.welcomed();
         it.passMillis(10_500);
 
-        assertThat(it.losses).singleElement().asString().contains("said nothing for 10 s");
+        assertThat(it.losses).singleElement().asString().contains("sent nothing for 10 s");
         assertThat(it.channel.isOpen()).isFalse();
         assertThat(it.all(Signal.Silent.class)).hasSize(1);
     }
@@ -401,7 +401,7 @@ class ObserverConversationTest {
         Conversation it = new Conversation();
         it.channel.pipeline().fireExceptionCaught(new SSLException("no cipher suites in common"));
 
-        assertThat(it.refusals).singleElement().asString().contains("found no way to speak TLS");
+        assertThat(it.refusals).singleElement().asString().contains("The TLS handshake with 127.0.0.1:5325 failed");
     }
 
     @Test
@@ -459,7 +459,7 @@ class ObserverConversationTest {
 
         assertThat(it.refusals)
                 .containsExactly("127.0.0.1:5325 is " + name
-                        + ", not an observer port. By convention that is the client port + 100.");
+                        + ", not an observer port. The observer port is usually the client port + 100.");
         assertThat(it.losses).isEmpty();
     }
 
@@ -469,7 +469,8 @@ class ObserverConversationTest {
         it.say("\26\3\3\0\172\2\0\0\166\3\3");
 
         assertThat(it.refusals)
-                .containsExactly("127.0.0.1:5325 is a TLS server. Connect with TLS, or to a port without it.");
+                .containsExactly(
+                        "127.0.0.1:5325 is a TLS server. Connect with TLS, or use an observer port without it.");
     }
 
     @Test
@@ -480,7 +481,7 @@ class ObserverConversationTest {
         assertThat(it.losses)
                 .singleElement()
                 .asString()
-                .contains("127.0.0.1:5325 closed the connection before its welcome", "Connect with TLS");
+                .contains("127.0.0.1:5325 closed the connection before the observer handshake", "Connect with TLS");
     }
 
     @Test
@@ -572,7 +573,7 @@ class ObserverConversationTest {
 
         it.channel.pipeline().fireExceptionCaught(new OutOfMemoryError("Java heap space"));
 
-        assertThat(it.refusals).singleElement().asString().contains("This program has run out of memory", "-Xmx");
+        assertThat(it.refusals).singleElement().asString().contains("This program ran out of memory", "-Xmx");
         assertThat(it.losses).isEmpty();
     }
 }

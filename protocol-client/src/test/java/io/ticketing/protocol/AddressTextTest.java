@@ -38,10 +38,10 @@ class AddressTextTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "OFF|is no address",
-                "https://db7:6800|TLS has a setting",
-                "ticketing://db7?tls=system|no parameters",
-                "db7 6800|has no space",
+                "OFF|is not an address",
+                "https://db7:6800|TLS is a separate setting",
+                "ticketing://db7?tls=system|a path or parameters",
+                "db7 6800|cannot contain a space",
                 "192.0.2:6800|four numbers",
                 "192.0.2.1.6800|four numbers",
                 "192.0.2.256|four numbers",
@@ -64,7 +64,7 @@ class AddressTextTest {
     void aPasswordInAnAddressIsNotRepeated() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> AddressText.clients("http://ada:hunter2@db7:1"))
-                .withMessageContaining("no password")
+                .withMessageContaining("or a password")
                 .withMessageNotContaining("hunter2");
     }
 

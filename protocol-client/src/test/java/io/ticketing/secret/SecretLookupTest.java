@@ -89,7 +89,7 @@ class SecretLookupTest {
         Files.setPosixFilePermissions(Path.of(file.path()), PosixFilePermissions.fromString("---------"));
         assumeFalse(Files.isReadable(Path.of(file.path())), "this user may read every file");
 
-        assertThat(refusal(lookup(file))).contains("may not be read by this user");
+        assertThat(refusal(lookup(file))).contains("cannot be read by this user");
     }
 
     @ParameterizedTest
@@ -101,7 +101,7 @@ class SecretLookupTest {
     @Test
     void aFileThatIsTooLongForATokenIsRefused() throws IOException {
         assertThat(found(lookup(file("x".repeat(4_096)))).secret().reveal()).hasSize(4_096);
-        assertThat(refusal(lookup(file("x".repeat(4_097))))).contains("more than 4 KiB");
+        assertThat(refusal(lookup(file("x".repeat(4_097))))).contains("larger than 4 KiB");
     }
 
     @Test
@@ -109,7 +109,7 @@ class SecretLookupTest {
         Path endless = Path.of("/dev/zero");
         assumeFalse(!Files.exists(endless), "there is no /dev/zero here");
 
-        assertThat(refusal(lookup(named(endless)))).contains("more than 4 KiB");
+        assertThat(refusal(lookup(named(endless)))).contains("larger than 4 KiB");
     }
 
     @Test
@@ -118,7 +118,7 @@ class SecretLookupTest {
                 .contains("more than one line")
                 .doesNotContain(SECRET);
         Path binary = Files.write(folder.resolve("binary"), "é".getBytes(StandardCharsets.ISO_8859_1));
-        assertThat(refusal(lookup(named(binary)))).contains("not UTF-8");
+        assertThat(refusal(lookup(named(binary)))).contains("not valid UTF-8");
     }
 
     @Test

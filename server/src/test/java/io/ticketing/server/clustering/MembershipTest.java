@@ -119,7 +119,7 @@ final class MembershipTest {
 
         assertRefused(admin.add(dead, TestPorts.next()), "No node of this cluster answers at");
         assertRefused(admin.add(3, cluster.raftAddress(alive)), "has slot " + alive + ", not 3");
-        assertRefused(admin.add(7, cluster.raftAddress(dead)), "A slot is 0 to 4");
+        assertRefused(admin.add(7, cluster.raftAddress(dead)), "A slot must be 0 to 4");
         assertRefused(admin.remove(4), "no node at slot 4");
         assertThat(admin.list()).hasSize(2);
         assertThat(admin.add(dead, cluster.raftAddress(dead))).isEqualTo(DONE);

@@ -85,7 +85,7 @@ final class PeerTlsTest {
                 assertThat(members.list()).isEmpty();
                 assertThat(members.whyNobodyAnswers().toString())
                         .startsWith("The node at 127.0.0.1:")
-                        .contains("an authority that is not trusted here");
+                        .contains("an untrusted authority");
             }
         }
     }
@@ -109,7 +109,7 @@ final class PeerTlsTest {
     void aNodeThatTrustsTheOthersButIsNotVouchedForTakesNoPart() throws Exception {
         withUntrustedNode(
                 Optional.of(new PeerTls(pki.caFile(), ofAnotherAuthority().own())),
-                "from 127.0.0.1 was refused: it has a certificate of an authority that is not trusted here");
+                "from 127.0.0.1 was refused: it has a certificate from an untrusted authority");
     }
 
     private void withUntrustedNode(Optional<PeerTls> untrusted, String words) throws Exception {

@@ -121,14 +121,14 @@ class CertificatePairTest {
     @Test
     void aHalfCopiedFileIsNotTakenForAShorterChain() {
         String half = text("ks") + text("i").substring(0, 200);
-        assertIsRefused(half, "is cut off");
+        assertIsRefused(half, "is truncated");
         assertIsRefused(half + text("r"), "is damaged in block 3");
         assertIsRefused(half + "-----END CERTIFICATE-----", "is damaged in block 3");
     }
 
     @Test
     void whatAFileHoldsInsteadIsNamed() {
-        assertIsRefused(text("sk").replace("CERTIFICATE", "CERTIFICATE REQUEST"), "but BEGIN CERTIFICATE REQUEST");
+        assertIsRefused(text("sk").replace("CERTIFICATE", "CERTIFICATE REQUEST"), "but a BEGIN CERTIFICATE REQUEST");
         assertIsRefused(text("sk").replace("PRIVATE", "ENCRYPTED PRIVATE"), "has a password");
         assertIsRefused(text("sk").replace("PRIVATE", "EC PRIVATE"), "openssl pkcs8");
     }

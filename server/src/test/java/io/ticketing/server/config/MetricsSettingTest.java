@@ -46,9 +46,9 @@ class MetricsSettingTest {
 
     @ParameterizedTest
     @CsvSource({
-        "70000, A port is 0 to 65535",
+        "70000, A port must be 0 to 65535",
         "localhost, has no port",
-        "db7:http, A port is a number",
+        "db7:http, A port must be a number",
         "127.0.0.1:5225, is already used by another port",
         "5325, is already used by another port"
     })

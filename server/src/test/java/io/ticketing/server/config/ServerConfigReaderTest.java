@@ -197,7 +197,7 @@ class ServerConfigReaderTest {
         assertThat(problems(ServerConfigReader.read(Optional.of(file), Map.of(), ServerFlags.NONE)))
                 .singleElement()
                 .asString()
-                .contains("not UTF-8");
+                .contains("not valid UTF-8");
     }
 
     @ParameterizedTest

@@ -88,7 +88,7 @@ class ConnectionContractTest extends WireContract {
         replaceServer(TestServer.start(new LockLimits(10, 10, 10, 1, 10)));
         TicketingClient first = client();
         TicketingClient second = open(options());
-        assertThat(awaitState(second, ConnectionState.Waiting.class).reason()).contains("as many connections");
+        assertThat(awaitState(second, ConnectionState.Waiting.class).reason()).contains("connection limit");
 
         first.close();
         awaitConnected(second);

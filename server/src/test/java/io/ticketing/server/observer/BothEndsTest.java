@@ -119,7 +119,7 @@ class BothEndsTest {
     @Test
     void aWrongTokenIsRefusedWithWhatToDo() {
         try (Sight sight = new Sight(observerAddress(), ObserverToken.of("guess"))) {
-            await().untilAsserted(() -> assertThat(sight.refusal()).contains("ask who runs the server"));
+            await().untilAsserted(() -> assertThat(sight.refusal()).contains("ask the server's operator"));
         }
     }
 

@@ -58,7 +58,7 @@ class RefusedPeerTest {
         Pki other = new Pki(Files.createDirectory(directory.resolve("other")));
         TlsFiles files = other.write("peer", other.issue(Pki.ofLoopback()));
 
-        assertThat(answerTo(tls(new OwnCertificate(files)))).contains("an authority that is not trusted here");
+        assertThat(answerTo(tls(new OwnCertificate(files)))).contains("an untrusted authority");
     }
 
     private PeerSecurity tls(KeyManager... keys) throws Exception {

@@ -78,7 +78,7 @@ final class PeerTlsSettingsTest {
         assertThat(problem(read(Optional.empty(), environment(), flags(other.caFile(), ServerFlags.NONE))))
                 .startsWith(
                         "--raft-tls-ca: The other nodes would refuse this node's certificate: " + files.certificate())
-                .contains("an authority that is not trusted here, CN=Test authority");
+                .contains("an untrusted authority, CN=Test authority");
         assertThat(problem(read(Optional.empty(), environment(), flags(pki.caFile(), flagsOf(expired)))))
                 .contains("would refuse this node's certificate", "has expired");
     }
@@ -91,7 +91,7 @@ final class PeerTlsSettingsTest {
                 .startsWith("--raft-tls-ca: ")
                 .contains("missing.pem does not exist");
         assertThat(problem(read(Optional.empty(), environment(), flags(files.key(), ServerFlags.NONE))))
-                .contains("holds no certificates in PEM form");
+                .contains("contains no certificates in PEM format");
     }
 
     @Test

@@ -77,7 +77,7 @@ final class TlsSettingsTest {
         assertThat(problem(read(Optional.empty(), Map.of(), flags(new TlsFiles(files.certificate(), missing)))))
                 .contains("missing.pem cannot be read");
         assertThat(problem(read(Optional.empty(), Map.of(), flags(new TlsFiles(files.key(), files.key())))))
-                .contains("holds no certificates in PEM form");
+                .contains("contains no certificates in PEM format");
         assertThat(problem(read(
                         Optional.empty(), Map.of(), flags(new TlsFiles(files.certificate(), files.certificate())))))
                 .contains("contains no private key in PEM format");

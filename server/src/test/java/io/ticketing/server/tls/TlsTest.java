@@ -153,15 +153,15 @@ final class TlsTest {
         serve(pki.issue(Pki.ofLoopback()));
         assertRefused(
                 new ClientTls.SystemRoots(),
-                "an authority that is not trusted here, CN=Test authority",
-                "name its certificate with a CA file");
+                "an untrusted authority, CN=Test authority",
+                "give its certificate as the CA file");
     }
 
     @Test
     void anotherAuthorityOfTheSameNameIsRefusedAndSaidToBe() throws Exception {
         serve(pki.issue(Pki.ofLoopback()));
         Path elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
-        assertRefused(new ClientTls.CaFile(new Pki(elsewhere).caFile()), "an authority that is not trusted here");
+        assertRefused(new ClientTls.CaFile(new Pki(elsewhere).caFile()), "an untrusted authority");
     }
 
     @Test
@@ -192,8 +192,8 @@ final class TlsTest {
         serve(pki.issue(Pki.ofLoopback().notBefore(Pki.daysFromNow(-9)).notAfter(Pki.daysFromNow(-2))));
         assertRefused(
                 new ClientTls.CaFile(pki.caFile()),
-                "has expired: that of CN=loopback was valid until " + day(-2),
-                "Have it renewed");
+                "has expired: the certificate of CN=loopback was valid until " + day(-2),
+                "Renew it");
     }
 
     @Test
@@ -201,7 +201,7 @@ final class TlsTest {
         serve(pki.issue(Pki.ofLoopback().notBefore(Pki.daysFromNow(2))));
         assertRefused(
                 new ClientTls.CaFile(pki.caFile()),
-                "not valid yet: that of CN=loopback will be from " + day(2),
+                "not valid yet: the certificate of CN=loopback is valid from " + day(2),
                 "Check the clocks");
     }
 
@@ -211,7 +211,7 @@ final class TlsTest {
         assertRefused(
                 new ClientTls.CaFile(pki.caFile()),
                 "a certificate for another host: it is for elsewhere.example, not for 127.0.0.1",
-                "Connect by a name that the certificate has");
+                "Connect with a name that is in the certificate");
     }
 
     @Test
@@ -220,7 +220,7 @@ final class TlsTest {
         assertThat(rejection(new ClientTls.Insecure()).refusal().sentence()).contains("answers without TLS");
         assertThat(observe(new ClientTls.Insecure())).isInstanceOfSatisfying(Signal.Lost.class, lost -> assertThat(
                         lost.problem().toString())
-                .contains("as a server without TLS does"));
+                .contains("may not use TLS"));
     }
 
     @Test
@@ -232,7 +232,7 @@ final class TlsTest {
                             .join())
                     .isInstanceOfSatisfying(AcquireOutcome.Refused.class, refused -> assertThat(
                                     refused.refusal().sentence())
-                            .contains(address(WireVersion.V0_4).toString(), "connect with TLS"));
+                            .contains(address(WireVersion.V0_4).toString(), "Connect with TLS"));
         }
         assertThat(sentence(observe(new ClientTls.Off()))).contains("127.0.0.1:", "Connect with TLS");
     }
@@ -241,7 +241,7 @@ final class TlsTest {
     void aCaFileThatIsNoneIsSaidToBeSoAndNothingIsConnected() throws Exception {
         start(config());
         Path empty = Files.writeString(directory.resolve("empty.pem"), "nothing\n");
-        assertRefused(new ClientTls.CaFile(empty), "no certificates in PEM form");
+        assertRefused(new ClientTls.CaFile(empty), "no certificates in PEM format");
         assertRefused(new ClientTls.CaFile(directory.resolve("missing.pem")), "does not exist");
     }
 

@@ -116,8 +116,10 @@ class AcquireProcessTest {
         ticketing.destroy();
 
         assertThat(exitOf(ticketing)).isEqualTo(143);
-        assertThat(said()).doesNotContain("begun").endsWith("Told to end while waiting for the lock.\n");
-        assertThat(folder.resolve("ticketing/audit.jsonl")).content().contains("Told to end");
+        assertThat(said())
+                .doesNotContain("begun")
+                .endsWith("The command was interrupted while waiting for the lock.\n");
+        assertThat(folder.resolve("ticketing/audit.jsonl")).content().contains("was interrupted");
     }
 
     @ParameterizedTest

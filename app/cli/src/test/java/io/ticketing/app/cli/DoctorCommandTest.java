@@ -71,7 +71,7 @@ class DoctorCommandTest {
     @Test
     void anAddressThatCannotBeOneEndsWithTwo() {
         assertThat(run("doctor", "127.0.0.1:70000")).isEqualTo(ExitCode.USAGE.number());
-        assertThat(out.toString()).contains("A port is 0 to 65535, not 70000.");
+        assertThat(out.toString()).contains("A port must be 0 to 65535, not 70000.");
     }
 
     @Test

@@ -170,7 +170,7 @@ class MarkedServersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"mayOnlyLook, newer version", "read\"Only, no JSON at line"})
+    @CsvSource({"mayOnlyLook, newer version", "read\"Only, not valid JSON at line"})
     void whereMarksCannotBeReadCommandsOnlyLook(String mark, String cause) throws IOException {
         mark(false, true);
         edit("\"version\" : ", "\"version\" : 9");

@@ -74,7 +74,8 @@ class NamedCommandsTest extends ShellWithServer {
         assertThat(shell.run("cat warnings").lines())
                 .satisfiesExactly(
                         line -> assertThat(line).contains("warning", "names.csv: Line 1: The heading \"Floor\""),
-                        line -> assertThat(line).contains("warning", "names.csv: Line 2: No key begins"));
+                        line -> assertThat(line)
+                                .contains("warning", "names.csv: Line 2: ", "is not a valid key prefix"));
     }
 
     @Test

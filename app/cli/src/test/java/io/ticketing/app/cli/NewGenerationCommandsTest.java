@@ -203,7 +203,8 @@ final class NewGenerationCommandsTest {
                         .endedWith(2)
                         .err())
                 .contains("below 2^63");
-        assertThat(members("found", "--from", "127.0.0.1:x").endedWith(2).err()).contains("--from: A port is a number");
+        assertThat(members("found", "--from", "127.0.0.1:x").endedWith(2).err())
+                .contains("--from: A port must be a number");
         assertThat(new RunningCommand("members", "recover").endedWith(2).err())
                 .contains("Identify the node as for serve");
     }

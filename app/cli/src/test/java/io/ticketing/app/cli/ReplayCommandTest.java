@@ -86,7 +86,9 @@ class ReplayCommandTest {
         Files.write(folder.resolve("half.rec"), Arrays.copyOf(whole, whole.length + 3));
 
         assertThat(replay("full.rec --compare half.rec")).isZero();
-        assertThat(err.toString()).contains("half.rec: The recording is cut").doesNotContain("full.rec");
+        assertThat(err.toString())
+                .contains("half.rec: The recording is truncated")
+                .doesNotContain("full.rec");
     }
 
     @Test

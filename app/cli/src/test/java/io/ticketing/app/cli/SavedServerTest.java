@@ -68,7 +68,7 @@ class SavedServerTest {
 
         answer = Optional.of("wrong");
         assertThatThrownBy(() -> server(TokenPlace.FILE, ProfileMarks.NONE).clientToken())
-                .hasMessageContaining("passphrase does not open");
+                .hasMessageContaining("passphrase for the token file is wrong");
     }
 
     @Test

@@ -108,6 +108,6 @@ class ScenarioOnServerTest {
                         TestPorts.next().toString(),
                         "a3-held-key-without-wait"))
                 .isEqualTo(11);
-        assertThat(out.toString()).contains("The server gave ada no reply: ");
+        assertThat(out.toString()).contains("The server did not reply to ada: ");
     }
 }

@@ -127,7 +127,7 @@ class TlsCommandsTest {
         assertThat(err.toString().lines())
                 .singleElement()
                 .asString()
-                .contains("127.0.0.1:", "an authority that is not trusted here, CN=server", "CA file");
+                .contains("127.0.0.1:", "an untrusted authority, CN=server", "CA file");
     }
 
     @ParameterizedTest

@@ -149,11 +149,11 @@ class DoctorTest {
     @ParameterizedTest
     @CsvSource({
         "127.0.0.1:0, 1 to 65535",
-        "127.0.0.1:70000, A port is 0 to 65535",
-        "127.0.0.1:http, A port is a number",
-        "[::1:5225, does not close it",
-        "[::1]5225, comes a colon and a port",
-        "127.0.0.1:0/keys, has no path",
+        "127.0.0.1:70000, A port must be 0 to 65535",
+        "127.0.0.1:http, A port must be a number",
+        "[::1:5225, has no closing bracket",
+        "[::1]5225, only a colon and a port",
+        "127.0.0.1:0/keys, cannot contain a path",
         "' ', An address needs a host"
     })
     void whatIsNoAddressIsSaidFirst(String text, String sentence) throws Exception {
@@ -235,7 +235,7 @@ class DoctorTest {
         open.add(silent);
         CheckResult wire = step(examine("127.0.0.1:" + silent.getLocalPort(), Optional.empty()), "wire");
         assertThat(wire.verdict()).isEqualTo(CheckStatus.FAILED);
-        assertThat(wire.detail()).contains("said nothing for 2 s");
+        assertThat(wire.detail()).contains("sent nothing for 2 s");
     }
 
     @ParameterizedTest
@@ -328,7 +328,7 @@ class DoctorTest {
         TicketingServer server =
                 serve(ServerConfig.sandbox().withTls(certificate(Instant.now().plus(300, ChronoUnit.DAYS))));
         tls = new ClientTls.SystemRoots();
-        assertThat(step(examine(server), "TLS").detail()).contains("an authority that is not trusted here");
+        assertThat(step(examine(server), "TLS").detail()).contains("an untrusted authority");
     }
 
     @Test

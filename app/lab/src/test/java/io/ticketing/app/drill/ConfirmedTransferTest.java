@@ -37,10 +37,10 @@ final class ConfirmedTransferTest {
     @Test
     void whatCannotBeHandedOverIsTold() {
         FaultInjector faults = new ConfirmedTransfer(_ -> true, _ -> {
-            throw new IOException("There is no follower that answers and could lead.");
+            throw new IOException("No follower answers and could become the leader.");
         });
 
-        assertThatThrownBy(() -> faults.inject(Fault.TRANSFER, 0)).hasMessageContaining("no follower");
+        assertThatThrownBy(() -> faults.inject(Fault.TRANSFER, 0)).hasMessageContaining("No follower");
     }
 
     private long transfer(int leader) {

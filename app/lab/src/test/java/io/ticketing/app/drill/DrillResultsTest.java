@@ -78,7 +78,7 @@ final class DrillResultsTest {
         results.add(DrillStories.kept(1, 0, 900));
 
         assertThat(results.all()).hasSize(1);
-        assertThat(results.problem()).get().asString().contains("could not be kept");
+        assertThat(results.problem()).get().asString().contains("could not be saved");
     }
 
     @ParameterizedTest

@@ -47,7 +47,7 @@ public final class DrillStories {
 
     /** Returns the result of a drill that had too many operations to check them all. */
     public static DrillResult unchecked() {
-        return result(List.of(), "31415 later operations were not kept, so nothing can be said of them.");
+        return result(List.of(), "31415 later operations were not recorded and could not be checked.");
     }
 
     /** Returns the result of a drill in which a key had two holders. */

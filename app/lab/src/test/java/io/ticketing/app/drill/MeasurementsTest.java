@@ -166,7 +166,7 @@ final class MeasurementsTest {
         assertThat(result.soundness()).isEqualTo(Soundness.UNCHECKED);
         assertThat(ReportText.ENGLISH.lines(result)).noneMatch(ReportText.Line::isBad);
         assertThat(ReportHtml.of(List.of(result), Instant.EPOCH, ReportText.ENGLISH))
-                .contains("not everything could be checked", "5; 395 later operations were not kept")
+                .contains("not everything could be checked", "5; 395 later operations were not recorded")
                 .doesNotContain("Something was wrong");
         assertThat(ReportJson.of(List.of(result))).contains("\"sound\" : false", "\"verdict\" : \"unchecked\"");
     }

@@ -45,7 +45,7 @@ final class CaughtUpCheckTest {
         follows(1, -1, 4, 100);
         follows(2, -1, 4, 100);
         assertThat(check.isWhole()).isFalse();
-        assertThat(check.missing()).hasToString("no node leads");
+        assertThat(check.missing()).hasToString("there is no leader");
     }
 
     @Test

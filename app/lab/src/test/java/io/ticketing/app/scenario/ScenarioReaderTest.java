@@ -32,25 +32,25 @@ class ScenarioReaderTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "acquier: k, by: ada | A step has exactly one of these names: acquire, release, pass, await,",
-                "acquire: k, release: k | A step has exactly one of these names",
-                "acquire: k | The name \"by\" is missing; it says which actor.",
+                "acquier: k, by: ada | A step must have exactly one of these fields: acquire, release, pass, await,",
+                "acquire: k, release: k | A step must have exactly one of these fields",
+                "acquire: k | The field \"by\" is missing; it must be the name of an actor.",
                 "acquire: k, by: adda | There is no actor \"adda\" in this scenario; did you mean \"ada\"?",
-                "acquire: k, by: ada, wiat: 3 | The name \"wiat\" is not known here; did you mean \"wait\"?",
-                "acquire: k, by: ada, wait: soon | \"wait\" is a whole number, 0 to 65535, not \"soon\".",
-                "acquire: k, by: ada, lease: 0 | \"lease\" is a whole number, 1 to 65535, not \"0\".",
-                "acquire: k, by: [ada, ada] | \"by\" is which actor.",
-                "acquire: a b, by: ada | A key has no space.",
-                "acquire: [k, k], by: ada | The keys of a set are different",
-                "acquire: k, by: ada, expect: A1 granted | \"A1 granted\" is no expectation: it is row, outcome and actor",
-                "acquire: k, by: ada, expect: A9 granted ada | \"A9\" is no row; rows are A1, A2,",
-                "acquire: k, by: ada, expect: A1 grantd ada | \"grantd\" is no outcome; did you mean \"granted\"?",
-                "release: k, by: ada, token: two | No step before names a token \"two\"; known are one.",
-                "pass: 90000 | \"pass\" is a whole number, 1 to 86400, not \"90000\".",
-                "pass: 1, timers: never | \"timers\" is one of on-time, late, not \"never\".",
-                "write: r, by: ada, expect: maybe | \"expect\" is one of accepted, rejected, not \"maybe\".",
-                "repeat: forever, steps: [{pass: 1}] | \"repeat\" is a whole number, 1 to 1000, not \"forever\".",
-                "repeat: 2 | A repeat has \"steps\" of its own."
+                "acquire: k, by: ada, wiat: 3 | The field \"wiat\" is not known here; did you mean \"wait\"?",
+                "acquire: k, by: ada, wait: soon | \"wait\" must be a whole number from 0 to 65535, not \"soon\".",
+                "acquire: k, by: ada, lease: 0 | \"lease\" must be a whole number from 1 to 65535, not \"0\".",
+                "acquire: k, by: [ada, ada] | \"by\" must be the name of an actor.",
+                "acquire: a b, by: ada | A key cannot contain a space.",
+                "acquire: [k, k], by: ada | The keys of a set must be distinct",
+                "acquire: k, by: ada, expect: A1 granted | \"A1 granted\" is not a valid expectation. Write a row, an outcome",
+                "acquire: k, by: ada, expect: A9 granted ada | \"A9\" is not a row; the rows are A1, A2,",
+                "acquire: k, by: ada, expect: A1 grantd ada | \"grantd\" is not an outcome; did you mean \"granted\"?",
+                "release: k, by: ada, token: two | No earlier step defines a token \"two\"; valid names: one.",
+                "pass: 90000 | \"pass\" must be a whole number from 1 to 86400, not \"90000\".",
+                "pass: 1, timers: never | \"timers\" must be one of on-time, late, not \"never\".",
+                "write: r, by: ada, expect: maybe | \"expect\" must be one of accepted, rejected, not \"maybe\".",
+                "repeat: forever, steps: [{pass: 1}] | \"repeat\" must be a whole number from 1 to 1000, not \"forever\".",
+                "repeat: 2 | A repeat needs its own \"steps\"."
             })
     void aWrongStepIsToldWithItsLineAndWhatIsAllowed(String step, String sentence) {
         assertThat(problemsOf(HEAD + FIRST + "- {" + step + "}\n"))
@@ -62,10 +62,10 @@ class ScenarioReaderTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "title | The name \"title\" is missing",
-                "actors | The name \"actors\" is missing; it lists who asks",
-                "rows | The name \"rows\" is missing; it lists the rows",
-                "steps | The name \"steps\" is missing"
+                "title | The field \"title\" is missing",
+                "actors | The field \"actors\" is missing; it lists the clients",
+                "rows | The field \"rows\" is missing; it lists the rows",
+                "steps | The field \"steps\" is missing"
             })
     void aMissingNameIsTold(String name, String sentence) {
         String text = (HEAD + FIRST).replace(name + ":", "other:");
@@ -76,7 +76,8 @@ class ScenarioReaderTest {
     @Test
     void aRowThatNoStepExpectsIsTold() {
         assertThat(problemsOf((HEAD + FIRST).replace("[A1]", "[A1, R2]")))
-                .containsExactly("x.yaml:2: No step expects [R2]; take it out, or add a step that does.");
+                .containsExactly(
+                        "x.yaml:2: No step expects [R2]; remove it from \"rows\", or add a step that expects it.");
     }
 
     @Test
@@ -84,7 +85,7 @@ class ScenarioReaderTest {
         String many = "- {repeat: 1000, steps: [{repeat: 1000, steps: [{pass: 1}]}]}\n";
 
         assertThat(problemsOf(HEAD + FIRST + many))
-                .containsExactly("x.yaml:6: There are more than 1000 steps, with every repeat counted; take some out or"
+                .containsExactly("x.yaml:6: There are more than 1000 steps, including repeats; remove some or"
                         + " repeat less often.");
     }
 
@@ -107,7 +108,7 @@ class ScenarioReaderTest {
         assertThat(problemsOf("title: t\nrows: [A1\n"))
                 .singleElement()
                 .asString()
-                .contains("x.yaml:", "not YAML");
+                .contains("x.yaml:", "not valid YAML");
     }
 
     @Test
@@ -122,7 +123,7 @@ class ScenarioReaderTest {
 
         assertThat(problems(ScenarioReader.read(folder.resolve("none.yaml"))).getFirst())
                 .contains("does not exist");
-        assertThat(problems(ScenarioReader.read(binary)).getFirst()).contains("not UTF-8");
+        assertThat(problems(ScenarioReader.read(binary)).getFirst()).contains("not valid UTF-8");
         assertThat(problems(ScenarioReader.read(big)).getFirst()).contains("256 KiB");
     }
 

@@ -61,17 +61,17 @@ class ScenarioRunTest {
 
     @Test
     void awaitingWhoAskedForNothingWouldTakeForEver() {
-        assertThat(mismatchOf("- {await: ada}\n")).contains("x.yaml:5: No request of ada is open", "wait for ever");
+        assertThat(mismatchOf("- {await: ada}\n")).contains("x.yaml:5: ada has no pending request", "wait forever");
     }
 
     @Test
     void moreThanADayIsTooLong() {
-        assertThat(mismatchOf("- {repeat: 3, steps: [{pass: 40000}]}\n")).contains("More than 86400 s would go by");
+        assertThat(mismatchOf("- {repeat: 3, steps: [{pass: 40000}]}\n")).contains("would take more than 86400 s");
     }
 
     @Test
     void releasingBeforeAnyGrantIsTold() {
-        assertThat(mismatchOf("- {release: k, by: ada}\n")).contains("a token that nobody has been granted yet");
+        assertThat(mismatchOf("- {release: k, by: ada}\n")).contains("a token that has not been granted yet");
     }
 
     @Test

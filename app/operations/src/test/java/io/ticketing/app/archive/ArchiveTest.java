@@ -191,7 +191,7 @@ class ArchiveTest {
 
         Archive.Found found = find(_ -> true, 100);
         assertThat(found.lines()).hasSize(2);
-        assertThat(found.problems()).singleElement().asString().contains("is no recording");
+        assertThat(found.problems()).singleElement().asString().contains("is not a recording");
         assertThat(read(_ -> true)).isEqualTo(found.lines());
         assertThat(problems)
                 .isEqualTo(found.problems().stream().map(Object::toString).toList());

@@ -96,9 +96,9 @@ class AuditFileTest {
         Files.createDirectories(path().getParent());
         Files.createSymbolicLink(path(), Path.of("/dev/full"));
 
-        assertThat(file().append(line("a", "")))
-                .hasValueSatisfying(sentence ->
-                        assertThat(sentence).asString().contains("cannot be written", path().toString(), "Make room"));
+        assertThat(file().append(line("a", ""))).hasValueSatisfying(sentence -> assertThat(sentence)
+                .asString()
+                .contains("cannot be written", path().toString(), "Free disk space"));
     }
 
     @Test

@@ -102,7 +102,7 @@ class AuditTrailTest {
         trail.close();
 
         assertThat(written.getLast().outcome()).isEqualTo("unknown");
-        assertThat(written.getLast().detail()).contains("ended");
+        assertThat(written.getLast().detail()).contains("exited");
     }
 
     @Test

@@ -147,7 +147,7 @@ class ExporterTest {
     void aFolderThatIsNotThereIsTold() {
         Path file = folder.resolve("gone").resolve("keys.csv");
         assertThat(exporter.write(MANY, Format.CSV, file, Progress.SILENT))
-                .isEqualTo(new ExportOutcome.Failed(file, Problem.verbatim("the folder is not there")));
+                .isEqualTo(new ExportOutcome.Failed(file, Problem.verbatim("the folder does not exist")));
     }
 
     @Test

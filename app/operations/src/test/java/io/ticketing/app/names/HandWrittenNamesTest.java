@@ -131,32 +131,32 @@ class HandWrittenNamesTest {
             textBlock =
                     """
             csv ¦ prefix;service~a,b;one ¦ a,b=one ¦ Line 2: "a,b" counts as one prefix
-            csv ¦ prefix,service~a:*:b,one ¦ a:*:b=one ¦ Line 2: "a:*:b" is compared letter for letter
+            csv ¦ prefix,service~a:*:b,one ¦ a:*:b=one ¦ Line 2: "a:*:b" is matched literally
             csv ¦ Title~prefix,service,Floor~a:,one,3~b:,two,4 ¦ a:=one + b:=two ¦ Line 2: The heading "Floor" is unknown
             csv ¦ Application,prefix,service~x,a:,one ¦ a:=one ¦ Line 1: The values under "Application"
             csv ¦ prefix,,service~a:,x,one ¦ a:=one ¦ Line 2: Column 2 has no heading
-            csv ¦ z:,zero~prefix,service~a:,one ¦ a:=one ¦ Line 1: This row stands above
-            csv ¦ prefix,service~a:,one~Payments,~b:,two ¦ a:=one + b:=two ¦ Line 3: "Payments" stands alone
-            csv ¦ prefix,ip,service~Shop,Shop,Shop~b:,,two ¦ b:=two ¦ Line 2: "Shop" stands alone
+            csv ¦ z:,zero~prefix,service~a:,one ¦ a:=one ¦ Line 1: This row is above
+            csv ¦ prefix,service~a:,one~Payments,~b:,two ¦ a:=one + b:=two ¦ Line 3: "Payments" is the only value
+            csv ¦ prefix,ip,service~Shop,Shop,Shop~b:,,two ¦ b:=two ¦ Line 2: "Shop" is the only value
             csv ¦ service,prefix,team~one,a:,T~,b:, ¦ a:=one · T + b:=one · T ¦ Line 3: The service is empty
             csv ¦ service,prefix,team~one,a:,T~,b:,U ¦ a:=one · T ¦ Line 3: Give a service
             csv ¦ service,prefix~one,a:~~,b: ¦ a:=one ¦ Line 4: Give a service
             csv ¦ prefix,service~a:,one~Team,Contact~Shop,Ida ¦ a:=one ¦ Line 3: These headings lack
             csv ¦ prefix,service,team~a:,b:,one ¦ a:=b: · one ¦ Line 2: The service "b:" looks like a prefix
-            csv ¦ prefix,service~a:,"one~b:,"two" ¦ b:=two ¦ Line 2: A quote is not closed
+            csv ¦ prefix,service~a:,"one~b:,"two" ¦ b:=two ¦ Line 2: A quoted value has no closing quote
             csv ¦ prefix,service~a:,"o~ne"~b:,two,x~c:,three ¦ a:=o ne + c:=three ¦ Line 4: There are more values
-            csv ¦ prefix,ip,service~a:,10.0.3,one ¦ a:=one ¦ Line 2: "10.0.3" is no range
+            csv ¦ prefix,ip,service~a:,10.0.3,one ¦ a:=one ¦ Line 2: "10.0.3" is not an IP address or range
             csv ¦ prefix,service,runbook~a:,one,billing.md ¦ a:=one ¦ Line 2: The runbook "billing.md"
             csv ¦ ip,service~10.0.3.*,one~10.0.3.0/24,two ¦ 10.0.3.*=one + 10.0.3.0/24=two ¦ Line 3: "10.0.3.0/24" belongs both
             yml ¦ - service: one~  key: a~  floor: 3 ¦ a=one ¦ Line 3: The heading "floor"
             yml ¦ - service: one~  key: a~  team: Shop #2 ¦ a=one · Shop ¦ Line 3: "#2" is read as a comment
-            yml ¦ - {service: one, key: a}~- service: two~  key: b~  ip: x ¦ a=one + b=two ¦ Line 4: "x" is no range
+            yml ¦ - {service: one, key: a}~- service: two~  key: b~  ip: x ¦ a=one + b=two ¦ Line 4: "x" is not an IP address or range
             yml ¦ - {service: one, key: a}~- invoice: ¦ a=one ¦ Line 2: The heading "invoice"
-            yml ¦ - {service: one, key: a}~- service: two~ key: b~- service: three~  key: c: ¦ a=one + c:=three ¦ Line 3: This is no YAML
-            yml ¦ names:~  - service: one~    key: "a~    team: T~  - service: two~    key: "b" ¦ b=two ¦ Line 3: This is no YAML
+            yml ¦ - {service: one, key: a}~- service: two~ key: b~- service: three~  key: c: ¦ a=one + c:=three ¦ Line 3: This is not a YAML
+            yml ¦ names:~  - service: one~    key: "a~    team: T~  - service: two~    key: "b" ¦ b=two ¦ Line 3: This is not a YAML
             yml ¦ - service: one~  key: a~  service: two~- {service: three, key: c} ¦ c=three ¦ Line 3: "service" is given twice
-            yml ¦ - service: one~  key: a~Last changed in May ¦ a=one ¦ Line 3: This is no YAML
-            yml ¦ "Locks" of the shop~- {service: one, key: a} ¦ a=one ¦ Line 1: This is no YAML
+            yml ¦ - service: one~  key: a~Last changed in May ¦ a=one ¦ Line 3: This is not a YAML
+            yml ¦ "Locks" of the shop~- {service: one, key: a} ¦ a=one ¦ Line 1: This is not a YAML
             """)
     void aDoubtfulLineGetsAWarningAndCostsNoOtherRow(String ending, String lines, String rows, String warning)
             throws IOException {

@@ -52,14 +52,14 @@ class NamesFileTest {
             value = {
                 "csv | a,b | Line 1: The headings are missing",
                 "csv | key,service~~a,b,c | Line 3: There are more values",
-                "csv | key,service~a,\"b | Line 2: A quote is not closed",
-                "csv | key,service~a b,c | Line 2: No key begins",
-                "csv | ip,service~10.0.3,c | Line 2: \"10.0.3\" is no range",
-                "csv | ip,service~10.0.3.0/33,c | is no range",
+                "csv | key,service~a,\"b | Line 2: A quoted value has no closing quote",
+                "csv | key,service~a b,c | Line 2: \"a b\" is not a valid key prefix",
+                "csv | ip,service~10.0.3,c | Line 2: \"10.0.3\" is not an IP address or range",
+                "csv | ip,service~10.0.3.0/33,c | is not an IP address or range",
                 "yaml | ~- service: c | Line 2: Give a service, and a key prefix",
                 "yaml | colour: red | Line 1: The heading",
                 "yaml | - service: a~  service: b | is given twice",
-                "yaml | - service: a~ key: b | Line 2: This is no YAML list"
+                "yaml | - service: a~ key: b | Line 2: This is not a YAML list"
             })
     void aFileWithoutAnyUsableRowIsRefusedWithTheLine(String ending, String lines, String words) {
         assertThatThrownBy(() -> file(ending, lines.replace('~', '\n')).read()).hasMessageContaining(words);

@@ -97,7 +97,7 @@ class RecordingTest {
         List<Long> ends = recordSeconds(12);
         Files.write(file, Arrays.copyOf(Files.readAllBytes(file), ends.get(3).intValue() + 9));
 
-        assertThat(warnings()).singleElement().asString().contains("cut after 3 s", "9 bytes", "is not known");
+        assertThat(warnings()).singleElement().asString().contains("truncated after 3 s", "9 bytes", "is not known");
     }
 
     @Test
@@ -107,7 +107,9 @@ class RecordingTest {
         for (int length = 0; length < RecordingHeader.BYTES; length++) {
             Files.write(file, Arrays.copyOf(whole, length));
 
-            assertThatThrownBy(this::signals).isInstanceOf(IOException.class).hasMessageContaining("is no recording");
+            assertThatThrownBy(this::signals)
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContaining("is not a recording");
         }
     }
 
@@ -134,7 +136,7 @@ class RecordingTest {
         assertThatThrownBy(this::signals).hasMessageContaining("99").hasMessageContaining("up to 2");
 
         Files.writeString(file, "a".repeat(100));
-        assertThatThrownBy(this::signals).hasMessageContaining("is no recording");
+        assertThatThrownBy(this::signals).hasMessageContaining("is not a recording");
     }
 
     @Test
@@ -268,7 +270,7 @@ class RecordingTest {
             other[other.length - 1] ^= 1;
             Files.write(file, other);
 
-            assertThatThrownBy(() -> recording.forEach(_ -> {})).hasMessageContaining("other content");
+            assertThatThrownBy(() -> recording.forEach(_ -> {})).hasMessageContaining("has changed since");
             Files.write(file, Arrays.copyOf(other, RecordingHeader.BYTES));
             assertThatThrownBy(() -> recording.forEach(_ -> {})).hasMessageContaining("shorter");
         }
@@ -296,7 +298,7 @@ class RecordingTest {
             recorder.tick();
         }
 
-        assertThat(warnings()).singleElement().asString().contains("set by 3600 s");
+        assertThat(warnings()).singleElement().asString().contains("changed by 3600 s");
         try (Recording recording = Recording.open(file)) {
             assertThat(recording.wallMillis(recording.endNanos())).isEqualTo(1_764_590_400_000L);
         }

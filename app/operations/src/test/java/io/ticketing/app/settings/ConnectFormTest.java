@@ -70,15 +70,16 @@ class ConnectFormTest {
     @Test
     void aHostNameWithASpaceIsNone() {
         assertThat(form("lock server:5225", "").addressProblem())
-                .contains(Problem.verbatim("A host name has no space; write HOST:PORT, with commas between several."));
+                .contains(Problem.verbatim(
+                        "A host name cannot contain a space; write HOST:PORT, and separate addresses with commas."));
     }
 
     @Test
     void portZeroCannotBeConnectedTo() {
         assertThat(form("host:0", "").addressProblem())
-                .contains(Problem.verbatim("A port to connect to is 1 to 65535."));
+                .contains(Problem.verbatim("A port to connect to must be 1 to 65535."));
         assertThat(form("host:1", "0").observerProblem())
-                .contains(Problem.verbatim("A port to connect to is 1 to 65535."));
+                .contains(Problem.verbatim("A port to connect to must be 1 to 65535."));
     }
 
     @Test

@@ -114,8 +114,7 @@ class ProfileExchangeTest {
         assertThat(ours.hasRoomFor(namedProd(Profiles.MAX - 1))).isTrue();
         assertThat(ours.hasRoomFor(namedProd(Profiles.MAX))).isFalse();
         assertThat(ProfileExchange.read(ProfileExchange.write(namedProd(Profiles.MAX + 1))))
-                .isEqualTo(new Read.Unreadable(
-                        Problem.verbatim("There would be more than 500 profiles, which is all that a console keeps.")));
+                .isEqualTo(new Read.Unreadable(Problem.verbatim("The console cannot save more than 500 profiles.")));
     }
 
     private static List<Profile> namedProd(int count) {
@@ -141,8 +140,8 @@ class ProfileExchangeTest {
             delimiter = '|',
             value = {
                 "{profiles: [{access: {client: 'a:1'}}, {name: 'b'}]} | Profile number 2 has no address in access/client.",
-                "{profiles: [{access: {}, marks: {readOnly: 'ja'}}]} | The value of \"profiles/1/marks/readOnly\" is not understood.",
-                "{profiles: [{} {}]} | It is no JSON at line 1, column 16."
+                "{profiles: [{access: {}, marks: {readOnly: 'ja'}}]} | The value of \"profiles/1/marks/readOnly\" is not valid.",
+                "{profiles: [{} {}]} | The file is not valid JSON at line 1, column 16."
             })
     void aMistakeIsToldWithItsPlace(String text, String sentence) {
         assertThat(read(text)).isEqualTo(new Read.Unreadable(Problem.verbatim(sentence)));

@@ -235,8 +235,8 @@ class ClusterReducerTest {
                 .build();
         observe(1, new Signal.Connected(observer(1), other));
         assertThat(node(1).link())
-                .isEqualTo(new Link.Refused(Problem.verbatim("10.0.3.2:5325 is a node of another cluster than"
-                        + " 10.0.3.1:5325: it names other nodes. Check the addresses.")));
+                .isEqualTo(new Link.Refused(Problem.verbatim("10.0.3.2:5325 and 10.0.3.1:5325 belong to different"
+                        + " clusters: their lists of nodes differ. Check the addresses.")));
         figures(1, leads(1, 99, 1));
         assertThat(state.nodes().leader()).isEmpty();
     }
@@ -259,8 +259,8 @@ class ClusterReducerTest {
         HostPort again = new HostPort("localhost", 5325);
         reduce(new Action.Observed(target(), again, new Signal.Connected(again, welcome(0))));
         assertThat(state.nodes().node(again).orElseThrow().link())
-                .isEqualTo(
-                        new Link.Refused(Problem.verbatim("localhost:5325 leads to the same node as 10.0.3.1:5325.")));
+                .isEqualTo(new Link.Refused(Problem.verbatim(
+                        "localhost:5325 and 10.0.3.1:5325 are addresses of the same node. Remove one of them.")));
     }
 
     @Test

@@ -43,7 +43,7 @@ class OutagesTest {
         assertThat(lines())
                 .containsExactly(
                         "The connection to the server was lost.",
-                        "The connection to the server is back.",
+                        "The connection to the server was restored.",
                         "The server restarted and did not keep its locks.");
     }
 
@@ -88,10 +88,10 @@ class OutagesTest {
         assertThat(lines())
                 .containsExactly(
                         "The connection to n0 was lost.",
-                        "No leader is known to the nodes that answer.",
+                        "None of the nodes that answer knows a leader.",
                         "The connection to n2 was lost.",
                         "The majority is lost, as seen from here: only 1 of 3 nodes answers.",
-                        "The connection to n2 is back.",
+                        "The connection to n2 was restored.",
                         "The node n2 restarted.",
                         "n1 is the leader now, in term 8.");
         assertThat(store.state().outages().newest())

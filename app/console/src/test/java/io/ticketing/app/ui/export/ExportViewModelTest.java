@@ -160,7 +160,7 @@ class ExportViewModelTest {
         model.fileProperty().set("gone/k.csv");
         assertThat(export())
                 .isEqualTo(new ExportNote.Ended(new ExportOutcome.Failed(
-                        folder.resolve("gone/k.csv"), Problem.verbatim("the folder is not there"))));
+                        folder.resolve("gone/k.csv"), Problem.verbatim("the folder does not exist"))));
         assertThat(model.fileProperty().get()).isEqualTo("gone/k.csv");
 
         model.fileProperty().set("a\0b");

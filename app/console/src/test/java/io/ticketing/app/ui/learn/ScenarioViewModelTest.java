@@ -172,7 +172,7 @@ class ScenarioViewModelTest {
         assertThat(own.fired()).containsExactly(MatrixRow.R3);
         release(own, "ben", "");
         assertThat(own.reports().getLast().mismatch())
-                .hasValueSatisfying(why -> assertThat(why.toString()).contains("nobody has been granted yet"));
+                .hasValueSatisfying(why -> assertThat(why.toString()).contains("has not been granted yet"));
         release(own, "ada", "");
         assertThat(own.fired()).containsExactly(MatrixRow.R2);
     }

@@ -38,7 +38,7 @@ class ComparisonViewTest {
                 }
             }
         });
-        assertThat(warnings.getFirst()).startsWith("cut.rec: The recording is cut after");
+        assertThat(warnings.getFirst()).startsWith("cut.rec: The recording is truncated after");
         assertThat(warnings.getLast()).isEmpty();
     }
 }

@@ -111,7 +111,7 @@ class RecordingsViewModelTest {
         model.open(folder.resolve("none.rec"));
         assertThat(words.opening(model.openingProperty().get())).contains("There is no file");
         model.open(other);
-        assertThat(words.opening(model.openingProperty().get())).contains("is no recording");
+        assertThat(words.opening(model.openingProperty().get())).contains("is not a recording");
         model.open(folder);
         assertThat(words.opening(model.openingProperty().get())).contains("cannot be read");
         byte[] newer = Files.readAllBytes(record(folder.resolve("a.rec")));

@@ -120,7 +120,7 @@ class ClusterUiTest {
         await().untilAsserted(() -> assertThat(robot.lookup(".connection-bar .link-words")
                         .<Labeled>query()
                         .getText())
-                .contains("says that n0 leads, but this console cannot reach n0."));
+                .contains("reports that n0 is the leader, but this console cannot reach n0."));
 
         say(2, leads(2, 6, 12));
         await().until(() -> network.asked(observer(2)).keys());

@@ -153,7 +153,7 @@ class ConsoleUiTest {
         showKeys();
         robot.clickOn("#rail-actions").clickOn("#acquire-key").write("a b");
 
-        assertThat(isShown(robot, "A key has no space.")).isTrue();
+        assertThat(isShown(robot, "A key cannot contain a space.")).isTrue();
         assertThat(robot.lookup("#acquire-button").queryButton().isDisabled()).isTrue();
     }
 

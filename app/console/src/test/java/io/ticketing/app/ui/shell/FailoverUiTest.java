@@ -82,7 +82,7 @@ class FailoverUiTest {
         assertThat(drills.lab.asked).containsExactly("sigkill 0");
         long killed = killLeader();
         assertThat(text("#cluster-headline"))
-                .isEqualTo("No grant seen for 1.2 s. No leader is known to the nodes that answer.");
+                .isEqualTo("No grant seen for 1.2 s. None of the nodes that answer knows a leader.");
         assertThat(robot.lookup("#fault-pause-0").query().isDisabled()).isTrue();
 
         pass(40, 2, 5, 1, 2);

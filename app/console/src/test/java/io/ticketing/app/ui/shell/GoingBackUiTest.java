@@ -142,7 +142,7 @@ class GoingBackUiTest {
 
         robot.clickOn("#go-back").clickOn("#go-back-1");
 
-        await().until(() -> UiRobot.isShown(robot, "No history of this time is kept there."));
+        await().until(() -> UiRobot.isShown(robot, "The node has no history for this time."));
     }
 
     @Test

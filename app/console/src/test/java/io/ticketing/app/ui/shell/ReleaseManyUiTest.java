@@ -152,7 +152,7 @@ class ReleaseManyUiTest {
         connect(Safeguards.USUAL, ReleaseOrder.MAX_LOCKS);
         robot.clickOn("alive").push(KeyCode.CONTROL, KeyCode.A).type(KeyCode.F);
 
-        awaitSaid("#force-refusal", "These are 20001 locks, but at most 20000 can be released at once.");
+        awaitSaid("#force-refusal", "You chose 20001 locks, but at most 20000 can be released at once.");
     }
 
     @Test
