@@ -18,7 +18,7 @@ class TestScriptTest {
         shell.run("mkdir .mvn; cp '%1$s/test' .; cp -R '%1$s/.mvn/bin' .mvn"
                 .formatted(Path.of("../..").toAbsolutePath()));
         shell.program("mvnw", "echo mvnw $*");
-        shell.run("for tool in dirname readlink uname grep; do ln -s $(command -v $tool) .; done");
+        shell.run("for tool in dirname readlink uname grep; do cp $(command -v $tool) .; done");
     }
 
     private String test(String arguments) throws Exception {
