@@ -16,12 +16,7 @@ public final class RustClient {
 
     /** Builds the program. If that fails, the test is skipped, or fails in CI. */
     static void build() throws InterruptedException, IOException {
-        Run.needs(tryBuild(), "cargo and the crate ticketing 0.4.0");
-    }
-
-    /** Runs the build and returns its result, without skipping the test on failure. */
-    public static Run tryBuild() throws InterruptedException, IOException {
-        return Run.of(
+        Run build = Run.of(
                 400,
                 "cargo",
                 "build",
@@ -32,5 +27,6 @@ public final class RustClient {
                 PROJECT.resolve("Cargo.toml").toString(),
                 "--target-dir",
                 TARGET.toString());
+        Run.needs(build, "cargo and the crate ticketing 0.4.0");
     }
 }
