@@ -9,70 +9,73 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** The events that stay on disk. Safe for any thread; returns at once. */
+/** Stores events on disk and searches them. Implementations are thread-safe, and only {@link #read} blocks. */
 public interface Archive {
-    /** Keeps what is reported from now on, at most so many bytes in all files; with 0 no more. What is there stays. */
+    /**
+     * Stores the events that are reported from now on, using at most this many bytes in all files. A limit of 0 stops
+     * storing, and leaves the existing files in place.
+     */
     void keep(long limitBytes);
 
     /**
-     * Looks for events. A search that is asked for later ends this one.
+     * Starts a search for events, and cancels any earlier search.
      *
-     * @param most the newest so many lines
-     * @param found told once, on a thread of the archive; not at all if another search came between
+     * @param most the maximum number of lines; the newest lines are returned
+     * @param found called once on a thread of the archive, or never if a later search cancels this one
      */
     void find(Question question, int most, Consumer<Found> found);
 
     /**
-     * Reads all that is asked for from the disk, oldest first. Returns when it is done, which may take minutes.
+     * Reads all matching lines from the disk, oldest first. This method blocks, possibly for minutes.
      *
-     * @param pause called between what is read, however little of it is asked for
-     * @return what could not be read and is left out, in sentences
-     * @throws IOException what the taker or the pause threw, or if the folder cannot be read
+     * @param pause called regularly, even while no line matches, so that the caller can cancel
+     * @return a problem for each file that could not be read and was skipped
+     * @throws IOException if one of the callbacks throws it, or if the directory cannot be read
      */
     List<Problem> read(Question question, Taker taker, Pause pause) throws IOException;
 
-    /** Where the files are. */
+    /** Returns the directory that contains the archive's files. */
     Path folder();
 
     /**
-     * What is looked for.
+     * The criteria of a search.
      *
-     * @param names how the node of an observer address is called
-     * @param earliestMillis nothing before this is wanted, by the server's wall clock
-     * @param latestMillis nor anything after this
+     * @param names maps a node's observer address to its display name
+     * @param earliestMillis the start of the time range, by the server's wall clock
+     * @param latestMillis the end of the time range
      */
     record Question(
             Function<HostPort, String> names, Predicate<EventLine> wanted, long earliestMillis, long latestMillis) {}
 
-    /** Takes one line after the other. */
+    /** Receives the matching lines one by one. */
     @FunctionalInterface
     interface Taker {
         /**
-         * Takes the next line.
+         * Receives the next line.
          *
-         * @throws IOException to be given no more
+         * @throws IOException to abort the reading
          */
         void take(EventLine line) throws IOException;
     }
 
-    /** Lets whoever waits think again. */
+    /** Lets the caller cancel a long reading. */
     @FunctionalInterface
     interface Pause {
         /**
-         * Returns if the search is to go on.
+         * Returns normally if the reading should continue.
          *
-         * @throws IOException to be given no more
+         * @throws IOException to abort the reading
          */
         void goOn() throws IOException;
     }
 
     /**
-     * What was found.
+     * The result of a search.
      *
-     * @param lines oldest first
-     * @param isMore whether there may be older ones
-     * @param bytes of all files together
-     * @param problems what could not be read, in sentences
+     * @param lines the matching lines, oldest first
+     * @param isMore whether there may be older matches
+     * @param bytes the total size of the archive's files
+     * @param problems a problem for each file that could not be read
      */
     record Found(List<EventLine> lines, boolean isMore, long bytes, List<Problem> problems) {}
 }

@@ -20,21 +20,24 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The files of the archive: each time that keeping begins has one of its own, and a {@code .1} beside it once that is full. */
+/**
+ * The directory with the archive's files. Each archiving session writes its own file. When that file is full, it gets
+ * the suffix {@code .1} and a new file takes its name.
+ */
 record ArchiveFolder(Path path) {
     private static final String OLDER = ".1";
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern(
                     "'events-'uuuuMMdd-HHmmss-SSS'-'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
 
-    /** Where keeping may begin now. */
+    /** Creates the directory if necessary, and returns the path for a new session's file. */
     Path fresh(long wallMillis) throws IOException {
         Files.createDirectories(path);
         String begun = NAME.format(Instant.ofEpochMilli(wallMillis));
         return path.resolve(begun + ProcessHandle.current().pid() + ".rec");
     }
 
-    /** The files, those with the newest events first. */
+    /** Returns the archive's files, starting with the file that has the newest events. */
     List<Path> newestFirst() throws IOException {
         try (Stream<Path> files = Files.list(path)) {
             return files.filter(ArchiveFolder::isOurs)
@@ -51,13 +54,13 @@ record ArchiveFolder(Path path) {
         return file.getFileName().toString().matches("events-.*\\.rec(\\.1)?");
     }
 
-    /** The same for the files of one beginning. */
+    /** Returns the file's name without the suffix {@code .1}, which is the same for both files of one session. */
     static String beginning(Path file) {
         String name = file.getFileName().toString();
         return name.endsWith(OLDER) ? name.substring(0, name.length() - OLDER.length()) : name;
     }
 
-    /** When keeping began, by the wall clock of whoever kept it; long ago where the name does not tell. */
+    /** Returns the wall-clock time at which the file's session began, or 0 if the file's name does not contain it. */
     static long beganMillis(Path file) {
         try {
             return Instant.from(NAME.parse(beginning(file), new ParsePosition(0)))
@@ -67,7 +70,7 @@ record ArchiveFolder(Path path) {
         }
     }
 
-    /** Why it is left out, in a sentence. */
+    /** Returns the problem that explains why a file is skipped. */
     static Problem problem(Path file, Exception unreadable) {
         return unreadable instanceof NoRecording none
                 ? Problem.from(none)
@@ -75,7 +78,7 @@ record ArchiveFolder(Path path) {
                         "file.unreadable", file, (unreadable.getCause() == null ? unreadable : unreadable.getCause()));
     }
 
-    /** Of all files together. */
+    /** Returns the total size of the archive's files. */
     long bytes() throws IOException {
         long bytes = 0;
         for (Path file : newestFirst()) {
@@ -84,7 +87,7 @@ record ArchiveFolder(Path path) {
         return bytes;
     }
 
-    /** Another console may have removed it meanwhile. */
+    /** Returns the file's size, or 0 if another console has deleted the file in the meantime. */
     private static long sizeOf(Path file) throws IOException {
         try {
             return Files.size(file);
@@ -93,7 +96,10 @@ record ArchiveFolder(Path path) {
         }
     }
 
-    /** Removes the files that were written longest ago, until the rest has no more bytes than this. Another console may write an early one. */
+    /**
+     * Deletes the least recently modified files until the total size is within the limit. The names cannot give this
+     * order, because another console may still be writing a file that it began long ago.
+     */
     void shrink(long limitBytes) throws IOException {
         long bytes = bytes();
         List<Path> files = new ArrayList<>(newestFirst().reversed());

@@ -16,8 +16,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All of the archive that is wanted, the oldest first. Of a file that cannot be read the rest is left out and told, and what
- * follows begins anew. On one thread.
+ * Reads all matching lines of the archive, oldest first. If a file cannot be read, the rest of that file is skipped and
+ * reported, and the next event is treated as a new beginning. This class is not thread-safe.
  */
 final class ArchiveReading {
     private final Archive.Question question;
@@ -27,7 +27,7 @@ final class ArchiveReading {
     private String beginning = "";
     private @Nullable SourcedEvent before;
     private boolean hasRestarted;
-    /** Whether what follows under this beginning happened after all that is wanted. */
+    /** Whether the rest of the current session is later than the requested time range. */
     private boolean isPast;
 
     ArchiveReading(Archive.Question question, Archive.Taker taker, Archive.Pause pause) {
@@ -36,7 +36,7 @@ final class ArchiveReading {
         this.pause = pause;
     }
 
-    /** Returns what could not be read, in sentences. */
+    /** Reads the directory, and returns a problem for each file that could not be read. */
     List<Problem> through(ArchiveFolder folder) throws IOException {
         for (Path file : folder.newestFirst().reversed()) {
             if (!ArchiveFolder.beginning(file).equals(beginning)) {
@@ -77,7 +77,7 @@ final class ArchiveReading {
         try {
             return Optional.of(Recording.open(file));
         } catch (NoSuchFileException removed) {
-            // Another console made room.
+            // Another console has deleted the file to free space.
             before = null;
         } catch (IOException unreadable) {
             leaveOut(file, unreadable);

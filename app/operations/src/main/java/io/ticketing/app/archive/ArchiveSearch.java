@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** One search through the archive, from the newest event back. On one thread. */
+/** One search through the archive, from the newest event backwards. This class is not thread-safe. */
 final class ArchiveSearch {
-    /** Clocks are set by so much without anybody noticing. */
+    /** The margin around the requested time range, because a wall clock may jump by this much without being noticed. */
     static final long SLACK_MILLIS = 60_000;
 
     private final Archive.Question question;
@@ -27,15 +27,20 @@ final class ArchiveSearch {
     private final List<EventLine> newestFirst = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
 
-    /** The outages just before {@link #newer}. They wait until it is known whether a gap stands between them and that event. */
+    /**
+     * The outages just before {@link #newer}. They are held back until it is known whether there is a gap between them
+     * and that event.
+     */
     private final List<EventLine> heldOutages = new ArrayList<>();
 
     private @Nullable SourcedEvent newer;
     private boolean isOver;
 
     /**
-     * @param most the newest so many lines
-     * @param isWanted whether anybody still waits for the answer
+     * Creates a search.
+     *
+     * @param most the maximum number of lines
+     * @param isWanted returns false once the search has been cancelled
      */
     ArchiveSearch(Archive.Question question, int most, BooleanSupplier isWanted) {
         this.question = question;
@@ -43,7 +48,7 @@ final class ArchiveSearch {
         this.isWanted = isWanted;
     }
 
-    /** Looks until enough is found; a file that cannot be read is told and left out. */
+    /** Searches until enough lines are found. A file that cannot be read is skipped and reported in the result. */
     Archive.Found in(ArchiveFolder folder) {
         long bytes = 0;
         try {
@@ -73,7 +78,7 @@ final class ArchiveSearch {
         }
     }
 
-    /** Nothing is known of the time before the events that were read last. */
+    /** Marks the oldest event read so far as the start of a session, before which nothing is known. */
     private void begin() {
         if (newer != null) {
             add(newer.asFirst());
@@ -82,18 +87,21 @@ final class ArchiveSearch {
         addHeldOutages();
     }
 
-    /** The end of a file that is being written is often not whole. */
+    /**
+     * Searches one file. Damage is tolerated, because a file that is still being written often ends in an incomplete
+     * block.
+     */
     private void search(Path file) {
         try (Recording recording = Recording.open(file)) {
             recording.newestFirst(entry -> take(recording, entry));
         } catch (NoSuchFileException removed) {
-            // Another console made room.
+            // Another console has deleted the file to free space.
         } catch (IOException | UncheckedIOException unreadable) {
             problems.add(ArchiveFolder.problem(file, unreadable));
         }
     }
 
-    /** Returns whether to go on. */
+    /** Processes one entry, and returns whether the search should continue. */
     private boolean take(Recording recording, SignalEntry entry) {
         StoredOutages.line(recording, entry).ifPresent(this::takeOutage);
         if (entry.signal() instanceof Signal.Events batch) {

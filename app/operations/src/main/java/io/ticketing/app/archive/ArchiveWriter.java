@@ -14,8 +14,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes events into the archive's files, as long as that is wanted and the disk lets it. Their numbers tell a reader what is
- * missing. On one thread.
+ * Writes events to the archive's files while archiving is enabled. Events that cannot be written are dropped; readers
+ * detect such gaps from the sequence numbers. This class is not thread-safe.
  */
 final class ArchiveWriter {
     private static final long TRY_AGAIN_NANOS = 30_000_000_000L;
@@ -30,19 +30,23 @@ final class ArchiveWriter {
     private boolean isFailing;
     private long failedNanos;
 
-    /** Begins a file; tests put one in its place whose disk is full. */
+    /** Creates the recorder for a new file. Tests replace it to simulate a full disk. */
     @FunctionalInterface
     interface Starter {
         Recorder start(Path path, long limitBytes) throws IOException;
     }
 
-    /** Writes something. */
+    /** A write operation on the current file. */
     @FunctionalInterface
     private interface Writing {
         void to(Recorder file) throws IOException;
     }
 
-    /** @param problems told once when the disk fails, in a sentence */
+    /**
+     * Creates a writer that stores nothing until it is given a limit.
+     *
+     * @param problems called once each time writing starts to fail
+     */
     ArchiveWriter(
             ArchiveFolder folder,
             LongSupplier nanoTime,
@@ -56,7 +60,7 @@ final class ArchiveWriter {
         this.problems = problems;
     }
 
-    /** Keeps at most so much from now on; 0 for nothing. */
+    /** Sets the size limit of the archive. A limit of 0 stops writing. */
     void limit(long nextBytes) {
         if (nextBytes != limitBytes) {
             end();
@@ -71,7 +75,7 @@ final class ArchiveWriter {
         }
     }
 
-    /** To be called some times a second, also when nothing happens. */
+    /** Flushes the events that are due. Call it several times a second, even when there are no new events. */
     void tick() {
         if (file != null) {
             write(Recorder::tick);
@@ -97,7 +101,7 @@ final class ArchiveWriter {
         return file;
     }
 
-    /** Half of the limit is for what was kept before. */
+    /** Starts a new file. It may use half of the limit, and the files of earlier sessions keep the other half. */
     private Recorder begun() throws IOException {
         folder.shrink(limitBytes / 2);
         Path fresh = folder.fresh(wall.millis());
@@ -119,7 +123,7 @@ final class ArchiveWriter {
         }
     }
 
-    /** Writes the rest. */
+    /** Flushes and closes the current file. */
     void end() {
         try (Recorder _ = file) {
             file = null;

@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps the events that a store learns of in files of {@code ticketing record}, on a thread of its own. Where the disk is
- * slower than the events, some are left out there; the list in memory does not wait for it.
+ * Archives a store's events in the file format of {@code ticketing record}, on a background thread. If the disk cannot
+ * keep up, some events are not archived, so that the event list in memory never waits for the disk.
  */
 public final class DiskArchive implements Archive, AutoCloseable {
     private static final int MAX_WAITING = 2_000;
@@ -40,18 +40,18 @@ public final class DiskArchive implements Archive, AutoCloseable {
     private volatile long limitBytes;
     private volatile boolean isClosed;
 
-    /** On the state thread only. */
+    /** Accessed only on the state thread. */
     private OutageLog outages = OutageLog.NONE;
 
-    /** Events of a node, or a part of an outage. */
+    /** A signal that waits to be written: either a node's events or part of an outage. */
     private record Report(HostPort node, Signal signal) {}
 
     /**
-     * Begins to follow the store; nothing is kept before {@link #keep}.
+     * Subscribes to the store. Nothing is archived until {@link #keep} is called.
      *
-     * @param folder which need not be there
-     * @param nanoTime the clock of all its instants
-     * @param problems told once when the disk fails, in a sentence, on a thread of the archive
+     * @param folder the archive's directory, which need not exist yet
+     * @param nanoTime the monotonic clock that the store uses
+     * @param problems called on a thread of the archive, once each time writing starts to fail
      */
     public DiskArchive(
             Store store, Path folder, LongSupplier nanoTime, InstantSource wall, Consumer<Problem> problems) {
@@ -118,7 +118,7 @@ public final class DiskArchive implements Archive, AutoCloseable {
         return new ArchiveReading(question, taker, pause).through(folder);
     }
 
-    /** Writes what has come until now; waits for that a moment. */
+    /** Stops archiving, and waits up to two seconds for the pending events to be written. */
     @Override
     public void close() {
         subscription.close();

@@ -3,15 +3,18 @@ package io.ticketing.app.archive;
 import io.ticketing.app.state.Outage;
 import io.ticketing.observer.ReportedEvent;
 
-/** A line of the list: something that happened, or why what stands there is not all that did. */
+/** A line of the event list. It is either an event or a marker, such as a gap or an outage. */
 public sealed interface EventLine {
-    /** By the server's wall clock, since 1970; of a line that is no event, the time of the one that follows it. */
+    /**
+     * Returns the line's time by the server's wall clock, in milliseconds since 1970. A marker without a time of its
+     * own returns the time of the next event.
+     */
     long wallMillis();
 
     /**
-     * Something that happened.
+     * An event.
      *
-     * @param node that told it
+     * @param node the name of the node that reported the event
      */
     record Happened(ReportedEvent event, String node) implements EventLine {
         @Override
@@ -20,10 +23,10 @@ public sealed interface EventLine {
         }
     }
 
-    /** What follows was seen at another node. */
+    /** Marks that the following events were reported by a different node. */
     record Source(String node, long wallMillis) implements EventLine {}
 
-    /** A lost connection, a restart or a change of leader. */
+    /** Marks a lost connection, a restart or a change of leader. */
     record OfOutage(Outage outage) implements EventLine {
         @Override
         public long wallMillis() {
@@ -31,14 +34,14 @@ public sealed interface EventLine {
         }
     }
 
-    /** Whether this line says that a single server has restarted, so that its events are numbered from 1 again. */
+    /** Returns whether this line marks the restart of a single server, after which events are numbered from 1 again. */
     default boolean isRestart() {
         return this instanceof OfOutage(Outage outage) && outage.kind() == Outage.Kind.RESTART;
     }
 
-    /** Events that were not seen. */
+    /** Marks a number of events that were missed. */
     record Gap(long missed, long wallMillis) implements EventLine {}
 
-    /** Nobody looked before; how much happened meanwhile is not known. */
+    /** Marks the start of observation. The number of events before this line is unknown. */
     record Began(long wallMillis) implements EventLine {}
 }

@@ -10,13 +10,13 @@ import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.KeyText;
 import java.util.stream.Collectors;
 
-/** Events in words. */
+/** Formats events for display. */
 public final class EventWords {
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private final Texts texts = Texts.beside(EventWords.class);
 
-    /** What happened, without key and token. */
+    /** Describes what happened, without the keys and the fencing token. */
     public String what(ReportedEvent event) {
         return switch (event.kind()) {
             case ACQUIRE_REQUESTED -> texts.text("kind.ACQUIRE_REQUESTED", event.waitSeconds(), event.leaseSeconds());
@@ -46,12 +46,12 @@ public final class EventWords {
         return Formats.seconds(millis * NANOS_PER_MILLI);
     }
 
-    /** The keys, as they may be shown. */
+    /** Returns the event's keys, escaped for display. */
     public String keys(ReportedEvent event) {
         return event.keys().stream().map(KeyText::escaped).collect(Collectors.joining(" + "));
     }
 
-    /** The token; of a grant that follows another one, both. */
+    /** Returns the fencing token. For a grant that follows another grant, it returns the old and the new token. */
     public String token(ReportedEvent event) {
         if (event.fencingToken() == 0) {
             return "";
@@ -60,17 +60,20 @@ public final class EventWords {
         return event.previousToken() == 0 ? token : Formats.unsigned(event.previousToken()) + "→" + token;
     }
 
-    /** The row, or a dash for a request whose outcome is still to come. */
+    /**
+     * Returns the event's row of the lock matrix, such as A1, or a dash if the event is a request and so has no outcome
+     * yet.
+     */
     public String row(ReportedEvent event) {
         return event.row() == null ? "–" : event.row().name();
     }
 
-    /** How it went, in a word or two. */
+    /** Returns a label of one or two words for this kind of event. */
     public String outcome(ObservedEvent.Kind kind) {
         return texts.text("outcome." + kind);
     }
 
-    /** A whole line for the clipboard. */
+    /** Formats an event or a marker as one line for the clipboard. */
     public String line(EventLine line, Names names) {
         return switch (line) {
             case EventLine.Happened(ReportedEvent event, var _) -> line(event, names);
@@ -81,7 +84,7 @@ public final class EventWords {
         };
     }
 
-    /** A whole line for the clipboard, its parts apart by tabs. */
+    /** Formats an event as one line of tab-separated fields for the clipboard. */
     public String line(ReportedEvent event, Names names) {
         return String.join(
                         "\t",

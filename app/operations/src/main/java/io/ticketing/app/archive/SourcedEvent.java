@@ -5,9 +5,12 @@ import io.ticketing.protocol.HostPort;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** An event and who told it. */
+/** An event together with the node that reported it. */
 record SourcedEvent(HostPort node, ReportedEvent event) {
-    /** What stands between this and the next one: a server numbers its events without holes, from 1 when it starts. */
+    /**
+     * Returns the marker, if any, that belongs between this event and the next one. A server numbers its events
+     * consecutively from 1, so the numbers reveal gaps and restarts.
+     */
     Optional<EventLine> until(SourcedEvent next, Function<HostPort, String> names) {
         long step = next.event.sequence() - event.sequence();
         if (!node.equals(next.node)) {
@@ -19,14 +22,14 @@ record SourcedEvent(HostPort node, ReportedEvent event) {
         return step == 1 ? Optional.empty() : Optional.of(new EventLine.Gap(step - 1, next.event.wallMillis()));
     }
 
-    /** What stands before it where it is the first that was kept after a restart. */
+    /** Returns a marker for any missed events, given that this event is the first that was archived after a restart. */
     Optional<EventLine> afterRestart() {
         return event.sequence() > 1
                 ? Optional.of(new EventLine.Gap(event.sequence() - 1, event.wallMillis()))
                 : Optional.empty();
     }
 
-    /** What stands before it where nothing is known of the time before. */
+    /** Returns the marker that precedes this event if nothing is known about the time before it. */
     EventLine asFirst() {
         return new EventLine.Began(event.wallMillis());
     }

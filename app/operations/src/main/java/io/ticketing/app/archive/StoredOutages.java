@@ -8,16 +8,19 @@ import io.ticketing.recording.SignalEntry;
 import java.util.List;
 import java.util.Optional;
 
-/** Keeps an outage in a recording's own format, as a lost connection with the outage's problem. */
+/** Stores an outage in a recording as a lost-connection signal that carries the outage's problem. */
 final class StoredOutages {
     private StoredOutages() {}
 
-    /** A recording repeats each node's last state in its next file. The second signal keeps the outage from being that state. */
+    /**
+     * Returns the two signals that store an outage. A recorder repeats each node's last state at the start of its next
+     * file, so the second signal is needed to keep the outage from being repeated there.
+     */
     static List<Signal> signals(HostPort node, Outage outage) {
         return List.of(new Signal.Lost(node, outage.what(), 0), new Signal.Connecting(node, 1));
     }
 
-    /** The line of the outage that this entry holds, if it holds one. It is dated by the console's clock. */
+    /** Returns the line for the outage that this entry stores, if any. The line's time is from the console's clock. */
     static Optional<EventLine> line(Recording recording, SignalEntry entry) {
         return entry.signal() instanceof Signal.Lost lost
                 ? Outage.of(lost.problem(), recording.wallMillis(entry.atNanos()))

@@ -1,4 +1,4 @@
-/** What observers reported, line by line, and what of it stays on disk. */
+/** The lines of the event list, and the archive that stores events on disk. */
 @NullMarked
 package io.ticketing.app.archive;
 

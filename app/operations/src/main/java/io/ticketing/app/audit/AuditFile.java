@@ -24,11 +24,15 @@ import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The audit trail as a file of JSON lines, for its user's eyes alone. Lines are added and never changed; what stands half
- * written after a full disk stays as it is, and the next line begins anew. On any thread.
+ * Stores the audit trail in a file of JSON lines that only its owner can read. Lines are appended and never changed. If
+ * a full disk leaves an incomplete line, that line stays and the next entry starts on a new line. This class is
+ * thread-safe.
  */
 public final class AuditFile implements AuditLog {
-    /** Enough for the longest release of many locks at once. More of a long file is left to other tools. */
+    /**
+     * Only this much is read from the end of the file. It is enough for the largest batch of force releases; older
+     * lines can be read with other tools.
+     */
     private static final long READ_AT_MOST_BYTES = 16 << 20;
 
     private static final ObjectMapper JSON =
@@ -36,12 +40,11 @@ public final class AuditFile implements AuditLog {
 
     private final Path path;
 
-    /** The file at this path, which need not exist. */
+    /** Uses the file at this path, which need not exist yet. */
     public AuditFile(Path path) {
         this.path = path;
     }
 
-    /** Where it is. */
     public Path path() {
         return path;
     }
@@ -51,7 +54,7 @@ public final class AuditFile implements AuditLog {
         return appendAll(List.of(line));
     }
 
-    /** Waits for the disk only once. */
+    /** Appends all lines with a single sync to the disk. */
     @Override
     public synchronized Optional<Problem> appendAll(List<AuditLine> lines) {
         String text =
@@ -101,21 +104,21 @@ public final class AuditFile implements AuditLog {
     }
 
     /**
-     * What was read.
+     * The result of reading the audit file.
      *
-     * @param lines in the order of the file
-     * @param unreadable how many lines were none
-     * @param cut whether older lines were left out
+     * @param lines the valid lines, in the order of the file
+     * @param unreadable the number of lines that could not be parsed
+     * @param cut whether older lines were skipped because the file is too long
      */
     public record Trail(List<AuditLine> lines, int unreadable, boolean cut) {
-        /** Nothing was done yet. */
+        /** An empty trail. */
         public static final Trail NONE = new Trail(List.of(), 0, false);
     }
 
     /**
-     * Reads the newest part of it.
+     * Reads the newest lines of the file.
      *
-     * @throws IOException if it is there and cannot be read
+     * @throws IOException if the file exists but cannot be read
      */
     public Trail read() throws IOException {
         if (!Files.exists(path)) {
@@ -137,7 +140,10 @@ public final class AuditFile implements AuditLog {
         return new Trail(List.copyOf(lines), written.size() - lines.size(), cut);
     }
 
-    /** Line by line, so that one that is torn in the middle of a character costs no others. */
+    /**
+     * Parses one line. Each line is decoded separately, so that a line that was cut off inside a character does not
+     * affect the others.
+     */
     private static Optional<AuditLine> parse(String line) {
         try {
             return Optional.ofNullable(

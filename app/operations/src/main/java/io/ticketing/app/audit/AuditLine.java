@@ -8,24 +8,25 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A line of the audit file: that something is about to be asked, or what became of it. Numbers of 64 bits are texts, as
- * JSON readers round them. What does not apply is empty. Holds no secret.
+ * A line of the audit file, which records either a request that is about to be sent or its outcome. 64-bit numbers are
+ * stored as strings, because JSON readers would round them. Fields that do not apply are empty. A line never contains
+ * secrets.
  *
- * @param id the same for all lines of one request
- * @param stage whether it is about to be sent, or has an outcome
- * @param time by this machine's clock, ISO 8601 in UTC
- * @param operator the user of this machine
- * @param profile what the server is called here
- * @param node the address that the request goes to
+ * @param id identifies the request; all lines of one request have the same id
+ * @param stage whether the line records the request or an outcome
+ * @param time the time on this machine, in ISO 8601 and UTC
+ * @param operator the name of the operating system user
+ * @param profile the name under which the operator knows the server
+ * @param node the address to which the request is sent
  * @param action acquire, release or force release
- * @param key the one that the operator acted on
- * @param otherKeys those of the same set
- * @param tokenSeen the fencing token that the request carries; unsigned
- * @param tokenAfter the fencing token of whoever holds the key afterwards, as far as known; unsigned
- * @param reason as the operator gave it
- * @param outcome one word or two, also "unknown"
- * @param detail what else is known of the outcome, in English
- * @param problem the same as a code with parts; null if there is no detail, and in the lines that version 0.1.0 wrote
+ * @param key the key that the operator acted on
+ * @param otherKeys the other keys of the same key set
+ * @param tokenSeen the unsigned fencing token in the request
+ * @param tokenAfter the unsigned fencing token of the key's next holder, if known
+ * @param reason the reason that the operator gave
+ * @param outcome a short label, such as "released" or "unknown"
+ * @param detail further information about the outcome, in English
+ * @param problem the detail as a code with parts; null if there is no detail, and in the lines that version 0.1.0 wrote
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record AuditLine(
@@ -44,13 +45,13 @@ public record AuditLine(
         String outcome,
         String detail,
         @Nullable Problem problem) {
-    /** What a line tells. */
+    /** Whether a line records a request that is about to be sent, or its outcome. */
     public enum Stage {
         INTENT,
         OUTCOME
     }
 
-    /** What the file leaves out is empty. */
+    /** Replaces the fields that are missing in the file with empty values. */
     public AuditLine {
         id = orEmpty(id);
         stage = Objects.requireNonNullElse(stage, Stage.INTENT);
@@ -77,7 +78,7 @@ public record AuditLine(
         return Objects.requireNonNullElse(text, "");
     }
 
-    /** The line that tells what became of this one. */
+    /** Returns the line that records this request's outcome. */
     AuditLine ended(String at, AuditOutcome end) {
         return new AuditLine(
                 id,

@@ -4,13 +4,15 @@ import io.ticketing.problem.Problem;
 import java.util.List;
 import java.util.Optional;
 
-/** Where the audit trail is written. */
+/** The destination of the audit trail's lines. */
 @FunctionalInterface
 public interface AuditLog {
-    /** Adds a line that is safe on the disk when this returns; empty, or why it could not be written. */
+    /** Appends a line and syncs it to the disk. Returns a problem if the line could not be written. */
     Optional<Problem> append(AuditLine line);
 
-    /** Adds several lines in the same way. After a problem, some of them may have been written. */
+    /**
+     * Appends several lines like {@link #append}. If a problem is returned, some of the lines may have been written.
+     */
     default Optional<Problem> appendAll(List<AuditLine> lines) {
         for (AuditLine line : lines) {
             Optional<Problem> problem = append(line);

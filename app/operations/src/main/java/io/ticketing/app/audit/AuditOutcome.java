@@ -7,14 +7,14 @@ import io.ticketing.problem.Problem;
 import java.util.Optional;
 
 /**
- * What became of a request, as the audit file has it.
+ * The outcome of a request, in the form that the audit file stores.
  *
- * @param word one word or two
- * @param tokenAfter the fencing token of whoever holds the key afterwards; empty when nobody does or it is not known
- * @param detail what else is known; may be empty
+ * @param word a short label, such as "released"
+ * @param tokenAfter the fencing token of the key's next holder; empty if the key is free or the holder is unknown
+ * @param detail further information, if there is any
  */
 record AuditOutcome(String word, String tokenAfter, Optional<Problem> detail) {
-    /** Of a status that is not {@link RequestStatus.Running}. */
+    /** Converts the status of a single request. A request that is still running gets the outcome "unknown". */
     static AuditOutcome of(RequestStatus status) {
         return switch (status) {
             case RequestStatus.Running _ -> unknown(AppProblem.of("audit.running"));

@@ -20,7 +20,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes down each request before it is sent, and what becomes of it, as often as more of that is known. On one thread.
+ * Logs each request before it is sent, and logs its outcome each time more becomes known about it. This class is not
+ * thread-safe.
  */
 public final class AuditTrail implements AutoCloseable {
     private final AuditLog log;
@@ -29,7 +30,10 @@ public final class AuditTrail implements AutoCloseable {
     private final String run;
     private final Consumer<Problem> problems;
     private final Map<Long, Followed> followed = new HashMap<>();
-    /** Outcomes that found no room; few, since no request is followed whose beginning found none. */
+    /**
+     * The outcomes that could not be written yet. The list stays short, because no new requests are sent while the file
+     * cannot be written.
+     */
     private final List<AuditLine> unwritten = new ArrayList<>();
 
     private boolean hasNews;
@@ -37,11 +41,11 @@ public final class AuditTrail implements AutoCloseable {
     /**
      * A request that is about to be sent.
      *
-     * @param keys all keys that it is about
+     * @param keys all keys that the request affects
      */
     public record Request(RequestEntry entry, KeySet keys) {}
 
-    /** A request that is not forgotten yet. */
+    /** A request whose outcome may still change. */
     private static final class Followed {
         private final AuditLine intent;
         private boolean listed;
@@ -53,11 +57,11 @@ public final class AuditTrail implements AutoCloseable {
     }
 
     /**
-     * A trail that is written here.
+     * Creates a trail that writes to the given log.
      *
-     * @param operator the user of this machine
-     * @param run names this start of the console among all others
-     * @param problems told when an outcome could not be written
+     * @param operator the name of the operating system user
+     * @param run an id that distinguishes this run of the program from all others
+     * @param problems called when an outcome could not be written
      */
     public AuditTrail(AuditLog log, InstantSource clock, String operator, String run, Consumer<Problem> problems) {
         this.log = log;
@@ -67,7 +71,7 @@ public final class AuditTrail implements AutoCloseable {
         this.problems = problems;
     }
 
-    /** The trail of this process, in this file. */
+    /** Creates a trail for the current process and user. */
     public static AuditTrail ofThisProcess(AuditLog log, Consumer<Problem> problems) {
         String run = Long.toString(System.currentTimeMillis(), 36) + "-"
                 + ProcessHandle.current().pid();
@@ -75,17 +79,17 @@ public final class AuditTrail implements AutoCloseable {
     }
 
     /**
-     * Writes down what is about to be sent.
+     * Logs a request that is about to be sent.
      *
-     * @param node where it goes
-     * @param keys all that it is about
-     * @return empty when it stands on the disk; otherwise why it must not be sent
+     * @param node the address to which the request will be sent
+     * @param keys all keys that the request affects
+     * @return empty once the line is on the disk; otherwise a problem, and the request must not be sent
      */
     public Optional<Problem> begin(Target target, String node, RequestEntry entry, KeySet keys) {
         return begin(target, node, List.of(new Request(entry, keys)));
     }
 
-    /** Writes down several requests at once. After a problem, none of them may be sent. */
+    /** Logs several requests at once. If a problem is returned, none of them may be sent. */
     public Optional<Problem> begin(Target target, String node, List<Request> requests) {
         var _ = writeOutcomes();
         Map<Long, AuditLine> lines = new LinkedHashMap<>();
@@ -119,7 +123,7 @@ public final class AuditTrail implements AutoCloseable {
                 null);
     }
 
-    /** Writes down what is newly known of requests that began here and have ended, by their ids. */
+    /** Logs new outcomes, which are given by request id. Requests that this trail has not begun are ignored. */
     public void ended(Map<Long, RequestStatus> statuses) {
         statuses.forEach((id, status) -> {
             Followed known = followed.get(id);
@@ -130,12 +134,12 @@ public final class AuditTrail implements AutoCloseable {
         writeNoted();
     }
 
-    /** Nothing more will be written about the requests with these ids. */
+    /** Stops tracking the requests with these ids. */
     public void forget(Set<Long> ids) {
         ids.forEach(followed::remove);
     }
 
-    /** Writes down what is newly known of the requests. */
+    /** Compares the list of requests with what has been logged, and logs the new outcomes. */
     public void follow(List<RequestEntry> requests) {
         Map<Long, RequestEntry> listed = new HashMap<>();
         requests.forEach(entry -> listed.put(entry.id(), entry));
@@ -171,7 +175,7 @@ public final class AuditTrail implements AutoCloseable {
         }
     }
 
-    /** A full disk is reported once for each change, not at each look at the requests. */
+    /** Writes only after a new outcome, so that a full disk is reported once per change and not on every call. */
     private void writeNoted() {
         if (hasNews) {
             hasNews = false;
@@ -179,7 +183,7 @@ public final class AuditTrail implements AutoCloseable {
         }
     }
 
-    /** Empty, or why the outcomes are left for the next time that anything is written. */
+    /** Writes the pending outcomes. If that fails, it returns the problem and keeps the outcomes for the next write. */
     private Optional<Problem> writeOutcomes() {
         Optional<Problem> problem = unwritten.isEmpty() ? Optional.empty() : log.appendAll(List.copyOf(unwritten));
         if (problem.isEmpty()) {
@@ -188,7 +192,7 @@ public final class AuditTrail implements AutoCloseable {
         return problem;
     }
 
-    /** Nothing is heard any more: what has no outcome by now is unknown. */
+    /** Logs the outcome "unknown" for every request that has no outcome yet. */
     @Override
     public void close() {
         followed.values().forEach(known -> unknownUnlessWritten(known, AppProblem.of("audit.ended")));

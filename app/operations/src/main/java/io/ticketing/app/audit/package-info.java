@@ -1,4 +1,4 @@
-/** Who did what to which lock, and what came of it: a file that is only ever added to. */
+/** The audit trail: an append-only file that records who did what to which lock, and with what outcome. */
 @NullMarked
 package io.ticketing.app.audit;
 

@@ -13,8 +13,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections to one target: a client, and an observer session for every node, opened, changed and closed until they
- * are what the state asks for. On the intents' thread only.
+ * Manages the connections to one target: a client, and an observer session for each node. It opens, changes and closes
+ * them to match the state. Use it only on the thread of the {@link IntentRunner}.
  */
 final class Connections implements AutoCloseable {
     private final Store store;
@@ -30,7 +30,10 @@ final class Connections implements AutoCloseable {
         this.target = target;
     }
 
-    /** Whether these are connections to the same target, opened for the same choice of it. */
+    /**
+     * Returns whether these connections were opened for this very instance. An equal target that was chosen again does
+     * not count.
+     */
     @SuppressWarnings("ReferenceEquality")
     boolean isTo(Target chosen) {
         return target == chosen;
@@ -45,7 +48,7 @@ final class Connections implements AutoCloseable {
         return client;
     }
 
-    /** Opens, changes and closes what differs. */
+    /** Opens, changes and closes connections until they match the wanted ones. */
     void become(WantedConnections wanted) {
         if (!wanted.clientAddresses().equals(clientAddresses)) {
             reopenClient(wanted.clientAddresses());
@@ -66,7 +69,7 @@ final class Connections implements AutoCloseable {
                 target, node, subscription, signal -> store.dispatch(new Action.Observed(target, node, signal)));
     }
 
-    /** Has the wait queues of these keys told by whoever tells the keys. */
+    /** Subscribes to the wait queues of these keys at the node that supplies the keys. */
     void watchQueues(Set<Key> keys) {
         sessions.watchQueues(keys);
     }

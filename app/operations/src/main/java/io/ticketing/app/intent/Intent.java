@@ -12,60 +12,62 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What an operator wants. Its result comes back only as new state. */
+/** Something that the operator wants done. An intent returns no result; its effect appears in the store's state. */
 public sealed interface Intent {
-    /** Look at this server, instead of any other. */
+    /** Connects to this target, and disconnects from the previous one. */
     record Connect(Target target) implements Intent {}
 
-    /** Start the embedded server with a demo load, or without, and look at it. */
+    /** Starts the embedded server, optionally with a demo load, and connects to it. */
     record StartSandbox(boolean withLoad) implements Intent {}
 
-    /** Start a cluster of 3 or 5 nodes on this machine, which ends with the console, and look at it. */
+    /**
+     * Starts a cluster of 3 or 5 nodes on this machine and connects to it. The cluster stops when the console exits.
+     */
     record StartLocalCluster(int nodes) implements Intent {
-        /** Of three. */
+        /** Starts three nodes. */
         public StartLocalCluster() {
             this(3);
         }
     }
 
-    /** Look at nothing. */
+    /** Disconnects from the current target. */
     record Disconnect() implements Intent {}
 
-    /** Have the wait queues of these keys shown. */
+    /** Subscribes to the wait queues of these keys. */
     record WatchQueues(Set<Key> keys) implements Intent {}
 
-    /** What is asked of a server. */
+    /** An intent that sends a request to the server. */
     sealed interface Request extends Intent {}
 
     /**
-     * A request to the server that was shown when it was made, and to no other: another one may be connected by the time it is
-     * carried out.
+     * A request that may be sent only to the server that was shown when the operator made it. The console may have
+     * connected to another server by the time the request runs.
      *
-     * @param shown empty for none
+     * @param shown the server that was shown, or empty if there was none
      */
     record RequestTo(Optional<Target> shown, Request request) implements Intent {}
 
-    /** The same, for the server that is shown now, if it is asked of a server. */
+    /** Binds a request to the server that is shown now. Other intents are returned unchanged. */
     default Intent to(Optional<Target> shown) {
         return this instanceof Request request ? new RequestTo(shown, request) : this;
     }
 
-    /** Acquire a key; the owner is unsigned. */
+    /** Acquires a key. The owner is unsigned. */
     record Acquire(Key key, int waitSeconds, int leaseSeconds, long owner) implements Request {}
 
     /**
-     * Release a lock that was granted to this console. Any other lock is refused, and needs a {@link ForceRelease}.
+     * Releases a lock that was granted to this console. Any other lock is refused, and needs a {@link ForceRelease}.
      *
-     * @param key the one that the operator acts on
-     * @param keys all that the grant covers, since a set is released whole
+     * @param key the key that the operator acts on
+     * @param keys all keys of the grant, because a key set is always released as a whole
      */
     record Release(Key key, KeySet keys, long fencingToken) implements Request {
-        /** A key that is no part of a set. */
+        /** Releases a single key that is not part of a key set. */
         public Release(Key key, long fencingToken) {
             this(key, KeySet.of(key), fencingToken);
         }
 
-        /** Whether this console holds the key with this token. */
+        /** Returns whether this console holds the key with this fencing token. */
         public boolean isOursIn(ConsoleState state) {
             return state.requests().stream()
                     .anyMatch(entry -> entry.key().equals(key)
@@ -73,20 +75,26 @@ public sealed interface Intent {
         }
     }
 
-    /** Release locks that somebody else holds, each only if it is still held with the token that was seen. */
+    /**
+     * Releases locks that other clients hold. Each lock is released only if it is still held with the fencing token
+     * that the operator saw.
+     */
     record ForceRelease(ReleaseOrder order) implements Request {
-        /** Of one lock; {@link SeenLock} and {@link ReleaseOrder} explain the values. */
+        /** Releases a single lock. See {@link SeenLock} and {@link ReleaseOrder} for the parameters. */
         public ForceRelease(Key key, KeySet keys, long seenToken, String reason, String typedKey) {
             this(new ReleaseOrder(List.of(new SeenLock(key, keys, seenToken)), reason, typedKey));
         }
     }
 
-    /** Forget the requests that have ended. */
+    /** Removes the finished requests from the list. */
     record ClearRequests() implements Intent {}
 
-    /** Have a follower's keys held against the leader's, or no one's; by its observer address. */
+    /**
+     * Compares the keys of the follower at this observer address with the leader's keys. An empty address ends the
+     * comparison.
+     */
     record ShowReplica(Optional<HostPort> node) implements Intent {}
 
-    /** The operator has seen that nodes differ. */
+    /** Acknowledges the warning that the states of some nodes differ. */
     record AcknowledgeDivergences() implements Intent {}
 }

@@ -34,9 +34,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries intents out, one after another on a thread of its own: the only place that opens connections and sends
- * requests, and so the place where what must not be sent is refused. A request stands in the audit trail before it is
- * sent. Whatever comes of it goes to the store as actions.
+ * Runs intents in order on its own thread. The console opens connections and sends requests only here, so this class
+ * also refuses the requests that are not permitted. Each request is written to the audit trail before it is sent.
+ * Results are dispatched to the store as actions.
  */
 public final class IntentRunner implements AutoCloseable {
     private final ExecutorService thread = new SerialExecutor("console-intents");
@@ -50,12 +50,11 @@ public final class IntentRunner implements AutoCloseable {
     private @Nullable Connections connections;
     private Set<Key> watched = Set.of();
     private long lastRequestId;
-    /** On the state thread only. */
+    /** Accessed only on the state thread. */
     private WantedConnections lastWanted = WantedConnections.of(ConsoleState.EMPTY);
-    /** On the state thread only. */
+    /** Accessed only on the state thread. */
     private List<RequestEntry> lastRequests = List.of();
 
-    /** A runner that has nothing open. */
     public IntentRunner(
             Store store,
             Network network,
@@ -72,7 +71,10 @@ public final class IntentRunner implements AutoCloseable {
         this.following = store.listen((state, _) -> follow(state));
     }
 
-    /** What nodes there are, and which of them leads, is known to the state alone: the connections follow it. */
+    /**
+     * Updates the connections and the audit trail after a change of state. Only the state knows which nodes exist and
+     * which node leads.
+     */
     private void follow(ConsoleState state) {
         WantedConnections wanted = WantedConnections.of(state);
         if (!wanted.equals(lastWanted)) {
@@ -91,7 +93,8 @@ public final class IntentRunner implements AutoCloseable {
         if (current == null || wanted.target().filter(current::isTo).isEmpty()) {
             return;
         }
-        // A node that the others have told of may be marked; all views go by the target, so that is chosen anew.
+        // A newly discovered node may be marked as production or read-only. All views take these marks from the target,
+        // so reconnect with a target that has them.
         Target target = current.target();
         List<HostPort> found = wanted.clientAddresses().stream()
                 .filter(node -> !target.clients().contains(node))
@@ -104,7 +107,7 @@ public final class IntentRunner implements AutoCloseable {
         }
     }
 
-    /** Carries the intent out, soon; from any thread. Intents after {@link #close} are dropped. */
+    /** Runs the intent asynchronously. Any thread may call this method. Intents are dropped after {@link #close}. */
     public void run(Intent intent) {
         thread.execute(() -> carryOut(intent));
     }
@@ -168,7 +171,7 @@ public final class IntentRunner implements AutoCloseable {
         store.dispatch(new Action.TargetLeft());
     }
 
-    /** What is selected stays so when another connection is made. */
+    /** Remembers the keys, so that their queues are also watched after the next connect. */
     private void watchQueues(Set<Key> keys) {
         watched = keys;
         if (connections != null) {
@@ -228,10 +231,13 @@ public final class IntentRunner implements AutoCloseable {
         });
     }
 
-    /** Where a request goes. */
+    /** The target of a request, and the client that sends it. */
     private record Route(Target target, TicketingClient client) {}
 
-    /** Lists the request. If it may not be sent, it ends at once with the reason, and the result is empty. */
+    /**
+     * Adds the request to the list and returns its route. If the request may not be sent, it is ended as refused and
+     * the result is empty.
+     */
     private Optional<Route> start(RequestEntry entry, Optional<Problem> whyNot) {
         store.dispatch(new Action.RequestStarted(entry));
         Connections current = connections;
@@ -245,7 +251,7 @@ public final class IntentRunner implements AutoCloseable {
         return refusal.isPresent() ? Optional.empty() : Optional.of(new Route(current.target(), client));
     }
 
-    /** Sends a request for a lock of our own, once it stands in the audit trail. */
+    /** Writes an acquire or an ordinary release to the audit trail, and sends it only if that succeeded. */
     private void send(
             Route route,
             RequestEntry entry,
@@ -301,7 +307,7 @@ public final class IntentRunner implements AutoCloseable {
         }
     }
 
-    /** Closes every connection and the sandbox; waits for it. */
+    /** Closes all connections and the sandbox, and waits until they are closed. */
     @Override
     public void close() {
         if (thread.isShutdown()) {

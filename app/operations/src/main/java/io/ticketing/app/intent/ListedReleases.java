@@ -11,15 +11,19 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * How a force release appears in the list of requests. Several locks make one entry, because an entry for each would push all other
- * requests out of the list.
+ * Builds the entry for a force release in the list of requests. Several locks share one entry, because an entry for
+ * each lock would push all other requests out of the list.
  */
 final class ListedReleases {
     private final List<RequestEntry> releases;
     private final Map<Long, Integer> placeByToken;
     private final RequestEntry entry;
 
-    /** @param nextId numbers the entry of a batch */
+    /**
+     * Creates the entry for these releases.
+     *
+     * @param nextId supplies the entry's id if there is more than one release
+     */
     ListedReleases(List<RequestEntry> releases, LongSupplier nextId) {
         this.releases = new ArrayList<>(releases);
         this.placeByToken = IntStream.range(0, releases.size())
@@ -46,7 +50,7 @@ final class ListedReleases {
         return releases.size() > 1;
     }
 
-    /** The entry's status when the first releases have these results. */
+    /** Returns the entry's status, given the results of the releases that have finished so far. */
     RequestStatus status(List<ReleaseResult> results, long nowNanos) {
         if (!isBatch()) {
             return results.getFirst().status();

@@ -10,20 +10,20 @@ import io.ticketing.protocol.HostPort;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The way to servers; tests put their own in its place. */
+/** Opens connections to servers. Tests replace it with a fake. */
 public interface Network {
     /**
-     * Opens a client to the target.
+     * Opens a client for the target.
      *
-     * @param addresses the server, or all nodes of the cluster
-     * @param connection told each change on the client's thread
+     * @param addresses the address of the server, or the addresses of all nodes of the cluster
+     * @param connection called on the client's thread whenever the connection state changes
      */
     TicketingClient client(Target target, List<HostPort> addresses, Consumer<ConnectionState> connection);
 
     /**
-     * Begins to observe a node of the target.
+     * Opens an observer session with one node of the target.
      *
-     * @param node its observer address
+     * @param node the node's observer address
      */
     ObserverSession observe(Target target, HostPort node, ObserverSubscription subscription, Consumer<Signal> signals);
 }

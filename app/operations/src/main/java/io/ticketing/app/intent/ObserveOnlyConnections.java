@@ -16,8 +16,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 
 /**
- * Looks at a server or all nodes of a cluster for a store, and opens no client: nothing can be sent. What it opens follows the
- * state, on a thread of its own.
+ * Feeds a store by observing a server or all nodes of a cluster. It opens no client connection, so it cannot send
+ * requests. It adjusts its sessions to the store's state on a background thread.
  */
 public final class ObserveOnlyConnections implements AutoCloseable {
     private final ExecutorService thread = new SerialExecutor("watching");
@@ -26,25 +26,25 @@ public final class ObserveOnlyConnections implements AutoCloseable {
     private final Observing network;
     private final ObserverSessions sessions = new ObserverSessions(this::observe);
     private final Store.Subscription following;
-    /** On the state thread only. */
+    /** Accessed only on the state thread. */
     private List<WantedConnections.Session> last = List.of();
 
-    /** On the state thread only. */
+    /** Accessed only on the state thread. */
     private ObserverSubscription scope;
 
-    /** Begins to observe a node. */
+    /** Opens observer sessions. */
     @FunctionalInterface
     public interface Observing {
         /** Opens a session with the node at this observer address. */
         ObserverSession observe(HostPort node, ObserverSubscription subscription, Consumer<Signal> signals);
     }
 
-    /** Begins to look at all of this target, as the only one of the store. */
+    /** Makes this target the store's current target, and observes all of its keys and events. */
     public ObserveOnlyConnections(Store store, Target target, Observing network) {
         this(store, target, ObserverSubscription.EVERYTHING, network);
     }
 
-    /** The same for these keys, queues and events alone. */
+    /** Makes this target the store's current target, and observes only the keys, queues and events in {@code scope}. */
     public ObserveOnlyConnections(Store store, Target target, ObserverSubscription scope, Observing network) {
         this.scope = scope;
         this.store = store;
@@ -54,7 +54,7 @@ public final class ObserveOnlyConnections implements AutoCloseable {
         store.dispatch(new Action.TargetChosen(target, false));
     }
 
-    /** Looks at these keys, queues and events from now on. On the state thread only. */
+    /** Changes which keys, queues and events are observed. Call it only on the state thread. */
     public void subscribe(ObserverSubscription next) {
         scope = next;
         follow(store.state());
@@ -78,7 +78,7 @@ public final class ObserveOnlyConnections implements AutoCloseable {
         return network.observe(node, subscription, signal -> store.dispatch(new Action.Observed(target, node, signal)));
     }
 
-    /** Closes every session; waits for it. */
+    /** Closes all sessions, and waits until they are closed. */
     @Override
     public void close() {
         following.close();

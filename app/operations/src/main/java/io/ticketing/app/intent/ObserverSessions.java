@@ -10,16 +10,23 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 
-/** An observer session for every node, opened, changed and closed until they are what is wanted. On one thread. */
+/**
+ * Keeps one observer session for each node, and opens, changes and closes sessions to match the wanted list. This class
+ * is not thread-safe.
+ */
 final class ObserverSessions implements AutoCloseable {
     private final BiFunction<HostPort, ObserverSubscription, ObserverSession> opener;
     private final Map<HostPort, Open> open = new HashMap<>();
     private Set<Key> queues = Set.of();
 
-    /** An observer session and what it was last asked for. */
+    /** An open session and its current subscription. */
     private record Open(ObserverSession session, WantedConnections.Session wanted) {}
 
-    /** @param opener begins to observe the node at this observer address */
+    /**
+     * Creates an empty set of sessions.
+     *
+     * @param opener opens a session with the node at the given observer address
+     */
     ObserverSessions(BiFunction<HostPort, ObserverSubscription, ObserverSession> opener) {
         this.opener = opener;
     }
@@ -54,7 +61,7 @@ final class ObserverSessions implements AutoCloseable {
         return wanted.subscription().events() ? wanted.subscription().withQueuesOf(queues) : wanted.subscription();
     }
 
-    /** Has the wait queues of these keys told by whoever tells the keys. */
+    /** Subscribes to the wait queues of these keys in every session that also receives events. */
     void watchQueues(Set<Key> keys) {
         if (queues.equals(keys)) {
             return;

@@ -11,28 +11,30 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What may be sent at all. Asked where requests go out, so that no button, key or menu can go past it.
+ * Decides whether a request may be sent. It is checked at the point where requests are sent, so that no button,
+ * shortcut or menu can bypass it.
  *
- * @param readOnly whether the whole console may only look
- * @param marksOf how the servers at some client addresses are marked; called on any thread
+ * @param readOnly whether the whole console is read-only
+ * @param marksOf returns the safeguards that are saved for the servers at the given client addresses; it may be called
+ *     on any thread
  */
 public record Permission(boolean readOnly, Function<List<HostPort>, Safeguards> marksOf) {
-    /** Where no server is saved. */
+    /** Creates a permission for a console without saved servers. */
     public Permission(boolean readOnly) {
         this(readOnly, _ -> Safeguards.USUAL);
     }
 
-    /** The target with the marks of these nodes of it, in whichever profile they stand. */
+    /** Returns the target with the safeguards added that any profile has saved for these nodes. */
     Target withMarksOf(List<HostPort> nodes, Target target) {
         return target.with(target.safeguards().and(marksOf.apply(nodes)));
     }
 
-    /** The target with the safeguards that the console adds, so that all views show it. */
+    /** Marks the target as read-only if the whole console is read-only, so that all views show the restriction. */
     Target withSafeguards(Target target) {
         return readOnly ? target.with(new Safeguards(target.safeguards().production(), true)) : target;
     }
 
-    /** Why nothing may be sent to this target, or empty. */
+    /** Returns the reason why no request may be sent to this target, or empty if requests are allowed. */
     Optional<Problem> whyNot(Target target) {
         if (readOnly) {
             return Optional.of(AppProblem.of("readonly.console"));
@@ -40,7 +42,7 @@ public record Permission(boolean readOnly, Function<List<HostPort>, Safeguards> 
         return Releaser.whyReadOnly(target);
     }
 
-    /** Why a request that was made while this server was shown, or none, may not be sent to the target, or empty. */
+    /** Returns a problem unless the target is the server that was shown when the operator made the request. */
     Optional<Problem> whyNot(Target target, Optional<Target> shown) {
         return shown.filter(target::equals).isPresent()
                 ? Optional.empty()

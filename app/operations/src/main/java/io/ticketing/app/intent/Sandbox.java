@@ -3,24 +3,27 @@ package io.ticketing.app.intent;
 import io.ticketing.app.state.Target;
 import io.ticketing.problem.Problem;
 
-/** An embedded server and a cluster on this machine, for demos and teaching. */
+/** Runs an embedded server or a cluster on this machine, for demos and teaching. */
 public interface Sandbox extends AutoCloseable {
-    /** Starts it if it does not run, with a demo load or without, and says where it is or why it is not. */
+    /** Starts the embedded server unless it is already running, optionally with a demo load. */
     Start start(boolean withLoad);
 
-    /** Starts 3 or 5 nodes as processes of this machine if they do not run, and waits until they serve: before that they look lost. */
+    /**
+     * Starts 3 or 5 nodes as local processes unless they are already running. It waits until they serve requests,
+     * because the console would otherwise show them as lost.
+     */
     Start startCluster(int nodes);
 
-    /** Ends load, server and nodes. */
+    /** Stops the demo load, the embedded server and the nodes. */
     @Override
     void close();
 
-    /** What became of a start. */
+    /** The result of starting a server or a cluster. */
     sealed interface Start {
-        /** It runs here. */
+        /** The server or cluster is running at this target. */
         record Running(Target target) implements Start {}
 
-        /** It does not, for this reason. */
+        /** The server or cluster could not be started. */
         record Failed(Problem problem) implements Start {}
     }
 }

@@ -11,7 +11,10 @@ import io.ticketing.protocol.HostPort;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A network whose observer sessions are heard by somebody else too, at no cost to the servers. */
+/**
+ * A network that copies the signals of its observer sessions to a {@link SignalBuffer}, so that recording needs no
+ * extra sessions on the servers.
+ */
 public record TappedNetwork(Network network, SignalBuffer tap) implements Network {
     @Override
     public TicketingClient client(Target target, List<HostPort> addresses, Consumer<ConnectionState> connection) {

@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Over TCP.
+ * Opens real connections over TCP.
  *
- * @param identity of the cluster that clients belong to, if they were told one
+ * @param identity the cluster fingerprint that clients are configured with, if any
  */
 public record TcpNetwork(Optional<IdentityFingerprint> identity) implements Network {
     @Override

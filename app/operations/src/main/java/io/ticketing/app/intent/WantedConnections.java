@@ -12,24 +12,24 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which connections a state asks for: a session with every node that did not refuse, with keys and events of the one that leads, and
- * requests to all of them.
+ * The connections that a state requires: an observer session with every node that has not refused the console, and a
+ * client for all nodes. Only the leader's session subscribes to both keys and events.
  *
- * @param target empty: no connection
- * @param clientAddresses where requests go
+ * @param target the target, or empty if there should be no connection
+ * @param clientAddresses the addresses to which requests are sent
  */
 record WantedConnections(Optional<Target> target, List<Session> sessions, List<HostPort> clientAddresses) {
     /**
-     * A session with one node.
+     * A wanted session with one node.
      *
-     * @param node its observer address
-     * @param subscription what is wanted of it, but for the queues
-     * @param reading another number asks for all of it anew
+     * @param node the node's observer address
+     * @param subscription what to subscribe to, apart from the wait queues
+     * @param reading a counter; when it changes, the session subscribes again and so gets a new snapshot
      */
     record Session(HostPort node, ObserverSubscription subscription, int reading) {
         /**
-         * The same for no more than this. Events "from now on" are asked of every node: to ask a new leader only once it is known
-         * would lose its first ones.
+         * Returns this session narrowed to the given scope. If the scope wants only new events, every node is asked for
+         * them, because subscribing to a new leader after it has become known would miss its first events.
          */
         Session within(ObserverSubscription scope) {
             boolean events = scope.events() && (subscription.events() || !scope.eventsFromOldest());
@@ -48,7 +48,7 @@ record WantedConnections(Optional<Target> target, List<Session> sessions, List<H
         }
     }
 
-    /** Often enough that a new leader is seen at once. */
+    /** Short enough that the console notices a new leader without a visible delay. */
     private static final int FIGURES_EVERY_MILLIS = 250;
 
     private static final ObserverSubscription LEADER =
@@ -56,7 +56,7 @@ record WantedConnections(Optional<Target> target, List<Session> sessions, List<H
     private static final ObserverSubscription REPLICA = LEADER.withoutEvents();
     private static final ObserverSubscription FOLLOWER = ObserverSubscription.figuresOnly(FIGURES_EVERY_MILLIS);
 
-    /** Before anything is known of the target. */
+    /** Returns the connections to open before any node has answered. */
     static WantedConnections first(Target target) {
         return new WantedConnections(
                 Optional.of(target), sessions(Nodes.of(target), Optional.empty()), target.clients());

@@ -1,4 +1,4 @@
-/** What an operator wants done, and the one place that does it. */
+/** The operator's intents, and the runner that executes them by opening connections and sending requests. */
 @NullMarked
 package io.ticketing.app.intent;
 

@@ -22,8 +22,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills a console from the past of the server that it has connected to. The present is shown meanwhile: a thread of its own works
- * insight and alarms out anew, from the past and then from the steps seen live, and they take over between two steps of the store.
+ * Loads the server's history into a console that has just connected. The console shows live data in the meantime. A
+ * background thread recomputes the insights and alarms from the history followed by the live steps, and the results
+ * replace the live ones between two steps of the store.
  */
 public final class Backfill implements AutoCloseable {
     private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(5);
@@ -35,13 +36,13 @@ public final class Backfill implements AutoCloseable {
     private final Store.Subscription subscription;
     private volatile @Nullable Run run;
 
-    /** Also those of earlier connections, which may still be deleting their files. */
+    /** Includes the threads of earlier connections, which may still be deleting their files. */
     private final List<Thread> readers = new ArrayList<>();
 
     /**
-     * Follows a store whose clock is {@link System#nanoTime}.
+     * Subscribes to a store, whose clock must be {@link System#nanoTime}.
      *
-     * @param problems told, on any thread, when a past cannot be read
+     * @param problems called on any thread when the history cannot be read
      */
     public Backfill(Store store, InsightFeed insights, AlarmFeed alarms, Consumer<Problem> problems) {
         this.store = store;
@@ -55,7 +56,8 @@ public final class Backfill implements AutoCloseable {
         Run current = run;
         if (changes.newServer()) {
             cancel();
-            // Without replaceAll the server was restarted under our eyes, and nothing of it went unseen.
+            // Without replaceAll, the server has restarted while the console was watching, so there is no history to
+            // catch up on.
             run = changes.replaceAll() && state.target().isPresent() ? new Run() : null;
         } else if (current != null) {
             current.onStep(new Step(state, changes, System.nanoTime()));
@@ -71,7 +73,7 @@ public final class Backfill implements AutoCloseable {
         }
     }
 
-    /** Returns when the temporary files are deleted, or after some seconds. */
+    /** Cancels the loading, and waits a few seconds at most for the temporary files to be deleted. */
     @Override
     public synchronized void close() {
         subscription.close();
@@ -85,7 +87,7 @@ public final class Backfill implements AutoCloseable {
         }
     }
 
-    /** The filling for one connection. */
+    /** Loads the history for one connection. */
     private final class Run {
         private final ReplayInsights rebuilt =
                 ReplayInsights.ofPresent(insights.newest().query(), alarms.thresholds());

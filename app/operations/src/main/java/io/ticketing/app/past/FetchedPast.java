@@ -28,12 +28,18 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The past of all nodes around a moment, in temporary files until it is closed or the program ends. It can be read once, by one thread. */
+/**
+ * The downloaded history of all nodes around one moment. It is kept in temporary files until it is closed or the
+ * program exits. It can be read only once, by one thread.
+ */
 final class FetchedPast implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FetchedPast.class);
     private static final Duration REACH = Duration.ofHours(1);
 
-    /** The threads that fetch and close are not waited for at the program's end. */
+    /**
+     * The directories that the shutdown hook must delete, because the program does not wait for the threads that would
+     * delete them.
+     */
     private static final Set<Path> FOLDERS = ConcurrentHashMap.newKeySet();
 
     static {
@@ -50,11 +56,12 @@ final class FetchedPast implements AutoCloseable {
     }
 
     /**
-     * Asks the nodes that are live and keep a past, for an hour before and after the moment. Blocks.
+     * Downloads the hour before and the hour after a moment from every live node that keeps a history. This method
+     * blocks.
      *
-     * @param age of the moment
-     * @param maxBytes from each node
-     * @throws IOException if one of them fails: the rest would pass for all there was
+     * @param age how long ago the moment was
+     * @param maxBytes the maximum size to download from each node
+     * @throws IOException if any node fails, because a partial history would look complete
      */
     static FetchedPast of(ConsoleState state, Duration age, long maxBytes) throws IOException, InterruptedException {
         Target target = state.target()
@@ -97,7 +104,9 @@ final class FetchedPast implements AutoCloseable {
                 });
     }
 
-    /** The local monotonic instant up to which it was read; at first its beginning. */
+    /**
+     * Returns the local monotonic instant of the last signal read, or the start of the history before the first signal.
+     */
     long nowNanos() {
         return nowNanos;
     }
@@ -106,7 +115,7 @@ final class FetchedPast implements AutoCloseable {
         return nodes.isEmpty();
     }
 
-    /** The next signal of any node; empty at the end. */
+    /** Returns the next signal of any node in time order, or empty at the end. */
     Optional<SignalEntry> next() throws IOException {
         NodePast first = null;
         long firstNanos = Long.MAX_VALUE;
@@ -120,7 +129,9 @@ final class FetchedPast implements AutoCloseable {
         return Optional.ofNullable(first).map(NodePast::take);
     }
 
-    /** Writes all of it as one recording, dated by this machine's clocks; the file goes with the others. */
+    /**
+     * Writes the whole history as one recording that uses this machine's clocks. The file is deleted by {@link #close}.
+     */
     Path record() throws IOException {
         if (isEmpty()) {
             throw new ProblemException(AppProblem.of("past.none"));

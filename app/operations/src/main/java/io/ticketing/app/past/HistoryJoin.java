@@ -21,18 +21,21 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts a server's history in front of the steps that are seen live, for one connection. Live steps wait here until the history has been
- * read. {@link #keep} and the two questions belong to the thread of the live steps. Reading and catching up may run on another thread,
- * one at a time.
+ * Joins a server's history with the live steps of one connection. Live steps are buffered until the history has been
+ * read. Call {@link #keep}, {@link #isOverfull} and {@link #isReady} on the thread that receives the live steps.
+ * Reading and catching up may run on another thread, one call at a time.
  */
 final class HistoryJoin {
-    /** Steps, changed keys and events that wait for the history. So many take about 200 MB. */
+    /** The limit on buffered steps, changed keys and events. This many take about 200 MB. */
     private static final int MAX_WAITING = 1_000_000;
 
-    /** How long the other nodes of a cluster have to answer after its leader. */
+    /** How long to wait for the other nodes of a cluster after the leader has answered. */
     private static final long NODES_NANOS = 2_000_000_000L;
 
-    /** The present comes first, and showing 100,000 keys takes about this long. */
+    /**
+     * The download is delayed by this long per 100,000 keys, which is about the time that the console needs to show the
+     * live keys first.
+     */
     private static final long TABLE_NANOS = 300_000_000L;
 
     private final ReplayInsights insights;
@@ -41,13 +44,17 @@ final class HistoryJoin {
     private long weight;
     private @Nullable Step firstLive;
 
-    /** @param insights is fed the history and then the live steps; it must have seen nothing yet */
+    /**
+     * Creates a join.
+     *
+     * @param insights receives the history and then the live steps; it must not have received any step yet
+     */
     HistoryJoin(ReplayInsights insights) {
         this.insights = insights;
         this.joined = new JoinedSteps(step -> insights.accept(step.state(), step.changes(), step.atNanos()));
     }
 
-    /** Keeps a live step for {@link #catchUp}. */
+    /** Buffers a live step for {@link #catchUp}. */
     void keep(Step step) {
         Changes changes = step.changes();
         if (firstLive == null && step.state().link().isLive()) {
@@ -61,7 +68,7 @@ final class HistoryJoin {
         }
     }
 
-    /** Returns whether more has been kept than may wait. */
+    /** Returns whether the buffered steps exceed the limit. */
     boolean isOverfull() {
         return weight > MAX_WAITING;
     }
@@ -80,14 +87,17 @@ final class HistoryJoin {
         return firstLive == null ? 0 : firstLive.atNanos();
     }
 
-    /** Downloads the history and plays it up to the first live step. Blocks, and returns the changes of leader in it. */
+    /**
+     * Downloads the history and replays it up to the first live step. This method blocks, and returns the leader
+     * changes in the history.
+     */
     List<LeaderChange> read(ConsoleState live) throws IOException, InterruptedException {
         try (FetchedPast history = FetchedPast.of(live, Duration.ZERO, PastRecordings.BYTES_TO_SHOW)) {
             return play(history, live);
         }
     }
 
-    /** The history goes through a store of its own, which knows whose events count. */
+    /** Replays the history through a separate store, which decides at each moment which node's events to use. */
     private List<LeaderChange> play(FetchedPast history, ConsoleState live) throws IOException {
         Target all = new Target(
                 "", live.nodes().all().stream().map(NodeState::endpoint).toList(), Tokens.NONE);
@@ -108,12 +118,15 @@ final class HistoryJoin {
         return past.state().nodes().leadership().changes();
     }
 
-    /** Returns the last events of the history. Ask after {@link #read} and before {@link #catchUp}. */
+    /** Returns the last events of the history. Call it after {@link #read} and before {@link #catchUp}. */
     EarlierEvents earlier() {
         return joined.earlier();
     }
 
-    /** Plays the live steps that wait. Events may come before the keys do, which does not mean that the server was unheard. */
+    /**
+     * Replays the buffered live steps. Events that arrived before the first keys are moved to the first live step, so
+     * that they do not look like a time without a connection.
+     */
     void catchUp() {
         Step seam = Objects.requireNonNull(firstLive);
         for (Step step = waiting.poll(); step != null; step = waiting.poll()) {

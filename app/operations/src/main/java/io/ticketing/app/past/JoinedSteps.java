@@ -13,11 +13,14 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Makes one run of steps of a past and of what was seen live after it. The two overlap, since a server begins a subscription with
- * the events that it still has: the numbers of the events say which are new and how many are missing. One thread at a time.
+ * Joins the steps of a history and the live steps after it into one sequence. The two overlap, because a server starts
+ * a subscription with the recent events that it still has. The sequence numbers show which events are duplicates and
+ * how many are missing. This class is not thread-safe.
  */
 final class JoinedSteps {
-    /** For the list of events; older ones are found by going back. */
+    /**
+     * The maximum number of history events for the event list. Users find older events by going back in the history.
+     */
     private static final int MOST_LISTED = 100_000;
 
     private final Consumer<Step> joined;
@@ -27,7 +30,7 @@ final class JoinedSteps {
     private OutageLog listedOutages = OutageLog.NONE;
     private String serverId = "";
 
-    /** A step of a store, at a local monotonic instant. */
+    /** One step of a store, with its local monotonic instant. */
     record Step(ConsoleState state, Changes changes, long atNanos) {}
 
     JoinedSteps(Consumer<Step> joined) {
@@ -47,7 +50,7 @@ final class JoinedSteps {
         }
     }
 
-    /** To be asked before the first live step. */
+    /** Returns the events of the history. Call it before the first live step is added. */
     EarlierEvents earlier() {
         return new EarlierEvents(listed, lastSequences);
     }
@@ -56,7 +59,10 @@ final class JoinedSteps {
         var _ = add(step);
     }
 
-    /** A restart is no new server here: the figures of before it stay, and the gap ends what was open. */
+    /**
+     * Removes duplicate events and passes the step on. A restart is not reported as a new server, so that earlier
+     * statistics are kept. The gap ends the holds and waits that were open.
+     */
     private Changes add(Step step) {
         String id = step.state().facts().welcome().getServerId();
         String newSource = id.equals(serverId) || !step.state().nodes().isCluster()

@@ -14,16 +14,22 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
-/** Makes recordings of the past of the server that a state shows. Any thread; each call works on a thread of its own. */
+/**
+ * Turns the history of the connected server into recordings. This class is thread-safe, and each method that returns a
+ * future works on a new thread.
+ */
 public final class PastRecordings {
-    /** From each node: about a million events, which are read in some seconds. */
+    /** The download limit per node. It holds about a million events, which take a few seconds to read. */
     static final long BYTES_TO_SHOW = 32L * 1024 * 1024;
 
     private static final long BYTES_TO_SAVE = 8 * BYTES_TO_SHOW;
 
     private PastRecordings() {}
 
-    /** Writes the last hour to this file, in place of one that is there. Of a failure {@link Problem#from} says why. */
+    /**
+     * Saves the last hour to this file, replacing an existing file. If the future fails, {@link Problem#from} gives the
+     * reason.
+     */
     public static CompletableFuture<Void> saveLastHour(ConsoleState state, Path file) {
         return inBackground(() -> {
                     try (FetchedPast past = FetchedPast.of(state, Duration.ZERO, BYTES_TO_SAVE)) {
@@ -33,12 +39,12 @@ public final class PastRecordings {
                 .thenAccept(_ -> {});
     }
 
-    /** The same of a recording that is there already, whole. */
+    /** Copies an existing recording to this file, and reports failures like {@link #saveLastHour}. */
     public static CompletableFuture<Void> copy(Path recording, Path file) {
         return inBackground(() -> write(recording, file)).thenAccept(_ -> {});
     }
 
-    /** Opens the time around a moment of this machine's wall clock. */
+    /** Opens a replay of the history around a moment of this machine's wall clock. */
     public static CompletableFuture<PastReplay> replayAt(ConsoleState state, Instant moment) {
         return inBackground(() -> {
             FetchedPast past = FetchedPast.of(state, Duration.between(moment, Instant.now()), BYTES_TO_SHOW);
@@ -52,11 +58,11 @@ public final class PastRecordings {
     }
 
     /**
-     * Downloads the time around a moment, and lets the reader read it as a recording that is dated by this machine's clocks. Unlike the
-     * other methods, this one blocks. The files are deleted when it returns.
+     * Downloads the history around a moment, and passes it to the reader as a recording that uses this machine's
+     * clocks. Unlike the other methods, this one blocks. The files are deleted when it returns.
      *
      * @param age how long ago the moment was
-     * @throws IOException if the server keeps no history, or it cannot be read
+     * @throws IOException if the server keeps no history, or the history cannot be read
      */
     public static <T> T readAround(ConsoleState state, Duration age, Function<Recording, T> reader)
             throws IOException, InterruptedException {

@@ -8,14 +8,14 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A replay of a server's past, whose temporary file goes when it is closed. */
+/** A replay of a server's history. Closing it deletes its temporary files. */
 public final class PastReplay implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PastReplay.class);
 
     private final FetchedPast past;
     private final Replay replay;
 
-    /** Stands at this moment, or as near to it as the past goes. */
+    /** Opens the replay at this moment, or at the nearest moment that the history covers. */
     PastReplay(FetchedPast past, Instant moment) throws IOException {
         this.past = past;
         this.replay = Replay.open(past.record(), System::nanoTime);
@@ -28,12 +28,12 @@ public final class PastReplay implements AutoCloseable {
         }
     }
 
-    /** Not started yet. */
+    /** Returns the replay, which the caller must start. */
     public Replay replay() {
         return replay;
     }
 
-    /** Returns at once; the disk is left to a thread of its own. */
+    /** Closes the replay and deletes its files on a background thread. */
     @Override
     public void close() {
         Thread.ofVirtual().name("console-history").start(this::closeFiles);

@@ -27,20 +27,23 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observes a server for a command, only for as long as it takes to say what a console would show once it has read the history. Used by one
- * thread, which also does the work.
+ * Observes a server just long enough for a command to report what a console would show after loading the history. This
+ * class is not thread-safe, and does its work on the caller's thread.
  */
 public final class ServerAssessor implements AutoCloseable {
     private static final long POLL_MILLIS = 20;
     private static final int MAX_PENDING = 10_000;
 
-    /** Longer than the diagnosis takes to report a missing node or leader, and than a late burst of events holds it up. */
+    /**
+     * How long to wait for the diagnosis to settle. It is longer than the diagnosis needs to report a missing node or
+     * leader, and longer than a late burst of events can delay the diagnosis.
+     */
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(8);
 
-    /** A first attempt to connect has ended by then. */
+    /** Long enough for the first connection attempt to succeed or fail. */
     private static final long CONNECT_NANOS = TimeUnit.SECONDS.toNanos(15);
 
-    /** A table of a million keys has come by then. */
+    /** Long enough to receive a table of a million keys. */
     private static final long TABLE_NANOS = TimeUnit.SECONDS.toNanos(135);
 
     private static final Set<FindingKind> OF_MISSING_NODES =
@@ -59,22 +62,22 @@ public final class ServerAssessor implements AutoCloseable {
     private ConsoleState state = ConsoleState.EMPTY;
     private long nowNanos = beganNanos;
 
-    /** What became of the server's history. */
+    /** The outcome of loading the server's history. */
     public sealed interface History {
-        /** It was not asked for, because the server or its leader was not seen. */
+        /** The history was not requested, because the server or the leader could not be reached. */
         record NotReached() implements History {}
 
-        /** The server keeps none. */
+        /** The server keeps no history. */
         record NotKept() implements History {}
 
-        /** It could not be downloaded or read. */
+        /** The history could not be downloaded or read. */
         record Failed(Problem problem) implements History {}
 
-        /** The assessment includes it. */
+        /** The history was read and is part of the assessment. */
         record Read() implements History {}
     }
 
-    /** Begins to observe the target. */
+    /** Starts observing the target. */
     public ServerAssessor(
             Target target, ObserveOnlyConnections.Observing network, InsightQuery query, List<Threshold> thresholds) {
         fresh = () -> ReplayInsights.ofPresent(query, thresholds);
@@ -83,7 +86,9 @@ public final class ServerAssessor implements AutoCloseable {
         connections = new ObserveOnlyConnections(store, target, network);
     }
 
-    /** While the caller reads the history, a full queue holds the server back. */
+    /**
+     * Queues a step, and blocks while the queue is full. This applies backpressure while the caller reads the history.
+     */
     private void put(Step step) {
         try {
             boolean isTaken = false;
@@ -95,7 +100,10 @@ public final class ServerAssessor implements AutoCloseable {
         }
     }
 
-    /** Reads the history and assesses the present. It takes some seconds longer where a node does not answer. Call it once. */
+    /**
+     * Reads the history and assesses the server's current state. It takes a few seconds longer if a node does not
+     * answer. Call it only once.
+     */
     public Assessment assess() throws InterruptedException {
         ReplayInsights joined = fresh.get();
         HistoryJoin waiting = new HistoryJoin(joined);
@@ -131,7 +139,7 @@ public final class ServerAssessor implements AutoCloseable {
         }
     }
 
-    /** Waits until the nodes have answered or failed to, which is enough to ask them for their history. */
+    /** Waits until every node has answered or failed, after which the history can be requested. */
     public void awaitNodes() throws InterruptedException {
         while (!hasGivenUp() && !(state.nodes().all().stream().anyMatch(NodeState::isLive) && hasHeardAll())) {
             advance();
@@ -152,7 +160,10 @@ public final class ServerAssessor implements AutoCloseable {
         return waitedNanos >= CONNECT_NANOS || (!isFirstAttempt && explainsMissingNodes(insights.diagnosis(nowNanos)));
     }
 
-    /** The history of a large table lacks keys, so the checks must have run once on the live keys. */
+    /**
+     * Returns whether the diagnosis is complete. The checks must have run once on the live keys, because the history of
+     * a large table does not contain all keys.
+     */
     private boolean isSettled(long seamNanos) {
         Diagnosis now = insights.diagnosis(nowNanos);
         boolean seesKeys =
@@ -173,7 +184,7 @@ public final class ServerAssessor implements AutoCloseable {
         return findings >= (state.link().isLive() ? Math.max(1, missingNodes()) : 1);
     }
 
-    /** Takes the steps that have come, or lets a moment pass. */
+    /** Processes the queued steps, or waits briefly and advances the time if there are none. */
     private void advance() throws InterruptedException {
         List<Step> steps = new ArrayList<>();
         Step first = pending.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
@@ -199,12 +210,12 @@ public final class ServerAssessor implements AutoCloseable {
         }
     }
 
-    /** Returns the state that was last taken in. */
+    /** Returns the state after the last processed step. */
     public ConsoleState state() {
         return state;
     }
 
-    /** Returns what became of the history during {@link #assess}. */
+    /** Returns whether and how {@link #assess} loaded the history. */
     public History history() {
         return history;
     }

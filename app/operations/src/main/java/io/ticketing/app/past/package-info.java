@@ -1,4 +1,7 @@
-/** The past that servers keep: fetched as a recording, and joined to what the console sees live. */
+/**
+ * Downloads the history that servers keep, and either turns it into a recording or joins it with the console's live
+ * data.
+ */
 @NullMarked
 package io.ticketing.app.past;
 

@@ -7,24 +7,24 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** A file that only grows. */
+/** An append-only file. */
 interface Appender extends Closeable {
-    /** Adds all of the bytes, or none. */
+    /** Appends all of the bytes or, if that fails, none of them. */
     void append(byte[] bytes) throws IOException;
 
-    /** Opens a new file. */
+    /** Creates files. Tests replace it to simulate disk failures. */
     @FunctionalInterface
     interface Opener {
-        /** The file must not be there yet. */
+        /** Creates a file, which must not exist yet. */
         Appender create(Path path) throws IOException;
     }
 
-    /** On the disk. */
+    /** Creates a real file, which must not exist yet. */
     static Appender onDisk(Path path) throws IOException {
         return new OnDisk(FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE));
     }
 
-    /** On the disk. */
+    /** Appends to a real file, and truncates the file again after a partial write. */
     record OnDisk(FileChannel channel) implements Appender {
         @Override
         public void append(byte[] bytes) throws IOException {

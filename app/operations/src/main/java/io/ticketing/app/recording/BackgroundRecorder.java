@@ -18,12 +18,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records what the console sees, on a thread of its own. While the disk takes nothing it is asked again every second, and what
- * comes is kept, up to a limit.
+ * Records the console's observer signals on a background thread. If writing fails, it retries every second and buffers
+ * new signals up to a limit.
  */
 public final class BackgroundRecorder implements Recorders, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundRecorder.class);
-    /** Keys and events that wait for the disk: some 100 MB at most. */
+    /** The limit on keys and events that wait to be written. This many take about 100 MB at most. */
     private static final int MOST_WAITING = 200_000;
 
     private static final long WRITE_EVERY_MILLIS = 200;
@@ -39,7 +39,7 @@ public final class BackgroundRecorder implements Recorders, AutoCloseable {
     private volatile RecordingStatus status = new RecordingStatus.Off();
     private @Nullable Running running;
 
-    /** What is being written; on the recorder's thread only. */
+    /** The recording in progress. It is used only on the recorder's thread. */
     private static final class Running {
         private final Path file;
         private final Recorder recorder;
@@ -60,14 +60,14 @@ public final class BackgroundRecorder implements Recorders, AutoCloseable {
         }
     }
 
-    /** Nothing is recorded yet. */
+    /** Creates a recorder that is idle until {@link #start} is called. */
     public BackgroundRecorder(LongSupplier nanoTime, InstantSource wall) {
         this(nanoTime, wall, Appender::onDisk, MOST_WAITING);
         var _ = thread.scheduleWithFixedDelay(
                 this::stepOrEnd, WRITE_EVERY_MILLIS, WRITE_EVERY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** One that writes only when a test has it {@link #step}. */
+    /** Creates a recorder for tests, which writes only when {@link #step} is called. */
     BackgroundRecorder(LongSupplier nanoTime, InstantSource wall, Appender.Opener opener, int mostWaiting) {
         this.nanoTime = nanoTime;
         this.wall = wall;
@@ -75,7 +75,7 @@ public final class BackgroundRecorder implements Recorders, AutoCloseable {
         this.buffer = new SignalBuffer(nanoTime, mostWaiting);
     }
 
-    /** Where observer sessions are heard. */
+    /** Returns the buffer to which observer sessions must copy their signals. */
     public SignalBuffer tap() {
         return buffer;
     }
@@ -117,7 +117,7 @@ public final class BackgroundRecorder implements Recorders, AutoCloseable {
         status = why;
     }
 
-    /** Writes what has come. */
+    /** Writes the buffered signals. */
     void step() {
         Running open = running;
         if (open != null && open.mayWriteAt(nanoTime.getAsLong())) {
@@ -129,7 +129,10 @@ public final class BackgroundRecorder implements Recorders, AutoCloseable {
         orEnd(this::step);
     }
 
-    /** What nobody expected ends the recording and is told: in silence it would seem to go on. */
+    /**
+     * Runs the work. An unexpected exception ends the recording and is reported, because the recording would otherwise
+     * appear to continue.
+     */
     private void orEnd(Runnable work) {
         try {
             work.run();
@@ -213,7 +216,7 @@ public final class BackgroundRecorder implements Recorders, AutoCloseable {
         }
     }
 
-    /** Ends the recording that runs, and waits for it, for some seconds at most. */
+    /** Stops the current recording, and waits a few seconds at most for it to be written. */
     @Override
     public void close() {
         stop();

@@ -3,18 +3,21 @@ package io.ticketing.app.recording;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
 
-/** What is wrong with a recording that can be read all the same. */
+/** A defect in a recording that does not prevent the recording from being read. */
 public sealed interface Flaw {
-    /** It breaks off after so many seconds, in bytes that are no whole block. Nothing tells how long it was. */
+    /**
+     * The recording is cut off after this many seconds, and ends in bytes that are not a complete block. Its original
+     * length is unknown.
+     */
     record Cut(long seconds, long bytes) implements Flaw {}
 
-    /** These bytes in its middle are left out. */
+    /** These bytes in the middle of the file are damaged and are skipped. */
     record Damaged(long fromByte, long bytes) implements Flaw {}
 
-    /** The wall clock of the recorder was set; times go on as if it had not been. */
+    /** The recorder's wall clock jumped by this many seconds. Times are shown as if it had not jumped. */
     record ClockSet(long seconds) implements Flaw {}
 
-    /** In English, for the command line. */
+    /** Returns a message that describes this defect, for the command line. */
     default Problem problem() {
         return switch (this) {
             case Cut cut -> AppProblem.of("flaw.cut", cut.seconds, cut.bytes);

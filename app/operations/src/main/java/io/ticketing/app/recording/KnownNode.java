@@ -12,23 +12,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** What the signals of one node add up to: its state at a moment, and the signals that tell it to who comes later. */
+/** Accumulates the signals of one node into its current state, and can produce signals that recreate that state. */
 final class KnownNode {
     private static final Set<Class<? extends Signal>> LINKS = Set.of(
             Signal.Connecting.class, Signal.Silent.class, Signal.Heard.class, Signal.Lost.class, Signal.Refused.class);
 
     private KeyMirror keys = new KeyMirror();
-    /** The newest of each kind that says something of now, in the order in which they came. */
+    /** The newest signal of each type that describes the current state, in order of arrival. */
     private final Map<Class<? extends Signal>, Signal> newest = new LinkedHashMap<>();
 
     private final RecentFigures figures = new RecentFigures();
 
-    /** Takes the next signal of this node. */
     void accept(Signal signal) {
         keys.apply(Changes.of(signal));
         switch (signal) {
             case Signal.Snapshot now -> keep(new Signal.Snapshot(List.of(), now.keysInAll(), now.asOfNanos()));
-            // It belongs to the snapshot before it, and leaves that in its place.
+            // A delta updates the last snapshot, which must keep its position in the order.
             case Signal.Delta now ->
                 newest.put(Signal.Snapshot.class, new Signal.Snapshot(List.of(), now.keysInAll(), now.asOfNanos()));
             case Signal.Events _ -> {}
@@ -57,7 +56,10 @@ final class KnownNode {
         newest.put(signal.getClass(), signal);
     }
 
-    /** What was said of the link before is over; told once more it would have the node lost for a moment. */
+    /**
+     * Returns whether the signal supersedes the earlier signals about the connection. Repeating those would make the
+     * node appear lost for a moment.
+     */
     private boolean tellsLink(Signal signal) {
         return LINKS.contains(signal.getClass())
                 || (isOfCluster() ? signal instanceof Signal.Figures : signal instanceof Signal.Snapshot);
@@ -82,7 +84,7 @@ final class KnownNode {
         return newest(Signal.Connected.class).map(Function.identity());
     }
 
-    /** All of its keys, if they are known. */
+    /** Returns a snapshot of all of the node's keys, if they are known. */
     Optional<Signal> snapshot() {
         return newest(Signal.Snapshot.class).map(this::whole);
     }
@@ -91,7 +93,9 @@ final class KnownNode {
         return new Signal.Snapshot(List.copyOf(keys.all().values()), head.keysInAll(), head.asOfNanos());
     }
 
-    /** The shortest list of signals that makes another one of these the same; without the keys for a node of a cluster. */
+    /**
+     * Returns the shortest list of signals that recreates this state. For a node of a cluster, the list omits the keys.
+     */
     List<Signal> signals() {
         List<Signal> signals = new ArrayList<>();
         for (Signal signal : newest.values()) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the signals of all nodes add up to. Used by one thread at a time. */
+/** Accumulates the signals of all nodes into their current state. This class is not thread-safe. */
 final class KnownNodes {
     private final Map<HostPort, KnownNode> nodes = new LinkedHashMap<>();
     private LeadershipFigures past = new LeadershipFigures();
@@ -27,7 +27,7 @@ final class KnownNodes {
         return nodes.computeIfAbsent(node, _ -> new KnownNode());
     }
 
-    /** The keys of this node are told no more, and are not to be taken for those of now. */
+    /** Forgets the keys of a node that has stopped reporting keys, so that they are not mistaken for current keys. */
     void forgetKeys(HostPort node) {
         KnownNode known = nodes.get(node);
         if (known != null) {
@@ -41,8 +41,9 @@ final class KnownNodes {
     }
 
     /**
-     * Signals that make whoever takes them know the same, as entries of this instant: what the nodes went through, how they are,
-     * and at the end the keys, since those of a cluster are only looked at once it is known who leads.
+     * Returns entries at this instant that recreate the current state: first the earlier leader changes and
+     * divergences, then each node's state, and then the keys. The keys come last because a store ignores a cluster's
+     * keys until it knows the leader.
      */
     List<SignalEntry> entries(long atNanos) {
         List<SignalEntry> entries = new ArrayList<>();

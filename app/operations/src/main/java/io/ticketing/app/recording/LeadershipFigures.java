@@ -15,19 +15,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a cluster went through, as the figures that told of it: who led one after the other, and nodes whose checksums differed.
- * Whoever is told these again knows the same of the past. Bounded.
+ * Keeps the statistics reports that revealed a cluster's leader changes and checksum mismatches. Replaying these
+ * reports gives a store the same knowledge. The number of reports is bounded.
  */
 final class LeadershipFigures {
     private final Map<HostPort, RecentFigures> lately = new HashMap<>();
     private final Map<HostPort, ReportedFigures> claims = new HashMap<>();
     private final List<List<ReportedFigures>> changes = new ArrayList<>();
-    /** By the two nodes: that they differ is told once. */
+    /** The first pair of reports that showed a mismatch, for each pair of nodes. */
     private final Map<List<HostPort>, List<ReportedFigures>> differing = new LinkedHashMap<>();
 
     private @Nullable ReportedFigures leader;
 
-    /** What a node told of itself. */
+    /** One statistics report of a node. */
     record ReportedFigures(HostPort node, Signal.Figures signal) {
         private long term() {
             return signal.figures().getTerm();
@@ -38,7 +38,6 @@ final class LeadershipFigures {
         }
     }
 
-    /** Takes the next signal of a node of a cluster. */
     void accept(HostPort node, Signal signal) {
         switch (signal) {
             case Signal.Figures figures -> figures(new ReportedFigures(node, figures));
@@ -65,7 +64,10 @@ final class LeadershipFigures {
         lately.keySet().stream().filter(other -> !other.equals(now.node())).forEach(other -> compare(now, other));
     }
 
-    /** The last word of the old leader tells how long there was none. */
+    /**
+     * Records the current leader. On a change, the old leader's last report is kept too, because it shows how long
+     * there was no leader.
+     */
     private void ledBy(ReportedFigures next) {
         ReportedFigures before = leader;
         leader = next;
@@ -90,12 +92,14 @@ final class LeadershipFigures {
                         List.of(new ReportedFigures(other, figures), now)));
     }
 
-    /** Whether this one was the last that led: while it does, no claim of before counts. */
+    /**
+     * Returns whether this node is the most recent leader. While it leads, the claims of earlier leaders are ignored.
+     */
     boolean wasLedBy(HostPort node) {
         return leader != null && leader.node().equals(node);
     }
 
-    /** What tells it again, in the order in which it was told. */
+    /** Returns the kept reports in their original order. */
     List<ReportedFigures> told() {
         return Stream.concat(differing.values().stream(), changes.stream())
                 .flatMap(List::stream)

@@ -3,7 +3,7 @@ package io.ticketing.app.recording;
 import io.ticketing.problem.Problem;
 import io.ticketing.problem.ProblemException;
 
-/** A file that is there and cannot be read as a recording; its message is a sentence for people. */
+/** Thrown when a file exists but cannot be read as a recording. The message is meant for users. */
 public final class NoRecording extends ProblemException {
     private static final long serialVersionUID = 1;
 

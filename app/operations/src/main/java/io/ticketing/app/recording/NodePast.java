@@ -12,8 +12,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The segments of one node's history as one run of signals, on the local clock and under the address by which the console knows the
- * node. Where something is missing, the node is lost until its next segment. Used by one thread.
+ * Reads the segments of one node's history as a single sequence of signals. The signals use the local clock and the
+ * address under which the console knows the node. During a gap, the node is reported as lost until its next segment.
+ * This class is not thread-safe.
  */
 public final class NodePast implements AutoCloseable {
     private final HostPort node;
@@ -24,7 +25,12 @@ public final class NodePast implements AutoCloseable {
     private long shiftNanos;
     private long lastNanos;
 
-    /** @param startNanos not after the first segment; until that the node counts as one without history */
+    /**
+     * Creates a reader for these segments.
+     *
+     * @param startNanos an instant no later than the first segment; from then until that segment, the node counts as
+     *     having no history
+     */
     public NodePast(HostPort node, List<PastDownload.Segment> segments, long startNanos) {
         this.node = node;
         this.segments = segments.iterator();
@@ -32,7 +38,7 @@ public final class NodePast implements AutoCloseable {
         gap();
     }
 
-    /** The instant of the next signal; {@link Long#MAX_VALUE} at the end. */
+    /** Returns the instant of the next signal, or {@link Long#MAX_VALUE} at the end. */
     public long nextNanos() throws IOException {
         while (ready.isEmpty()) {
             if (open != null && hasSoundBlock(open)) {
@@ -53,7 +59,7 @@ public final class NodePast implements AutoCloseable {
                 && (nextBlock == 0 || !segment.isTornBefore(nextBlock));
     }
 
-    /** The signal that {@link #nextNanos} announced. */
+    /** Removes and returns the next signal. Call {@link #nextNanos} first. */
     public SignalEntry take() {
         return ready.removeFirst();
     }
@@ -64,7 +70,7 @@ public final class NodePast implements AutoCloseable {
         try {
             next = Recording.open(segment.file());
         } catch (NoRecording damaged) {
-            // The segment after it does not follow on, and so tells of the gap.
+            // Skip the segment. The next segment will not continue the previous one, so the gap is reported then.
             return;
         }
         boolean followsOn = open != null && open.flaws().isEmpty() && open.endNanos() == next.startNanos();
@@ -73,7 +79,7 @@ public final class NodePast implements AutoCloseable {
         }
         close();
         open = next;
-        // Its first block repeats what is known, unless something is missing before it.
+        // The first block only repeats the known state, so skip it unless there was a gap.
         nextBlock = followsOn ? 1 : 0;
         shiftNanos = followsOn ? shiftNanos : segment.startNanos() - next.startNanos();
     }

@@ -4,11 +4,11 @@ import io.ticketing.observer.Signal;
 import java.util.ArrayDeque;
 import java.util.Optional;
 
-/** What a node told of itself lately, newest last. */
+/** The recent statistics reports of one node, oldest first. */
 final class RecentFigures {
-    /** As many as the console holds against those of other nodes. */
+    /** The same number of reports that the console keeps for comparing checksums between nodes. */
     private static final int KEPT = 256;
-    /** Over so long rates are counted. */
+    /** The interval over which rates are computed. */
     private static final long RATE_NANOS = 1_000_000_000L;
 
     private final ArrayDeque<Signal.Figures> all = new ArrayDeque<>();
@@ -24,7 +24,10 @@ final class RecentFigures {
         all.clear();
     }
 
-    /** The newest that are old enough for rates to be counted from them to the last ones; of the same part that it plays. */
+    /**
+     * Returns the newest report that is old enough to compute rates against the last report, provided that the node had
+     * the same role in both.
+     */
     Optional<Signal.Figures> beforeRates() {
         Signal.Figures last = all.peekLast();
         return last == null ? Optional.empty() : before(last);
@@ -37,7 +40,7 @@ final class RecentFigures {
                 .filter(one -> one.figures().getRole() == last.figures().getRole());
     }
 
-    /** Those of the time when the node had applied exactly so much. */
+    /** Returns a report with exactly this applied index, if there is one. */
     Optional<Signal.Figures> at(long appliedIndex) {
         return all.stream()
                 .filter(one -> one.figures().getAppliedIndex() == appliedIndex)

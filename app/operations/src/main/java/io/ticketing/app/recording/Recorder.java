@@ -18,20 +18,29 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes what observers report into a file, a block a second at most. At half of the limit the file becomes
- * {@code FILE.1}, in place of an older one, and the next one begins with all that is known. What could not be written is kept
- * and written by a later call that can. Used by one thread.
+ * Writes observer signals to a file, normally one block per second. When the file reaches half of the size limit, it is
+ * renamed to {@code FILE.1}, replacing an older file of that name, and a new file starts with the full state. Signals
+ * that could not be written are kept, and a later call writes them. This class is not thread-safe.
  */
 public final class Recorder implements AutoCloseable {
     private static final long BLOCK_NANOS = 1_000_000_000L;
     private static final long WHOLE_EVERY_NANOS = 30 * BLOCK_NANOS;
-    /** While little happens, many keys fill a MiB a minute at most. */
+    /**
+     * Slows down the periodic full-state blocks of a large table, so that they add at most 1 MiB per minute while
+     * little happens.
+     */
     private static final long NANOS_PER_WHOLE_BYTE = 60 * BLOCK_NANOS / (1024 * 1024);
 
     private static final int MAX_PENDING = 500;
-    /** Read in an instant. */
+    /**
+     * The minimum number of bytes that triggers an early full-state block. This much can be read without a noticeable
+     * delay.
+     */
     private static final long LEAST_BETWEEN_WHOLES = 1024 * 1024;
-    /** A file is half of the limit, and begins with all that is known: half of the file is left for what happens. */
+    /**
+     * The size limit must hold this many full-state blocks. A file gets half of the limit, so at least half of each
+     * file is then left for changes.
+     */
     private static final int LEAST_WHOLES_IN_LIMIT = 4;
 
     private final Path path;
@@ -41,10 +50,10 @@ public final class Recorder implements AutoCloseable {
     private final Appender.Opener opener;
     private final KnownNodes nodes = new KnownNodes();
     private final List<SignalEntry> pending = new ArrayList<>();
-    /** Null between two files, if there was no room for the next one. */
+    /** The open file, or null after a rotation if the next file could not be created. */
     private @Nullable Appender file;
 
-    /** Whether the file that is full bears another name by now. */
+    /** Whether the full file has already been renamed, so that {@link #path} is free. */
     private boolean isAside = true;
 
     private boolean isWholeOwed;
@@ -55,10 +64,10 @@ public final class Recorder implements AutoCloseable {
     private long bytesSinceWhole;
 
     /**
-     * Begins a recording.
+     * Starts a recording.
      *
-     * @param limitBytes of both files together
-     * @throws IOException if the file cannot be made, or is there already
+     * @param limitBytes the size limit for both files together
+     * @throws IOException if the file already exists or cannot be created
      */
     public static Recorder create(Path path, long limitBytes, LongSupplier nanoTime, InstantSource wall)
             throws IOException {
@@ -75,7 +84,7 @@ public final class Recorder implements AutoCloseable {
         var _ = file();
     }
 
-    /** The name that a recording's file gets when it is full. */
+    /** Returns the name that a recording's file gets when it is full. */
     public static Path olderHalfOf(Path path) {
         return path.resolveSibling(path.getFileName() + ".1");
     }
@@ -99,7 +108,7 @@ public final class Recorder implements AutoCloseable {
         }
     }
 
-    /** A file that does not even hold its header is not left behind. */
+    /** Creates the file and writes its header. The file is deleted again if the header cannot be written. */
     private Appender begin() throws IOException {
         Appender next = opener.create(path);
         long beginNanos =
@@ -119,19 +128,22 @@ public final class Recorder implements AutoCloseable {
         return next;
     }
 
-    /** Takes what the session of this node reports now. */
+    /** Records a signal that this node's session has just reported. */
     public void accept(HostPort node, Signal signal) throws IOException {
         accept(new SignalEntry(nanoTime.getAsLong(), node, signal));
     }
 
-    /** Takes what was reported at an instant not before those of earlier entries. It is taken also where this throws. */
+    /**
+     * Records an entry, which must not be older than the previous entries. The entry is kept even if this method
+     * throws.
+     */
     void accept(SignalEntry entry) throws IOException {
         nodes.accept(entry.node(), entry.signal());
         pending.add(entry);
         tick();
     }
 
-    /** Writes what is due; to be called some times a second, also when nothing is reported. */
+    /** Writes the entries that are due. Call it several times a second, even when there are no new signals. */
     public void tick() throws IOException {
         boolean isDue =
                 !pending.isEmpty() && nanoTime.getAsLong() - pending.getFirst().atNanos() >= BLOCK_NANOS;
@@ -152,7 +164,10 @@ public final class Recorder implements AutoCloseable {
         }
     }
 
-    /** What is read to show any moment stays short, and what is repeated fills no file by itself. */
+    /**
+     * Returns whether to write a full-state block. These blocks must be frequent enough to keep seeking fast, but must
+     * not fill the file by themselves.
+     */
     private boolean isWholeDue() {
         return isWholeOwed
                 || nanoTime.getAsLong() - wholeNanos >= Math.max(WHOLE_EVERY_NANOS, wholeBytes * NANOS_PER_WHOLE_BYTE)
@@ -176,7 +191,10 @@ public final class Recorder implements AutoCloseable {
         isWholeOwed = false;
     }
 
-    /** The wall clock is noted for the last entry, however late this is written: else it would seem to have been set. */
+    /**
+     * Writes the pending entries with the wall-clock time of the last entry. With the current time, a delayed write
+     * would look like a clock jump.
+     */
     private void appendPending() throws IOException {
         long ageMillis = (nanoTime.getAsLong() - pending.getLast().atNanos()) / 1_000_000;
         append(SignalBlock.of(false, wall.millis() - ageMillis, pending));
@@ -192,8 +210,9 @@ public final class Recorder implements AutoCloseable {
     }
 
     /**
-     * A limit with room enough, once all that is known takes too much of this one: each file would be full within seconds, and
-     * replace what was kept before. The recording is to be ended then; no file is put aside any more.
+     * Returns a sufficient size limit if the full state takes too much of the current limit, and otherwise empty. The
+     * caller should then end the recording, because each file would fill up within seconds and replace the previous
+     * one. The recorder stops rotating files in that case.
      */
     public OptionalLong neededBytes() {
         return wholeBytes > limitBytes / LEAST_WHOLES_IN_LIMIT
@@ -201,12 +220,12 @@ public final class Recorder implements AutoCloseable {
                 : OptionalLong.empty();
     }
 
-    /** On the disk, of both files together. */
+    /** Returns the size of both files together. */
     public long bytes() {
         return written + writtenAside;
     }
 
-    /** Writes the rest. */
+    /** Writes the pending entries and closes the file. */
     @Override
     public void close() throws IOException {
         try (Appender _ = file()) {

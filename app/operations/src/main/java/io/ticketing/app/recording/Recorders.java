@@ -2,18 +2,17 @@ package io.ticketing.app.recording;
 
 import java.nio.file.Path;
 
-/** Records what the console sees, one file at a time. Safe for any thread; every call returns at once. */
+/** Starts and stops the console's recording, one at a time. Implementations are thread-safe and never block. */
 public interface Recorders {
     /**
-     * Begins a recording, in place of one that runs.
+     * Starts a recording, and stops the current one if there is one.
      *
-     * @param limitBytes of the file and the one before it together
+     * @param limitBytes the size limit for the file and its rotated predecessor together
      */
     void start(Path file, long limitBytes);
 
-    /** Ends the recording that runs. */
+    /** Stops the current recording. */
     void stop();
 
-    /** How it stands. */
     RecordingStatus status();
 }

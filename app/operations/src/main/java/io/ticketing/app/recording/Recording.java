@@ -22,20 +22,20 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A recording that was opened. It reads from its file until it is closed; where the file was changed meanwhile, reading
- * throws an {@link UncheckedIOException}. Safe for any thread.
+ * An open recording file. Blocks are read on demand, and reading throws an {@link UncheckedIOException} if the file has
+ * changed since it was opened. This class is thread-safe.
  */
 public final class Recording implements AutoCloseable {
     private static final long NANOS_PER_MILLI = 1_000_000L;
-    /** Who is looked at says so within the first second. */
+    /** The blocks that are searched for the nodes. Every observed node sends a signal within the first second. */
     private static final int FIRST_BLOCKS = 2;
-    /** Connecting to a cluster takes some seconds. */
+    /** The blocks that are searched for the first snapshot. Connecting to a cluster can take several seconds. */
     private static final int BLOCKS_BEFORE_KEYS = 10;
 
     private final Path path;
     private final FileChannel file;
     private final Scan scan;
-    /** Read once it is asked for: many keys may stand beside them. */
+    /** Loaded lazily, because the first blocks may also contain many keys. */
     private volatile @Nullable List<HostPort> nodes;
 
     private Recording(Path path, FileChannel file, Scan scan) {
@@ -45,9 +45,9 @@ public final class Recording implements AutoCloseable {
     }
 
     /**
-     * Opens a file and checks all of it.
+     * Opens a file and verifies all of its blocks.
      *
-     * @throws NoRecording if it is none that can be read
+     * @throws NoRecording if the file is not a readable recording
      * @throws IOException if the file cannot be read
      */
     public static Recording open(Path path) throws IOException {
@@ -60,44 +60,43 @@ public final class Recording implements AutoCloseable {
         }
     }
 
-    /** The file. */
     public Path path() {
         return path;
     }
 
-    /** What is wrong with it; empty for a whole one. */
+    /** Returns the defects of the file, or an empty list if it is intact. */
     public List<Flaw> flaws() {
         return scan.flaws();
     }
 
-    /** When it begins, by the wall clock of the recorder. */
+    /** Returns the start of the recording by the recorder's wall clock. */
     public long startWallMillis() {
         return scan.header().startWallMillis();
     }
 
-    /** When it begins, by the monotonic clock of its entries. */
+    /** Returns the start of the recording by the monotonic clock of its entries. */
     public long startNanos() {
         return scan.header().startNanos();
     }
 
-    /** When it ends, by the monotonic clock of its entries. */
+    /** Returns the end of the recording by the monotonic clock of its entries. */
     public long endNanos() {
         return scan.blocks().isEmpty()
                 ? startNanos()
                 : Math.max(startNanos(), scan.blocks().getLast().lastNanos());
     }
 
-    /** What the wall clock showed at an instant, had it not been set meanwhile. */
+    /** Converts a monotonic instant to wall-clock time, ignoring any jumps of the wall clock during the recording. */
     public long wallMillis(long atNanos) {
         return startWallMillis() + (atNanos - startNanos()) / NANOS_PER_MILLI;
     }
 
-    /** The instant of that wall clock's time. */
+    /** Converts a wall-clock time to a monotonic instant. This is the inverse of {@link #wallMillis}. */
     public long nanos(long wallMillis) {
         return startNanos() + (wallMillis - startWallMillis()) * NANOS_PER_MILLI;
     }
 
-    /** All that was reported, in order; what only repeats the known state is left out. */
+    /** Passes all entries to the reader in order, skipping the blocks that only repeat the known state. */
     public void forEach(Consumer<SignalEntry> reader) {
         RecordingCursor cursor = new RecordingCursor(this, 0);
         for (var next = cursor.peek(); next.isPresent(); next = cursor.peek()) {
@@ -106,7 +105,10 @@ public final class Recording implements AutoCloseable {
         }
     }
 
-    /** The same, the newest first, until the reader has enough and returns false. */
+    /**
+     * Passes the entries to the reader in reverse order until it returns false, skipping the blocks that only repeat
+     * the known state.
+     */
     public void newestFirst(Predicate<SignalEntry> reader) {
         var _ = IntStream.iterate(blocks() - 1, block -> block >= 0, block -> block - 1)
                 .filter(block -> block == 0 || !isWhole(block))
@@ -114,10 +116,10 @@ public final class Recording implements AutoCloseable {
     }
 
     /**
-     * Begins where all that was known is repeated, at or before this instant.
+     * Returns a cursor that starts at a full-state block at or before this instant.
      *
-     * @param historyNanos what was told for so long before it is wanted too
-     * @param mostBytes but no more than so much of it
+     * @param historyNanos how long before the instant the cursor should start, if possible
+     * @param mostBytes the approximate limit on the bytes between the cursor's start and the instant
      */
     public RecordingCursor cursorAt(long nanos, long historyNanos, long mostBytes) {
         int begin = lastWhole(nanos);
@@ -140,7 +142,9 @@ public final class Recording implements AutoCloseable {
         return isWhole(block) ? 0 : scan.blocks().get(block).bodyBytes();
     }
 
-    /** The first instant at which keys are known; the beginning where that takes long, or never comes. */
+    /**
+     * Returns the instant of the first snapshot, or the start of the recording if the first blocks contain no snapshot.
+     */
     public long firstKeysNanos() {
         return IntStream.range(0, Math.min(BLOCKS_BEFORE_KEYS, blocks()))
                 .boxed()
@@ -152,9 +156,9 @@ public final class Recording implements AutoCloseable {
     }
 
     /**
-     * For whoever needs a state of the keys, which there is only of a node.
+     * Checks that the recording names at least one node, without which the keys cannot be reconstructed.
      *
-     * @throws UncheckedIOException if too little is left of the file to name one
+     * @throws UncheckedIOException if the file is too damaged to name a node
      */
     public void requireNodes() {
         if (nodes().isEmpty()) {
@@ -162,7 +166,7 @@ public final class Recording implements AutoCloseable {
         }
     }
 
-    /** The nodes that are looked at from the beginning, by their observer addresses. */
+    /** Returns the observer addresses of the nodes that were observed from the start. */
     public List<HostPort> nodes() {
         List<HostPort> known = nodes;
         if (known == null) {
@@ -181,7 +185,7 @@ public final class Recording implements AutoCloseable {
                 .toList();
     }
 
-    /** The instant of the first entry after this one that tells of events. */
+    /** Returns the instant of the first entry with events after the given instant. */
     public OptionalLong eventAfter(long nanos) {
         return IntStream.range(0, blocks())
                 .filter(block -> !isWhole(block) && scan.blocks().get(block).lastNanos() > nanos)
@@ -190,7 +194,7 @@ public final class Recording implements AutoCloseable {
                 .findFirst();
     }
 
-    /** The instant of the last entry before this one that tells of events. */
+    /** Returns the instant of the last entry with events before the given instant. */
     public OptionalLong eventBefore(long nanos) {
         return IntStream.iterate(blocks() - 1, block -> block >= 0, block -> block - 1)
                 .filter(block -> !isWhole(block) && scan.blocks().get(block).firstNanos() < nanos)
@@ -220,7 +224,7 @@ public final class Recording implements AutoCloseable {
         return scan.blocks().get(block).isWhole();
     }
 
-    /** Whether something is missing between this block and the one before it. */
+    /** Returns whether damaged bytes were skipped between this block and the previous one. */
     boolean isTornBefore(int block) {
         return scan.blocks().get(block).begin() != scan.blocks().get(block - 1).end();
     }
@@ -229,7 +233,7 @@ public final class Recording implements AutoCloseable {
         return read(block, 0);
     }
 
-    /** On a clock that is ahead of its own by {@code shiftNanos}. */
+    /** Reads a block, and adds {@code shiftNanos} to all of its instants. */
     List<SignalEntry> read(int block, long shiftNanos) {
         Scan.Place place = scan.blocks().get(block);
         try {
@@ -244,7 +248,9 @@ public final class Recording implements AutoCloseable {
         }
     }
 
-    /** A right checksum says that nothing changed on the way, not that a recorder wrote the block. */
+    /**
+     * Decodes a block. This can fail despite a correct checksum, which does not prove that a recorder wrote the block.
+     */
     private List<SignalEntry> entries(byte[] body, Scan.Place place, long shiftNanos) throws ProblemException {
         try {
             return scan.format()

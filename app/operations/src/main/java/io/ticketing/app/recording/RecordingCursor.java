@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a recording holds from a place on that needs nothing of before, entry by entry. What only repeats the known state is
- * passed over, except after damage. Used by one thread.
+ * Iterates over a recording's entries, starting at a block that needs no earlier data. Later full-state blocks are
+ * skipped, except for the first one after damage. This class is not thread-safe.
  */
 public final class RecordingCursor {
     private final Recording recording;
@@ -22,12 +22,12 @@ public final class RecordingCursor {
         this.nextBlock = firstBlock;
     }
 
-    /** The instant from which on it holds everything. */
+    /** Returns the instant at which this cursor starts. */
     public long beginNanos() {
         return firstBlock == 0 ? recording.startNanos() : recording.firstNanos(firstBlock);
     }
 
-    /** The next entry, without going on; empty at the end. */
+    /** Returns the next entry without advancing, or empty at the end. */
     public Optional<SignalEntry> peek() {
         while (at == read.size() && nextBlock < recording.blocks()) {
             readOn();
@@ -45,7 +45,7 @@ public final class RecordingCursor {
         nextBlock++;
     }
 
-    /** Goes on to the one after. */
+    /** Advances past the entry that {@link #peek} returned. */
     public void skip() {
         at++;
     }

@@ -4,54 +4,54 @@ import io.ticketing.problem.Problem;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** How the recording of what the console sees stands. Immutable. */
+/** The status of the console's recording. All implementations are immutable. */
 public sealed interface RecordingStatus {
-    /** Nothing was recorded yet. */
+    /** No recording has been started yet. */
     record Off() implements RecordingStatus {}
 
     /**
-     * It goes on.
+     * A recording is in progress.
      *
-     * @param sinceNanos local monotonic instant
-     * @param bytes on the disk
-     * @param limitBytes of both files together
-     * @param missedEvents that could not be kept while the disk took none
-     * @param problem why the disk takes nothing at the moment, or empty; what comes is kept meanwhile
+     * @param sinceNanos the local monotonic instant at which it started
+     * @param bytes the current size on disk
+     * @param limitBytes the size limit for both files together
+     * @param missedEvents the number of events that were dropped while the disk could not be written
+     * @param problem why writing currently fails, or empty; new signals are buffered in the meantime
      */
     record Running(
             Path file, long sinceNanos, long bytes, long limitBytes, long missedEvents, Optional<Problem> problem)
             implements RecordingStatus {}
 
     /**
-     * It has ended, and the file can be read.
+     * The recording has ended, and the file can be read.
      *
-     * @param problem why its last seconds are missing, or empty
+     * @param problem why the last seconds of the recording are missing, or empty
      */
     record Ended(Path file, long lengthNanos, long bytes, Reason reason, Optional<Problem> problem)
             implements RecordingStatus {}
 
-    /** Why it ended. */
+    /** The reason why a recording ended. */
     sealed interface Reason {
-        /** It was stopped. */
+        /** The recording was stopped by the user or by an error. */
         record Stopped() implements Reason {}
 
-        /** The console looks at another server. */
+        /** The console has connected to another server. */
         record OtherServer() implements Reason {}
 
         /**
-         * All keys together leave too little room for what happens.
+         * The keys take so much of the size limit that too little is left for changes.
          *
-         * @param neededBytes a limit with room enough
+         * @param neededBytes a limit that would be sufficient
          */
         record SmallLimit(long neededBytes) implements Reason {}
     }
 
-    /** It could not begin, since the file is there already. */
+    /** The recording could not start because the file already exists. */
     record Taken(Path file) implements RecordingStatus {}
 
-    /** It could not begin, since nothing is looked at. */
+    /** The recording could not start because the console is not connected. */
     record NotConnected() implements RecordingStatus {}
 
-    /** It could not begin. */
+    /** The recording could not start because the file could not be written. */
     record Failed(Path file, Problem cause) implements RecordingStatus {}
 }

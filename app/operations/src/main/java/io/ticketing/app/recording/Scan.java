@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Where the sound blocks of a file are, and what is wrong with the rest. */
+/** The result of scanning a recording file: the positions of its valid blocks, and its defects. */
 record Scan(RecordingFormat format, RecordingHeader header, List<Place> blocks, List<Flaw> flaws) {
     private static final int SEARCH_BYTES = 64 * 1024;
     private static final long JUMP_MILLIS = 2_000;
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
-    /** A sound block. */
+    /** The position and header fields of a valid block. */
     record Place(
             long bodyOffset,
             int bodyBytes,
@@ -97,7 +97,7 @@ record Scan(RecordingFormat format, RecordingHeader header, List<Place> blocks, 
         return header;
     }
 
-    /** The block that begins here, or null where there is no sound one. */
+    /** Returns the block that starts at this offset, or null if no valid block starts there. */
     private static @Nullable Place place(FileChannel file, long at) throws IOException {
         if (file.size() - at < Block.HEAD_BYTES + Block.BODY_HEAD_BYTES) {
             return null;
@@ -121,7 +121,7 @@ record Scan(RecordingFormat format, RecordingHeader header, List<Place> blocks, 
         return new Place(bodyAt, length, sum, body.get() != 0, body.getLong(), body.getLong(), body.getLong());
     }
 
-    /** Where the next sound block begins, or the end of the file. */
+    /** Returns the offset of the next valid block, or the file's size if there is none. */
     private static long nextSound(FileChannel file, long from) throws IOException {
         for (long start = from; start < file.size(); start += SEARCH_BYTES) {
             int bytes = (int) Math.min(SEARCH_BYTES + Long.BYTES - 1L, file.size() - start);

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * What is known of the target that the console looks at and, while it is recorded, what waits to be written. Bounded: where
- * more waits than that, its events are counted as missed, and what is known by now is written in their place. Safe for any
- * thread.
+ * Tracks the state of the console's target and, during a recording, buffers the signals that wait to be written. When
+ * the buffer overflows, its events are counted as missed and its contents are replaced by the current state. This class
+ * is thread-safe.
  */
 public final class SignalBuffer {
     private final LongSupplier nanoTime;
@@ -28,13 +28,17 @@ public final class SignalBuffer {
     private long weight;
     private long missed;
 
-    /** @param limit of keys and events that wait */
+    /**
+     * Creates a buffer.
+     *
+     * @param limit the maximum number of buffered keys and events
+     */
     SignalBuffer(LongSupplier nanoTime, int limit) {
         this.nanoTime = nanoTime;
         this.limit = limit;
     }
 
-    /** A session to a node of this target begins. */
+    /** Called when a session to a node of this target opens. A new target discards the state of the previous one. */
     public synchronized void opened(Target next, HostPort node) {
         if (!isTo(next)) {
             target = Optional.of(next);
@@ -47,7 +51,7 @@ public final class SignalBuffer {
         return target.filter(other::equals).isPresent();
     }
 
-    /** It reported this. */
+    /** Called with each signal of a node's session. */
     public synchronized void heard(Target from, HostPort node, Signal signal) {
         if (isTo(from)) {
             known.accept(node, signal);
@@ -55,14 +59,14 @@ public final class SignalBuffer {
         }
     }
 
-    /** From now on it reports no keys: those of before are not those of later. */
+    /** Called when a node's session stops reporting keys. The keys are forgotten, because they would become stale. */
     public synchronized void keysEnded(Target from, HostPort node) {
         if (isTo(from)) {
             known.forgetKeys(node);
         }
     }
 
-    /** A session that ended here must not pass for one that goes on and sees nothing new. */
+    /** Records a closed session as lost, so that a replay does not mistake it for an open session with no activity. */
     public synchronized void closed(Target from, HostPort node) {
         heard(from, node, new Signal.Lost(node, AppProblem.of("recording.left"), nanoTime.getAsLong()));
     }
@@ -85,7 +89,10 @@ public final class SignalBuffer {
                 + changes.events().size();
     }
 
-    /** What is known counts for nothing, so that many keys alone do not shed again and again. */
+    /**
+     * Replaces the buffered signals with the current state. That state does not count towards the limit, because a
+     * large table would otherwise overflow the buffer again and again.
+     */
     private void shed() {
         long now = nanoTime.getAsLong();
         Map<HostPort, Long> lost = new HashMap<>();
@@ -101,7 +108,9 @@ public final class SignalBuffer {
         weight = 0;
     }
 
-    /** Begins to hold what comes, after what is known; returns whose it is, or nothing while nobody is looked at. */
+    /**
+     * Starts buffering, beginning with the current state. Returns the target, or empty if the console is not connected.
+     */
     synchronized Optional<Target> begin() {
         end();
         isHolding = target.isPresent();
@@ -111,7 +120,7 @@ public final class SignalBuffer {
         return target;
     }
 
-    /** Holds no more, and forgets what was held. */
+    /** Stops buffering and discards the buffered signals. */
     synchronized void end() {
         isHolding = false;
         held.clear();
@@ -119,14 +128,14 @@ public final class SignalBuffer {
         missed = 0;
     }
 
-    /** The next to be written. */
+    /** Removes and returns the next entry to write. */
     synchronized Optional<SignalEntry> take() {
         Optional<SignalEntry> next = Optional.ofNullable(held.poll());
         next.ifPresent(entry -> weight = Math.max(0, weight - weightOf(entry.signal())));
         return next;
     }
 
-    /** Whether the target that was recorded is looked at no more and all of it was taken. */
+    /** Returns whether the console has left the recorded target and all of its signals have been taken. */
     synchronized boolean isOver() {
         return !isHolding && held.isEmpty();
     }

@@ -1,4 +1,4 @@
-/** What observers saw, kept in a file and read again without any server. */
+/** Writes observer signals to recording files, and reads them back without a server. */
 @NullMarked
 package io.ticketing.app.recording;
 

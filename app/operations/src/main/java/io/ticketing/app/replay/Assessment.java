@@ -6,10 +6,10 @@ import io.ticketing.app.insight.pattern.PatternFigures;
 import java.util.List;
 
 /**
- * What a command reports of a server at one moment. Immutable.
+ * What a command reports about a server at one moment. This record is immutable.
  *
- * @param diagnosis the findings, including those of the user's thresholds
- * @param patterns the statistics of the key patterns, in no order
- * @param at the moment, by which the instants of the findings become times of day
+ * @param diagnosis the findings, including those from the user's thresholds
+ * @param patterns the statistics of the key patterns, in no particular order
+ * @param at the moment, which is needed to convert the instants of the findings to times of day
  */
 public record Assessment(Diagnosis diagnosis, List<PatternFigures> patterns, Instants at) {}

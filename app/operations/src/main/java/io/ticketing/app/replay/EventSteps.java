@@ -4,19 +4,19 @@ import io.ticketing.app.recording.Recording;
 import java.util.OptionalLong;
 
 /**
- * Where to stand to see an event. What it changed is told a moment after it, by a stream of its own: that is waited for, but not
- * past the event that follows.
+ * Finds the instants at which a replay pauses when it steps from event to event. An event's effect on the keys arrives
+ * slightly later in a separate stream, so the replay pauses shortly after the event, but before the next event.
  */
 record EventSteps(Recording recording) {
     private static final long SETTLED_NANOS = 100_000_000L;
 
-    /** Of the first event after this instant; empty where none follows. */
+    /** Returns where to pause for the first event after this instant, or empty if there is none. */
     OptionalLong after(long nanos) {
         OptionalLong next = recording.eventAfter(nanos);
         return next.isEmpty() ? next : OptionalLong.of(placeOf(next.getAsLong()));
     }
 
-    /** Of the event before the one that is seen at this instant; empty where none is. */
+    /** Returns where to pause for the event before the one that is shown at this instant, or empty if there is none. */
     OptionalLong before(long nanos) {
         OptionalLong last = recording.eventBefore(nanos);
         boolean isSeen = last.isPresent() && placeOf(last.getAsLong()) >= nanos;

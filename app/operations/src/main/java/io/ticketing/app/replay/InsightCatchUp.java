@@ -11,14 +11,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Works out, on a thread of its own, what follows from a longer time before the moment that is shown than could be read at once:
- * from a minute first, and in the end from an hour. Its methods are called by one thread.
+ * Recomputes a replay's insights in the background from a longer period than could be read immediately after a jump:
+ * first one minute, then five minutes, then an hour. Call its methods from one thread only.
  */
 final class InsightCatchUp implements AutoCloseable {
     private static final long MINUTE_NANOS = 60_000_000_000L;
-    /** The times that figures are counted over. */
+    /** The time windows over which statistics are computed. */
     private static final List<Long> REACHES = List.of(MINUTE_NANOS, 5 * MINUTE_NANOS, 60 * MINUTE_NANOS);
-    /** Between two checks whether it is still wanted. */
+    /** The number of events between two checks for cancellation. */
     private static final int EVENTS_A_TURN = 10_000;
 
     private final ExecutorService thread = new SerialExecutor("replay-catch-up");
@@ -27,26 +27,30 @@ final class InsightCatchUp implements AutoCloseable {
     private @Nullable CompletableFuture<Found> search;
     private volatile long shownNanos;
 
-    /** @param fresh makes insights that were told nothing yet */
+    /**
+     * Creates an idle instance.
+     *
+     * @param fresh creates empty insights
+     */
     InsightCatchUp(Recording recording, Supplier<ReplayInsights> fresh) {
         this.recording = recording;
         this.fresh = fresh;
     }
 
-    /** What follows from all that the recording tells from an instant on. */
+    /** The insights that were computed from an earlier instant on, and the seeker that feeds them. */
     record Found(StoreSeeker seeker, ReplayInsights insights) {
         long sinceNanos() {
             return seeker.beganNanos();
         }
 
-        /** As of the moment that is shown by now. */
+        /** Advances the insights to the instant that the replay shows now, and returns them. */
         ReplayInsights at(long nowNanos) {
             var _ = seeker.playTowards(nowNanos, Integer.MAX_VALUE);
             return insights;
         }
     }
 
-    /** Ends early once the result is cancelled. */
+    /** Reads the given period before the shown instant. It stops early if {@code result} is cancelled. */
     private Found readHistory(long reachNanos, CompletableFuture<Found> result) {
         StoreSeeker seeker = new StoreSeeker(recording, reachNanos);
         ReplayInsights insights = fresh.get();
@@ -58,12 +62,15 @@ final class InsightCatchUp implements AutoCloseable {
         return new Found(seeker, insights);
     }
 
-    /** This moment is shown by now, which follows the one before. */
+    /** Updates the shown instant, which must not be earlier than the previous one. */
     void follow(long nowNanos) {
         shownNanos = nowNanos;
     }
 
-    /** Begins to look at what was before {@code sinceNanos}, as far as it matters at {@code nowNanos}. */
+    /**
+     * Starts reading the next longer time window that ends at {@code nowNanos} and begins before {@code sinceNanos}, if
+     * there is one.
+     */
     void readBefore(long sinceNanos, long nowNanos) {
         follow(nowNanos);
         forget();
@@ -76,7 +83,7 @@ final class InsightCatchUp implements AutoCloseable {
                 });
     }
 
-    /** Ends what is under way: another moment is shown, which does not follow the one before. */
+    /** Cancels the current reading, for example because the replay has jumped to another instant. */
     void forget() {
         if (search != null) {
             search.cancel(false);
@@ -84,15 +91,15 @@ final class InsightCatchUp implements AutoCloseable {
         }
     }
 
-    /** Whether something is still to be found. */
+    /** Returns whether a reading is in progress or its result has not been taken yet. */
     boolean isReading() {
         return search != null;
     }
 
     /**
-     * What was found, once.
+     * Returns the result if the reading has finished. Each result is returned only once.
      *
-     * @throws UncheckedIOException once, if the file cannot be read any more
+     * @throws UncheckedIOException once, if the file can no longer be read
      */
     Optional<Found> take() {
         CompletableFuture<Found> result = search;

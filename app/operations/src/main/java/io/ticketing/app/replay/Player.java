@@ -1,25 +1,25 @@
 package io.ticketing.app.replay;
 
-/** Moves through the time of a recording. Safe for any thread; every call returns at once. */
+/** Controls the playback of a recording. Implementations are thread-safe and never block. */
 public interface Player {
-    /** Where it is. */
     ReplayStatus status();
 
-    /** Goes on by itself, from the beginning if it was at the end. */
+    /** Starts playing. At the end of the recording, it starts again from the beginning. */
     void play();
 
-    /** Stands. */
     void pause();
 
-    /** Goes on so many times as fast as it was: {@link ReplayClock#MIN_SPEED} to {@link ReplayClock#MAX_SPEED}. */
+    /**
+     * Sets the speed as a multiple of real time, from {@link ReplayClock#MIN_SPEED} to {@link ReplayClock#MAX_SPEED}.
+     */
     void setSpeed(double speed);
 
-    /** Goes to this instant, by the clock of the recording, and goes on from there if it played. */
+    /** Jumps to this instant of the recording's clock. If the recording was playing, it continues from there. */
     void moveTo(long nanos);
 
-    /** Stands where the next event is seen, with the state that it led to. */
+    /** Jumps to the next event and pauses, showing the state after that event. */
     void toNextEvent();
 
-    /** Stands where the event before is seen. */
+    /** Jumps to the previous event and pauses. */
     void toPreviousEvent();
 }

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * A recording has the lengths of the queues, and the queues of those keys alone that somebody looked at. Who stood in the others
- * follows from the events. Used by one thread.
+ * Reconstructs wait queues from events during a replay. A recording contains the length of every queue, but the waiters
+ * only for the keys that were watched while it was made. This class is not thread-safe.
  */
 final class QueueFiller {
     private final StoreSeeker seeker;
@@ -18,18 +18,22 @@ final class QueueFiller {
 
     private Set<Key> watched = Set.of();
 
-    /** @param queueOf who stands there by the events, in order */
+    /**
+     * Creates a filler.
+     *
+     * @param queueOf returns a key's waiters in order, as derived from the events
+     */
     QueueFiller(StoreSeeker seeker, Function<Key, List<ObservedWaiter>> queueOf) {
         this.seeker = seeker;
         this.queueOf = queueOf;
     }
 
-    /** Has the queues of these keys told from now on. */
+    /** Sets the keys whose queues are reconstructed. */
     void watch(Set<Key> wanted) {
         watched = Set.copyOf(wanted);
     }
 
-    /** Tells them as they are now, where the recording does not. */
+    /** Sends the store the current queue of each watched key for which the recording has no queue. */
     void fill() {
         for (Key key : watched) {
             ReportedKey state = seeker.store().keys().all().get(key);

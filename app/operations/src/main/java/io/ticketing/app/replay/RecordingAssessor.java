@@ -16,8 +16,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Diagnoses a recording on the caller's thread, as the console does when it replays it. Instants are of the recording's clock. The methods
- * throw {@link java.io.UncheckedIOException} if the file has no nodes or cannot be read any more.
+ * Diagnoses a recording on the caller's thread, as the console does when it replays the recording. Instants use the
+ * recording's clock. The methods throw {@link java.io.UncheckedIOException} if the file has no nodes or can no longer
+ * be read.
  */
 public final class RecordingAssessor {
     private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -38,7 +39,10 @@ public final class RecordingAssessor {
         var _ = seeker.store().listen((state, changes) -> insights.accept(state, changes, seeker.nowNanos()));
     }
 
-    /** Returns what stood at an instant of the recording, and what had ended in the hour before. */
+    /**
+     * Returns the findings that were active at an instant of the recording, and those that had ended in the hour
+     * before.
+     */
     public static Assessment at(Recording recording, long nanos, List<String> prefixes, List<Threshold> thresholds) {
         RecordingAssessor assessor = new RecordingAssessor(recording, prefixes, thresholds);
         assessor.seeker.goTo(nanos);
@@ -46,8 +50,8 @@ public final class RecordingAssessor {
     }
 
     /**
-     * Returns what stood at the end of the recording, and all findings that had ended by then, however long before: the 5,000 most
-     * important of them. The scope covers the whole recording.
+     * Returns the findings that were active at the end of the recording, and the 5,000 most important findings that had
+     * ended at any time before. The scope covers the whole recording.
      */
     public static Assessment whole(Recording recording, List<String> prefixes, List<Threshold> thresholds) {
         return new RecordingAssessor(recording, prefixes, thresholds).playWhole(recording);
@@ -80,7 +84,8 @@ public final class RecordingAssessor {
     private void collect(Diagnosis diagnosis, long untilNanos) {
         for (Finding finding : diagnosis.ended()) {
             long endNanos = finding.untilNanos().orElseThrow();
-            // An old alarm looks unexplained once the finding that explains it has left the hour.
+            // Once the finding that explains an old alarm is more than an hour old, the alarm reappears as unexplained.
+            // Ignore it then.
             boolean isOldAlarm = finding.kind() == FindingKind.THRESHOLD && endNanos <= collectedNanos;
             if (endNanos <= untilNanos && !isOldAlarm && !leftOut.contains(finding.number())) {
                 ended.put(finding.number(), finding);

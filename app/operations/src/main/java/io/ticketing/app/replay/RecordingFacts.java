@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What a recording says of itself. Instants are of its own clock.
+ * The metadata of a recording. Instants use the recording's clock.
  *
- * @param nodes that were looked at, by their observer addresses
- * @param startWallMillis the wall clock's time at {@code startNanos}
+ * @param nodes the observer addresses of the recorded nodes
+ * @param startWallMillis the wall-clock time at {@code startNanos}
  */
 public record RecordingFacts(
         Path file, List<HostPort> nodes, long startNanos, long endNanos, long startWallMillis, List<Flaw> flaws) {
@@ -26,12 +26,11 @@ public record RecordingFacts(
                 recording.flaws());
     }
 
-    /** From its beginning to its end. */
     public long lengthNanos() {
         return endNanos - startNanos;
     }
 
-    /** What the recorder's wall clock showed at an instant, had it not been set meanwhile. */
+    /** Converts an instant to the recorder's wall-clock time, ignoring any jumps of that clock during the recording. */
     public long wallMillis(long nanos) {
         return startWallMillis + (nanos - startNanos) / NANOS_PER_MILLI;
     }

@@ -27,22 +27,27 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plays a recording: a thread of its own keeps a store at the instant that its clock shows. Safe for any thread, and every call
- * but {@link #close} returns at once.
+ * Plays a recording. A background thread keeps a store at the instant of the replay's clock. This class is thread-safe,
+ * and every call except {@link #close} returns at once.
  */
 public final class Replay implements Player, AutoCloseable {
     private static final long NANOS_PER_MILLI = 1_000_000L;
-    /** The longest time that figures are counted over. */
+    /** The longest time window over which statistics are computed. */
     private static final long HISTORY_NANOS = 3_600_000_000_000L;
-    /** Between two readings of the clock while it moves. */
+    /** The interval between updates while the recording plays. */
     private static final long TURN_MILLIS = 20;
-    /** Between two checks while it stands, for those who want other figures. */
+    /**
+     * The interval between updates while the replay is paused. Updates continue because views may ask for other
+     * statistics.
+     */
     private static final long REST_MILLIS = 250;
-    /** While it plays, so that it plays smoothly. */
+    /** The maximum number of events per update while the recording plays, which keeps playback smooth. */
     private static final int EVENTS_A_STEP = 10_000;
-    /** Of a jump; more than there mostly are, so that views see where it led and nothing of the way. */
+    /**
+     * The maximum number of events per update during a jump. Most jumps need fewer, so views show only the destination.
+     */
     private static final int EVENTS_A_JUMP = 150_000;
-    /** Of the file, read before a moment is shown: some 50,000 events. */
+    /** The maximum number of bytes to read before an instant is shown, which is about 50,000 events. */
     private static final long BYTES_AT_ONCE = 1_500_000;
 
     private final Recording recording;
@@ -57,11 +62,14 @@ public final class Replay implements Player, AutoCloseable {
     private final LongSupplier real;
     private volatile ReplayInsights insights;
     private volatile ReplayStatus status;
-    /** Of the last task, on the replay's thread. */
+    /** The failure of the last task, if any. It is accessed only on the replay's thread. */
     private Optional<Problem> problem = Optional.empty();
 
     private long refreshedNanos;
-    /** When the store began, and since when {@link #insights} were told all. */
+    /**
+     * The instant from which the store was last rebuilt. The next field is the instant from which {@link #insights} are
+     * complete.
+     */
     private long begunNanos;
 
     private long sinceNanos;
@@ -69,16 +77,21 @@ public final class Replay implements Player, AutoCloseable {
     private @Nullable Thread thread;
 
     /**
-     * Stands at the beginning, with nothing shown yet. Reads a little of the file.
+     * Creates a replay at the start of the recording, with nothing shown yet. It reads the first blocks of the file.
      *
-     * @param recording closed with this
-     * @param real the clock that speeds are measured by
+     * @param recording the recording, which is closed together with this replay
+     * @param real the real-time clock against which the speed is measured
      */
     public Replay(Recording recording, LongSupplier real) {
         this(recording, real, BYTES_AT_ONCE);
     }
 
-    /** @param bytesAtOnce of the file, at most: what was before follows in the background */
+    /**
+     * Creates a replay with another read limit.
+     *
+     * @param bytesAtOnce the maximum number of bytes to read before an instant is shown; earlier data is read in the
+     *     background
+     */
     Replay(Recording recording, LongSupplier real, long bytesAtOnce) {
         this.recording = recording;
         this.real = real;
@@ -93,7 +106,7 @@ public final class Replay implements Player, AutoCloseable {
         this.status = status(recording.startNanos(), true);
     }
 
-    /** Opens and checks a file, and stands where its keys are first known. Blocks. */
+    /** Opens and verifies a file, and positions the replay at its first snapshot. This method blocks. */
     public static Replay open(Path file, LongSupplier real) throws IOException {
         Recording recording = Recording.open(file);
         try {
@@ -110,17 +123,17 @@ public final class Replay implements Player, AutoCloseable {
         return new ReplayInsights(queries, recorded::wallMillis);
     }
 
-    /** What is replayed. */
+    /** Returns the recording's metadata. */
     public RecordingFacts recorded() {
         return recorded;
     }
 
-    /** What the recording feeds; to be listened to before {@link #start}. */
+    /** Returns the store that the recording feeds. Add listeners before calling {@link #start}. */
     public Store store() {
         return seeker.store();
     }
 
-    /** What can be said at the instant that is shown. */
+    /** Returns the insights at the instant that is shown. */
     public Insights insights() {
         return new Insights() {
             @Override
@@ -135,12 +148,12 @@ public final class Replay implements Player, AutoCloseable {
         };
     }
 
-    /** The instant that is shown, for countdowns: it moves smoothly while the recording plays. */
+    /** Returns the instant that is shown. It advances smoothly while the recording plays, so it suits countdowns. */
     public long nowNanos() {
         return clock.isMoving() ? clock.getAsLong() : status.shownNanos();
     }
 
-    /** Which figures are too high at the instant that is shown. */
+    /** Returns the threshold alarms at the instant that is shown. */
     public Alarms alarms() {
         return new Alarms() {
             @Override
@@ -160,7 +173,7 @@ public final class Replay implements Player, AutoCloseable {
         return status;
     }
 
-    /** Begins to keep the store up with the clock. */
+    /** Starts the thread that keeps the store in step with the replay's clock. */
     public void start(ReplayListener listener) {
         thread = Thread.ofPlatform().name("replay").daemon().start(() -> run(listener));
     }
@@ -207,12 +220,12 @@ public final class Replay implements Player, AutoCloseable {
         return new ReplayStatus(shownNanos, clock.isPlaying(), isReading, partlySince, problem);
     }
 
-    /** Changes how the state is looked at. */
+    /** Dispatches an action to the replay's store, such as choosing a follower to compare. */
     public void dispatch(Action action) {
         tasks.add(() -> seeker.store().dispatch(action));
     }
 
-    /** Has the wait queues of these keys shown. */
+    /** Sets the keys whose wait queues are shown. */
     public void watchQueues(Set<Key> keys) {
         tasks.add(() -> queues.watch(keys));
     }
@@ -240,7 +253,7 @@ public final class Replay implements Player, AutoCloseable {
         try {
             recording.close();
         } catch (IOException readOnly) {
-            // It was only read: nothing is lost with it.
+            // The file was only read, so no data is lost.
         }
     }
 
@@ -253,7 +266,7 @@ public final class Replay implements Player, AutoCloseable {
         }
     }
 
-    /** Goes a part of the way at least to what the clock shows; returns whether it is there. */
+    /** Moves the store towards the clock's instant, and returns whether it has arrived. */
     private boolean turn(ReplayListener listener) throws InterruptedException {
         try {
             boolean hasArrived = advance();
@@ -285,7 +298,10 @@ public final class Replay implements Player, AutoCloseable {
         return hasArrived;
     }
 
-    /** What is shown after a jump follows from a short time before it at first, and from a longer one once that was read. */
+    /**
+     * Extends the insights backwards. After a jump they cover only a short period, and are replaced as longer periods
+     * are read.
+     */
     private void readHistory(boolean hasArrived) {
         if (seeker.beganNanos() != begunNanos) {
             catchUp.forget();
@@ -309,7 +325,7 @@ public final class Replay implements Player, AutoCloseable {
         needsPast = true;
     }
 
-    /** Works figures out for whoever looks at what stands; otherwise no more often than they are read. */
+    /** Recomputes the statistics. While the replay is not paused, it does so no more often than the views read them. */
     private void refresh(boolean stands) {
         long now = real.getAsLong();
         if (stands || now - refreshedNanos >= REST_MILLIS * NANOS_PER_MILLI) {
@@ -318,7 +334,7 @@ public final class Replay implements Player, AutoCloseable {
         }
     }
 
-    /** What was shown before stays. */
+    /** Pauses at the instant that is shown and reports that the file can no longer be read. */
     private void stay(UncheckedIOException changed) {
         IOException cause = Objects.requireNonNull(changed.getCause());
         clock.pause();
@@ -327,7 +343,7 @@ public final class Replay implements Player, AutoCloseable {
         status = status(status.shownNanos(), false);
     }
 
-    /** Ends it, and closes the file. */
+    /** Stops the replay and closes the file. */
     @Override
     public void close() {
         Thread running = thread;

@@ -3,14 +3,14 @@ package io.ticketing.app.replay;
 import java.util.function.LongSupplier;
 
 /**
- * The instant of a recording that is wanted: it stands, or goes on at a speed until the end. All instants are of the clock
- * that the recording was made by. Safe for any thread.
+ * The playback position of a replay. It is either paused or advances at a set speed until the end. All instants use the
+ * recording's clock. This class is thread-safe.
  */
 public final class ReplayClock implements LongSupplier {
-    /** Times as fast as it was. */
+    /** The lowest speed, as a multiple of real time. */
     public static final double MIN_SPEED = 0.1;
 
-    /** Times as fast as it was. */
+    /** The highest speed, as a multiple of real time. */
     public static final double MAX_SPEED = 100;
 
     private final LongSupplier real;
@@ -22,7 +22,7 @@ public final class ReplayClock implements LongSupplier {
     private boolean isPlaying;
     private boolean isMoving;
 
-    /** Stands at the first of these instants. */
+    /** Creates a clock that is paused at {@code firstNanos}. */
     ReplayClock(LongSupplier real, long firstNanos, long lastNanos) {
         this.real = real;
         this.firstNanos = firstNanos;
@@ -39,12 +39,12 @@ public final class ReplayClock implements LongSupplier {
         return Math.clamp(nanos, firstNanos, lastNanos);
     }
 
-    /** Whether it is to go on whenever what is to be seen is there. */
+    /** Returns whether playback is on. The clock may still be waiting for data to be read. */
     public synchronized boolean isPlaying() {
         return isPlaying;
     }
 
-    /** Whether it goes on right now. */
+    /** Returns whether the clock is advancing right now. */
     synchronized boolean isMoving() {
         return isMoving;
     }
@@ -54,7 +54,7 @@ public final class ReplayClock implements LongSupplier {
         sinceNanos = real.getAsLong();
     }
 
-    /** Goes on from where it is, or from the beginning if that is the end. */
+    /** Starts playing from the current position, or from the beginning if the clock is at the end. */
     synchronized void play() {
         isPlaying = true;
         if (getAsLong() == lastNanos) {
@@ -73,13 +73,16 @@ public final class ReplayClock implements LongSupplier {
         speed = Math.clamp(next, MIN_SPEED, MAX_SPEED);
     }
 
-    /** Stands there until what was then is shown. */
+    /** Jumps to this instant. The clock waits there until {@link #arrivedAt} reports that the instant is shown. */
     synchronized void moveTo(long nanos) {
         begin(nanos);
         isMoving = false;
     }
 
-    /** What was wanted is shown: it may go on, or has come to its end. Somebody may want something else by now. */
+    /**
+     * Reports that this instant is now shown, so that the clock can resume, or pause at the end. The call is ignored if
+     * the clock has jumped elsewhere in the meantime.
+     */
     synchronized void arrivedAt(long shownNanos) {
         if (!isMoving && shownNanos != atNanos) {
             return;
@@ -92,7 +95,7 @@ public final class ReplayClock implements LongSupplier {
         }
     }
 
-    /** Only what was until this instant is shown yet: no clock runs ahead of what can be seen. */
+    /** Sets a running clock back to the instant that is shown, so that it does not run ahead of the data. */
     synchronized void waitFor(long shownNanos) {
         if (isMoving) {
             begin(shownNanos);

@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.function.LongUnaryOperator;
 
 /**
- * What follows from a recording from a moment on: figures, time lines, who waits for whom, alarms. Worked out by the thread that
- * replays and by the recording's clock, so that nothing is left out however fast it plays. The snapshots are safe for any thread.
+ * Computes statistics, timelines, the wait graph and alarms from the steps of a recording. The replaying thread does
+ * this work using the recording's clock, so no step is skipped at any speed. Any thread may read the snapshots.
  */
 public final class ReplayInsights {
     private static final long JUDGE_EVERY_NANOS = 1_000_000_000L;
@@ -34,13 +34,17 @@ public final class ReplayInsights {
     private volatile InsightSnapshot snapshot = InsightSnapshot.NONE;
     private volatile AlarmsSnapshot alarms = AlarmsSnapshot.NONE;
 
-    /** @param wallMillis what the wall clock showed at an instant */
+    /**
+     * Creates empty insights.
+     *
+     * @param wallMillis converts a monotonic instant to wall-clock time
+     */
     ReplayInsights(ReplayQueries queries, LongUnaryOperator wallMillis) {
         this.queries = queries;
         this.wallMillis = wallMillis;
     }
 
-    /** For a past that leads up to now, on this machine's clocks. */
+    /** Creates insights that use this machine's clocks, for a history that leads up to the present. */
     public static ReplayInsights ofPresent(InsightQuery query, List<Threshold> thresholds) {
         Instant origin = Instant.now().minusNanos(System.nanoTime());
         return of(query, thresholds, nanos -> origin.plusNanos(nanos).toEpochMilli());
@@ -53,13 +57,16 @@ public final class ReplayInsights {
         return new ReplayInsights(queries, wallMillis);
     }
 
-    /** Has the feeds go on from here, in place of what they knew. On their store's thread; this is not used afterwards. */
+    /**
+     * Replaces the state of the live feeds with the state that was computed here. Call it on the thread of the feeds'
+     * store, and do not use this object afterwards.
+     */
     public void handOver(InsightFeed insightFeed, AlarmFeed alarmFeed) {
         insightFeed.continueWith(insight);
         alarmFeed.continueWith(monitor);
     }
 
-    /** Takes what a step changed, at this instant. Where everything is gone, another time begins. */
+    /** Processes one step at this instant. A step that discards all known state also resets the alarms. */
     public void accept(ConsoleState state, Changes changes, long nowNanos) {
         if (changes.newServer() && changes.replaceAll()) {
             judgedNanos = nowNanos;
@@ -74,12 +81,15 @@ public final class ReplayInsights {
         }
     }
 
-    /** Lets time pass, and returns the findings without the user's thresholds. This costs far less than {@link #assess}. */
+    /**
+     * Advances the time, and returns the findings without the user's thresholds. This costs far less than
+     * {@link #assess}.
+     */
     public Diagnosis diagnosis(long nowNanos) {
         return insight.diagnosis(nowNanos);
     }
 
-    /** Returns all that can be said at this instant, which is not before the last step. */
+    /** Returns the full assessment at this instant, which must not be before the last step. */
     public Assessment assess(long nowNanos) {
         refresh(nowNanos);
         return new Assessment(
@@ -88,7 +98,7 @@ public final class ReplayInsights {
                 new Instants(nowNanos, wallMillis.applyAsLong(nowNanos)));
     }
 
-    /** Works out what is asked for by now. */
+    /** Recomputes the snapshots for the current query and thresholds. */
     void refresh(long nowNanos) {
         snapshot = insight.snapshot(queries.query(), nowNanos);
         monitor.watch(queries.thresholds(), moment(judgedNanos));

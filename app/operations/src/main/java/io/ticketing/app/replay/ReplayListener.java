@@ -1,8 +1,8 @@
 package io.ticketing.app.replay;
 
-/** Those who look at a store that is replayed. */
+/** Updates the views of a store that is being replayed. */
 @FunctionalInterface
 public interface ReplayListener {
-    /** Lets them see what the store has told since the last call; returns when they have. */
+    /** Shows the store's changes since the last call, and returns when they have been shown. */
     void show() throws InterruptedException;
 }

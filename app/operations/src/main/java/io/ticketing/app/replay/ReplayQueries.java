@@ -5,7 +5,10 @@ import io.ticketing.app.threshold.Threshold;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** What views want to know, whatever moment they are shown. Safe for any thread. */
+/**
+ * The query and thresholds that the views have set. They stay the same when the replay jumps. This class is
+ * thread-safe.
+ */
 final class ReplayQueries {
     private volatile InsightQuery query = InsightQuery.FIRST;
     private volatile List<Threshold> thresholds = List.of();

@@ -5,14 +5,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Where a replay is. Immutable.
+ * The position and state of a replay. This record is immutable.
  *
- * @param shownNanos the instant that is seen, by the clock of the recording
- * @param isPlaying whether it goes on by itself
- * @param isReading whether another instant is wanted, and what led there is being read
- * @param partlySinceNanos while more of what was before is being read: since when all that happened is in figures, alarms and
- *     time lines; empty once that goes back an hour, or to the beginning
- * @param problem why the file cannot be read any more, or empty; what was seen before stays
+ * @param shownNanos the instant that is shown, by the recording's clock
+ * @param isPlaying whether playback is on
+ * @param isReading whether the replay is still reading its way to another instant
+ * @param partlySinceNanos while earlier data is being read, the instant from which statistics, alarms and timelines are
+ *     complete; empty once they cover an hour or reach the start of the recording
+ * @param problem why the file can no longer be read, or empty; the last state stays visible
  */
 public record ReplayStatus(
         long shownNanos,

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Brings a store to what was seen at any instant of a recording, by the signals that led there. Used by one thread, which is
- * the store's too.
+ * Brings a store to its state at any instant of a recording by replaying the signals before that instant. Use it from
+ * one thread, on which the store also runs.
  */
 public final class StoreSeeker {
     private final Recording recording;
@@ -31,18 +31,18 @@ public final class StoreSeeker {
     private long begunForNanos;
 
     /**
-     * At the beginning. The store has no listeners yet, and nothing was told to it.
+     * Creates a seeker at the start of the recording, with an empty store that has no listeners.
      *
-     * @param historyNanos for how long what came before an instant is told too
+     * @param historyNanos how long a period before an instant is also replayed when seeking to that instant
      */
     public StoreSeeker(Recording recording, long historyNanos) {
         this(recording, historyNanos, Long.MAX_VALUE);
     }
 
     /**
-     * The same in less time.
+     * Creates a seeker that limits how much it reads, and so seeks faster.
      *
-     * @param mostBytes of the file: what is further away than that is not read on the way to an instant
+     * @param mostBytes the approximate maximum number of bytes to replay when seeking to an instant
      */
     StoreSeeker(Recording recording, long historyNanos, long mostBytes) {
         recording.requireNodes();
@@ -54,7 +54,10 @@ public final class StoreSeeker {
         this.cursor = recording.cursorAt(nowNanos, 0, 0);
     }
 
-    /** The server of a recording that has nodes, known by their observer addresses alone. */
+    /**
+     * Returns a target for the nodes of a recording, which must have at least one. Only their observer addresses are
+     * known.
+     */
     public static Target targetOf(Recording recording) {
         return new Target(
                 String.valueOf(recording.path().getFileName()),
@@ -62,26 +65,25 @@ public final class StoreSeeker {
                 Tokens.NONE);
     }
 
-    /** What the recording feeds. */
     public Store store() {
         return store;
     }
 
-    /** The instant up to which the store was told everything, by the clock of the recording. */
+    /** Returns the instant up to which signals have been replayed, by the recording's clock. */
     public long nowNanos() {
         return nowNanos;
     }
 
-    /** The instant from which on the store was told everything. */
+    /** Returns the instant from which signals have been replayed without a break. */
     long beganNanos() {
         return beganNanos;
     }
 
     /**
-     * Goes to this instant or, where more than so many events lie before it, a part of the way there.
+     * Seeks to this instant, but stops early after about {@code mostEvents} events.
      *
-     * @return whether it has arrived
-     * @throws java.io.UncheckedIOException if the file cannot be read any more
+     * @return whether the instant was reached
+     * @throws java.io.UncheckedIOException if the file can no longer be read
      */
     public boolean goTowards(long wantedNanos, int mostEvents) {
         if (isFar(wantedNanos)) {
@@ -90,13 +92,16 @@ public final class StoreSeeker {
         return playTowards(wantedNanos, mostEvents);
     }
 
-    /** Goes all the way to this instant, and returns the keys as they were shown then. Throws as {@link #goTowards}. */
+    /** Seeks to this instant, and returns the keys at that time. It throws like {@link #goTowards}. */
     public Map<Key, ReportedKey> keysAt(long nanos) {
         goTo(nanos);
         return Map.copyOf(store.keys().all());
     }
 
-    /** Whether {@link #keysAt} this instant are the server's of then, and not older ones or none. Goes there, too. */
+    /**
+     * Seeks to this instant, and returns whether the server was being observed then. If it was not, {@link #keysAt}
+     * returns stale keys or none.
+     */
     public boolean isSeenAt(long nanos) {
         goTo(Math.min(nanos, recording.endNanos()));
         return nanos <= recording.endNanos() && store.state().link().isLive();
@@ -109,7 +114,9 @@ public final class StoreSeeker {
         }
     }
 
-    /** Whether beginning anew leads there sooner. */
+    /**
+     * Returns whether the store must be rebuilt from a full-state block, because playing on is impossible or slower.
+     */
     private boolean isFar(long wantedNanos) {
         long fromNanos = Math.max(nowNanos, begunForNanos);
         return wantedNanos < nowNanos
@@ -121,7 +128,7 @@ public final class StoreSeeker {
         return recording.cursorAt(wantedNanos, historyNanos, mostBytes);
     }
 
-    /** The same to an instant ahead, with all that lies between. */
+    /** Plays forward like {@link #goTowards}, but never skips any signals. */
     boolean playTowards(long wantedNanos, int mostEvents) {
         int events = 0;
         Optional<SignalEntry> next = cursor.peek();
@@ -150,7 +157,7 @@ public final class StoreSeeker {
         store.dispatch(new Action.Observed(target, entry.node(), entry.signal()));
     }
 
-    /** As if the node whose keys are shown had said so just now. */
+    /** Dispatches a signal as if the node that supplies the keys had just sent it. */
     void tellSource(Signal signal) {
         store.state().nodes().source().ifPresent(node -> store.dispatch(new Action.Observed(target, node, signal)));
     }

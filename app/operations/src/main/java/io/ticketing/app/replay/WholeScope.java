@@ -5,16 +5,20 @@ import io.ticketing.app.insight.series.TimeWindow;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Adds up the scopes of a diagnosis, each of which reaches back an hour at most, to the scope of a whole recording. One thread. */
+/**
+ * Combines the scopes of successive diagnoses, each of which covers at most an hour, into the scope of a whole
+ * recording. This class is not thread-safe.
+ */
 final class WholeScope {
     private @Nullable Scope first;
     private @Nullable Scope last;
     private long unobservedNanos;
 
-    /** Takes the scope after a step. */
+    /** Adds the scope after the next step. */
     void see(Scope next) {
         if (last != null && first != null) {
-            // The sum falls when a gap leaves the hour, and rises when a new gap ends.
+            // The unobserved time falls when a gap leaves the one-hour window, and rises when a new gap ends. Count
+            // only the rises.
             unobservedNanos += Math.max(0, next.unobservedNanos() - last.unobservedNanos());
         } else if (next.sight() == Scope.Sight.LIVE) {
             first = next;
@@ -23,7 +27,10 @@ final class WholeScope {
         last = next;
     }
 
-    /** Returns the scope from the first moment at which the server was seen. At least one scope must have been taken. */
+    /**
+     * Returns the scope from the first moment at which the server was observed. At least one scope must have been
+     * added.
+     */
     Scope whole() {
         Scope end = Objects.requireNonNull(last);
         if (first == null || end.heardNanos() - first.fromNanos() < TimeWindow.HOUR.nanos()) {

@@ -1,4 +1,4 @@
-/** A recording as a source of signals: it feeds a store of its own, whose clock is that of the recording. */
+/** Replays a recording by feeding its signals to a separate store that runs on the recording's clock. */
 @NullMarked
 package io.ticketing.app.replay;
 
