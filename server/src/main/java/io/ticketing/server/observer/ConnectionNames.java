@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the connections of the events in the ring come from, also of those that have closed, up to a bound. Written on
- * the lock loop, read on the observers' loop.
+ * Remembers the addresses of the connections that appear in the event ring, including a bounded number of closed
+ * connections. The lock loop writes it, and the observers' loop reads it.
  */
 final class ConnectionNames implements LockWatcher {
     private static final int CLOSED_KEPT = 16_384;
@@ -22,10 +22,16 @@ final class ConnectionNames implements LockWatcher {
     private final Set<Long> open = ConcurrentHashMap.newKeySet();
     private final ArrayDeque<Long> closed = new ArrayDeque<>();
     private final OwnerSeries series = new OwnerSeries();
-    /** A server that began with an empty table inherits no holders, and is spared the look at each acquire. */
+    /**
+     * False for a server that started with an empty table. Such a server has no inherited holders, so it need not
+     * inspect each acquire.
+     */
     private boolean inheritsHolders;
 
-    /** A single server has read its locks from the disk before anybody watches. */
+    /**
+     * Takes note of the initial state, because a single server loads its locks from disk before any watcher is
+     * registered.
+     */
     void beginWith(LockState state) {
         inheritsHolders = state.keyCount() > 0;
     }
@@ -44,7 +50,10 @@ final class ConnectionNames implements LockWatcher {
         }
     }
 
-    /** On wire 0.4 an owner stands for one connection, and says nothing of the client's next. */
+    /**
+     * Returns whether this is an open connection on wire 0.3. On wire 0.4 an owner belongs to one connection, so it
+     * cannot identify the client's next connection.
+     */
     private boolean choosesOwners(long number) {
         ConnectionInfo connection = find(number);
         return connection != null && connection.wire() == WireVersion.V0_3 && isOpen(number);

@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The newest requests and outcomes. Written on the lock loop, read from any thread: a reader that comes too late for a
- * place finds a later event there, and knows how many it missed.
+ * A ring buffer of the newest requests and outcomes. The lock loop writes it, and any thread may read it. A slow reader
+ * can tell from the sequence numbers how many events were overwritten.
  */
 final class EventRing implements LockWatcher {
     private final AtomicReferenceArray<@Nullable RingEntry> slots;
@@ -16,7 +16,7 @@ final class EventRing implements LockWatcher {
     private long lastSequence;
     private volatile long published;
 
-    /** With room for this many events, a power of two. */
+    /** Creates a ring for this many events, which must be a power of two. */
     EventRing(int capacity) {
         if (Integer.bitCount(capacity) != 1) {
             throw new IllegalArgumentException("The capacity is a power of two, not " + capacity + ".");
@@ -47,22 +47,21 @@ final class EventRing implements LockWatcher {
         published = recorded.sequence();
     }
 
-    /** How many events it keeps. */
     int capacity() {
         return slots.length();
     }
 
-    /** The newest event's number, 0 before the first. */
+    /** Returns the sequence number of the newest event, or 0 before the first event. */
     long published() {
         return published;
     }
 
-    /** The oldest event that can still be read, at this moment. */
+    /** Returns the sequence number of the oldest event that has not been overwritten yet. */
     long oldest() {
         return Math.max(1, published - mask);
     }
 
-    /** The event of this number, or null when a later one has taken its place. */
+    /** Returns the event with this sequence number, or null if it has been overwritten. */
     @Nullable
     RingEntry read(long sequence) {
         RingEntry found = slots.getAcquire((int) sequence & mask);

@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The events of one tick. Subscribers that stand at the same place and select the same get the same bytes, which are made once, and
- * all share one allowance: the cost to the server grows neither with their number nor with its load. On the observers' loop only.
+ * Encodes the events of one tick. Subscribers with the same position and filter share the same encoded bytes, and all
+ * subscribers share one budget of batches. This bounds the server's work, regardless of its load and the number of
+ * subscribers. Use it only on the observers' loop.
  */
 final class EventRound {
     private static final int BATCH_EVENTS = 1_000;
@@ -25,15 +26,20 @@ final class EventRound {
     private record Start(long sequence, EventSelection selection) {}
 
     /**
-     * Events that were read without a gap, from {@code first} to before {@code next}.
+     * Consecutive events, from {@code first} (inclusive) to {@code next} (exclusive).
      *
-     * @param encoded an {@link EventBatch} of nothing but those that are selected
+     * @param encoded an encoded {@link EventBatch} that contains only the events that match the filter
      */
     @SuppressWarnings(
-            "ArrayRecordComponent") // Never compared or changed, and a ByteString would be copied for each subscriber.
+            "ArrayRecordComponent") // The array is never compared or changed, and a ByteString would be copied for each
+                                    // subscriber.
     record Slice(long first, long next, byte[] encoded) {}
 
-    /** @param newestBefore the number of the newest event a tick before */
+    /**
+     * Creates the round for the current tick.
+     *
+     * @param newestBefore the sequence number of the newest event at the previous tick
+     */
     EventRound(EventRing ring, EventTranslator translator, int subscribers, long newestBefore) {
         this.ring = ring;
         this.translator = translator;
@@ -43,37 +49,40 @@ final class EventRound {
         this.isOverloaded = newest - newestBefore > (long) batchesForEach * BATCH_EVENTS;
     }
 
-    /** The number of its first event. */
+    /** Returns the sequence number of the oldest event that was available when the round began. */
     long oldest() {
         return oldest;
     }
 
-    /** The number of its last event. */
+    /** Returns the sequence number of the newest event in this round. */
     long newest() {
         return newest;
     }
 
-    /** Whether more has happened in this tick than a subscriber gets in one. */
+    /** Returns whether more events happened in this tick than a subscriber can be sent in one tick. */
     boolean isOverloaded() {
         return isOverloaded;
     }
 
-    /** Whether a subscriber who stands here misses events and cannot catch up. */
+    /** Returns whether a subscriber at this position has missed events and cannot catch up. */
     boolean overruns(long sequence) {
         return isOverloaded && sequence < oldest;
     }
 
-    /** How many batches a subscriber gets who stands here. One who is overrun gains little from more than one. */
+    /**
+     * Returns how many batches a subscriber at this position gets. A subscriber that cannot catch up gets only one,
+     * because more would help little.
+     */
     int batchesFrom(long sequence) {
         return overruns(sequence) ? 1 : batchesForEach;
     }
 
-    /** From this event on, or from the oldest that is left. */
+    /** Returns the events from this position on, or from the oldest available event if that is later. */
     Slice sliceFrom(long sequence, EventSelection selection) {
         return slices.computeIfAbsent(new Start(Math.max(sequence, oldest), selection), this::read);
     }
 
-    /** Takes all entries before it translates one, since the lock loop is about to overwrite the oldest. */
+    /** Copies all entries before translating any, because the lock loop may be about to overwrite the oldest ones. */
     private Slice read(Start start) {
         List<RingEntry> entries = new ArrayList<>();
         long next = start.sequence();

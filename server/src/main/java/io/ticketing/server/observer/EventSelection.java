@@ -7,7 +7,7 @@ import io.ticketing.observer.proto.Row;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Which events a subscriber sees; an empty set lets all pass. Immutable. */
+/** A subscriber's event filter. An empty set matches everything. This record is immutable. */
 record EventSelection(Set<Row> rows, Set<ByteString> keys, ByteString keyPrefix) {
     static EventSelection of(EventFilter filter) {
         return new EventSelection(

@@ -14,7 +14,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.function.Supplier;
 
-/** One subscriber's events: reads on from where it was, as long as it is read; what the ring lost meanwhile is counted. */
+/**
+ * Sends events to one subscriber. It pauses while the subscriber is not reading, and reports how many events the ring
+ * has overwritten in the meantime.
+ */
 final class EventStream {
     private static final int HEAD_BYTES = 64;
 
@@ -43,7 +46,10 @@ final class EventStream {
         next = firstOf(startsAtOldest ? 0 : wanted.getFromSequence());
     }
 
-    /** A number that is still to come, perhaps of an earlier life of this server, means from now on. */
+    /**
+     * Returns the first sequence number to send. Zero or a number in the future, perhaps from before a restart, means
+     * "from now on".
+     */
     private long firstOf(long wanted) {
         long newest = ring.published();
         return wanted == 0 || Long.compareUnsigned(wanted, newest) > 0 ? newest + 1 : wanted;
@@ -57,17 +63,20 @@ final class EventStream {
         return subscribed;
     }
 
-    /** Whether it has yet to begin with events older than its subscription, and can do so later without losing a newer one. */
+    /**
+     * Returns whether the stream has yet to start with the ring's older events, and can postpone that without losing
+     * new events.
+     */
     boolean canWait() {
         return startsAtOldest && next > 1 && ring.published() - next < ring.capacity() / 4;
     }
 
-    /** Whether it follows events, and may still get all of them. */
+    /** Returns whether the subscriber wants events and can still receive all of them. */
     boolean keepsUp(EventRound round) {
         return subscribed && !round.overruns(next);
     }
 
-    /** Sends what is new, as far as the subscriber reads. True if something was sent. */
+    /** Sends new events while the channel is writable, and returns whether anything was sent. */
     boolean send(EventRound round) {
         if (startsAtOldest) {
             startsAtOldest = false;
@@ -80,7 +89,10 @@ final class EventStream {
         return sent;
     }
 
-    /** The first batch is sent even when it is empty: it tells from where the subscriber misses nothing. */
+    /**
+     * Returns whether a batch is due. The first batch is sent even if it is empty, because it tells the subscriber
+     * where its events start.
+     */
     private boolean isDue(EventRound round) {
         return subscribed && (startIsDue || next <= round.newest());
     }
@@ -102,7 +114,10 @@ final class EventStream {
         return true;
     }
 
-    /** An {@link ObserverReply} around bytes that all subscribers share: in protobuf, two encoded messages in a row are one. */
+    /**
+     * Wraps the shared bytes in an {@link ObserverReply} without copying them. This works because protobuf merges two
+     * concatenated messages into one.
+     */
     private static ByteBuf replyOf(EventBatch own, byte[] shared) {
         ByteArrayOutputStream head = new ByteArrayOutputStream();
         CodedOutputStream out = CodedOutputStream.newInstance(head, HEAD_BYTES);

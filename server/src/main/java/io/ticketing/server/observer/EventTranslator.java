@@ -11,7 +11,7 @@ import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.Requester;
 import io.ticketing.server.loop.ConnectionInfo;
 
-/** What the ring keeps, in the words of the observer protocol. */
+/** Converts the ring's entries to the events of the observer protocol. */
 final class EventTranslator {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
     private static final long NANOS_PER_MILLI = 1_000_000L;
@@ -131,7 +131,10 @@ final class EventTranslator {
         }
     }
 
-    /** Rounded up, to what the client asked for: a wait of wire 0.4 is a little shorter. */
+    /**
+     * Rounds up to the seconds that the client asked for, because a wait on wire 0.4 is slightly shorter than
+     * requested.
+     */
     private static int seconds(long nanos) {
         return (int) Math.ceilDiv(nanos, NANOS_PER_SECOND);
     }

@@ -9,17 +9,17 @@ import io.ticketing.server.loop.FrontEndFigures;
 import io.ticketing.server.loop.LockService;
 import io.ticketing.server.loop.RowCounts;
 
-/** The figures of a server, read on its loop. */
+/** Collects a server's statistics. Read them only on the lock loop. */
 public record FiguresSource(
         LockService loop, FrontEndFigures frontEnds, RowCounts rows, NodeFacts node, long startedNanos) {
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
-    /** Of a server that starts now. */
+    /** Creates the source for a server that starts now. */
     public FiguresSource(LockService loop, FrontEndFigures frontEnds, RowCounts rows, NodeFacts node) {
         this(loop, frontEnds, rows, node, loop.nowNanos());
     }
 
-    /** Its place among others: role, term, leader, indexes, checksum. */
+    /** Returns a builder with the node's Raft state: role, term, leader, log indexes and checksum. */
     public NodeFigures.Builder place() {
         NodeFigures.Builder place = NodeFigures.newBuilder();
         node.describe(place);

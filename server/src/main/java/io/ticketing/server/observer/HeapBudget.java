@@ -6,9 +6,15 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Which subscribers the heap has no room for: to look at a server must not end it. On the observers' loop only. */
+/**
+ * Decides which subscribers must be refused for lack of heap, so that observing a server cannot crash it. Use it only
+ * on the observers' loop.
+ */
 final class HeapBudget {
-    /** Who needs no more keys than this is served whatever the heap: an operator must be able to look at the key that hangs. */
+    /**
+     * A subscriber that needs at most this many keys is always served, so that an operator can still inspect a stuck
+     * key.
+     */
     static final int FEW_KEYS = 100;
 
     private final HeapRoom heap;
@@ -19,7 +25,10 @@ final class HeapBudget {
         this.mirror = mirror;
     }
 
-    /** Each with a sentence for people. Those who come first stay. */
+    /**
+     * Returns the subscribers that do not fit into the heap, each with a message for the user. Earlier subscribers have
+     * priority.
+     */
     Map<Subscriber, String> beyond(Collection<Subscriber> subscribers) {
         Map<Subscriber, String> refused = new LinkedHashMap<>();
         if (allFit(subscribers)) {
@@ -43,7 +52,7 @@ final class HeapBudget {
         return refused;
     }
 
-    /** Without counting whose rows are whose, which goes over all of them. */
+    /** A fast check that avoids counting each subscriber's rows, which would require a pass over all rows. */
     private boolean allFit(Collection<Subscriber> subscribers) {
         boolean anyWantsAll =
                 subscribers.stream().anyMatch(each -> each.state.scope().isAll());
@@ -57,14 +66,17 @@ final class HeapBudget {
         return scope.prefixes().isEmpty() || (!scope.isAll() && copiedKeysOf(scope) <= FEW_KEYS);
     }
 
-    /** How many keys begin with a prefix shows only as they are read. */
+    /** Returns how many keys the scope needs. For a prefix, only the keys that have been read so far can be counted. */
     private long copiedKeysOf(KeyScope scope) {
         return scope.isAll()
                 ? mirror.keysInAll()
                 : mirror.rows().filter(row -> scope.has(row.view())).count();
     }
 
-    /** A few do not count, or who is never refused could keep {@link #allFit} false for good. */
+    /**
+     * Returns how many sent keys to count for a subscriber. A few keys count as none, because a subscriber that is
+     * never refused could otherwise keep {@link #allFit} false forever.
+     */
     private int sentKeysOf(Subscriber subscriber) {
         int keys = subscriber.state.sentKeysOf(mirror.keysInAll());
         return subscriber.state.scope().isAll() || keys > FEW_KEYS ? keys : 0;

@@ -6,7 +6,10 @@ import io.ticketing.server.loop.LockService;
 import io.ticketing.server.past.PastLimits;
 import java.util.Set;
 
-/** Keeps the server's history, with or without observers, and sends it to those who ask. Use it only on the observers' loop. */
+/**
+ * Keeps the server's history, whether or not observers are connected, and sends it to observers on request. Use it only
+ * on the observers' loop.
+ */
 final class HistoryService {
     private final LockService lockLoop;
     private final StateReader reader;

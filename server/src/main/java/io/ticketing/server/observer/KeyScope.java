@@ -8,10 +8,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The keys that are copied from the table for observers, so that who looks at a few costs no copy of a million. Immutable.
+ * The keys that are copied from the lock table for observers, so that observing a few keys does not copy a million.
+ * This record is immutable.
  *
- * @param prefixes the keys that begin with one of these
- * @param includesContended and the keys that somebody waits for
+ * @param prefixes includes the keys that begin with one of these prefixes
+ * @param includesContended whether the keys with waiters are included too
  */
 record KeyScope(Set<ByteString> prefixes, boolean includesContended) {
     static final KeyScope NONE = new KeyScope(Set.of(), false);
@@ -35,7 +36,7 @@ record KeyScope(Set<ByteString> prefixes, boolean includesContended) {
                 includesContended || other.includesContended);
     }
 
-    /** Whether adding the other would change nothing. */
+    /** Returns whether adding the other scope would leave this scope unchanged. */
     boolean includes(KeyScope other) {
         return equals(with(other));
     }

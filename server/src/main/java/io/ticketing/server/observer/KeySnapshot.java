@@ -8,11 +8,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One key as it stood when the feed looked. Immutable, and so free to cross threads.
+ * The state of one key when the feed read it. This record is immutable, so it can be passed between threads.
  *
- * @param wasExpired tells two looks at a key apart between which nothing happened but the end of its lease
- * @param holderConnection of the holder, open or closed; null when nobody holds the key
- * @param queue only of keys whose queue somebody watches
+ * @param wasExpired whether the lease had ended; it distinguishes two snapshots that are otherwise equal
+ * @param holderConnection the holder's connection, open or closed; null if the key has no holder
+ * @param queue the waiters, but only if an observer watches this key's queue
  */
 record KeySnapshot(KeyView view, boolean wasExpired, @Nullable ConnectionInfo holderConnection, List<QueuedRow> queue) {
     Key key() {

@@ -10,15 +10,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of a {@link Mirror} by who holds them: a connection of this server or, where an earlier leader granted them, an
- * {@link OwnerSeries}. Clients come and go too often for a walk over the table each time. One thread.
+ * Indexes the keys of a {@link Mirror} by holder. A holder is a connection to this server or, for a lock that an
+ * earlier leader granted, an {@link OwnerSeries}. Clients connect and disconnect too often to scan the table each time.
+ * This class is not thread-safe.
  */
 final class KeysByHolder {
     private final Map<Origin, Set<Key>> keys = new HashMap<>();
 
     private record Origin(boolean isSeries, long number) {}
 
-    /** The key is now as {@code after} has it; null stands for no row. */
+    /** Updates the index after a key has changed. Null means that the key is not in the mirror. */
     void changed(Key key, @Nullable KeySnapshot before, @Nullable KeySnapshot after) {
         Origin from = originOf(before);
         Origin to = originOf(after);

@@ -92,8 +92,9 @@ final class LiveObservers {
     }
 
     /**
-     * Has the table read anew when other keys are wanted. A wider scope waits for the reading that runs, or a stream of newcomers would
-     * starve all. A narrower one does not: the keys of who has left may be more than the heap holds.
+     * Makes the feed reread the table when the subscribers need other keys. A wider scope waits for the current reading
+     * to finish, because a stream of new subscribers would otherwise restart it forever. A narrower scope applies at
+     * once, because the keys of a departed subscriber may not fit into the heap.
      */
     private void mirrorIfWanted() {
         KeyScope wanted = subscribers.values().stream()
@@ -116,7 +117,7 @@ final class LiveObservers {
     }
 
     /**
-     * Sends the final state without pauses. The lock loop has frozen its table before it takes another task from here.
+     * Sends the final state without pauses. The caller must already have told the lock loop to freeze its table.
      *
      * @param sent runs at least once, when every observer has the final state
      */
@@ -131,7 +132,7 @@ final class LiveObservers {
         }
     }
 
-    /** From any thread. */
+    /** Returns the number of observers. Any thread may call this method. */
     int observerCount() {
         return observers;
     }
@@ -140,13 +141,16 @@ final class LiveObservers {
         return subscribers.size();
     }
 
-    /** How many keys wait to be sent to this subscriber; 0 for an unknown peer. */
+    /** Returns how many keys wait to be sent to this subscriber, or 0 if the channel is unknown. */
     int pendingOf(Channel channel) {
         Subscriber subscriber = subscribers.get(channel);
         return subscriber == null ? 0 : subscriber.state.pendingCount();
     }
 
-    /** Whether the lock loop has answered lately. While it does not, nothing that is shown is known to be true. */
+    /**
+     * Returns whether the lock loop has answered within the last heartbeat interval. If it has not, the observers' data
+     * may be stale.
+     */
     boolean isAlive() {
         return lockLoop.nowNanos() - servedNanos <= HEARTBEAT_NANOS;
     }
@@ -199,7 +203,7 @@ final class LiveObservers {
             if (askedEpoch == epoch) {
                 serve(reading.batch(), reading.figures(), frozen);
             } else {
-                // The feed has begun anew, and will tell all else again.
+                // The feed has restarted and will report all keys again, so only the closed connections are needed.
                 mirror.connectionsClosed(reading.batch().closed());
             }
         });
@@ -219,7 +223,7 @@ final class LiveObservers {
         mirror.apply(batch);
         budget.beyond(subscribers.values()).forEach(this::refuse);
         if (!batch.complete()) {
-            // The lock loop reads the next while this one is sent.
+            // Let the lock loop read the next batch while this batch is being sent.
             askForSubscribers();
         }
         if (!frozen) {
@@ -227,7 +231,7 @@ final class LiveObservers {
         }
         EventRound events = areEventsDue ? nextEventRound() : null;
         areEventsDue = false;
-        // One that cannot be written to leaves.
+        // Iterate over a copy, because a failed write removes the subscriber.
         List.copyOf(subscribers.values())
                 .forEach(subscriber -> subscriber.tick(events, servedNanos, HEARTBEAT_NANOS * 3 / 4));
         if (frozen && batch.complete() && !batch.isStale()) {

@@ -6,11 +6,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The table as the observers' loop last heard of it from a {@link StateFeed}. On that loop only. */
+/** A copy of the lock table that is updated from a {@link StateFeed}. Use it only on the observers' loop. */
 final class Mirror {
     private final Listener listener;
     private KeyMap<KeySnapshot> rows = new KeyMap<>();
-    /** Made when it is first needed, which spares a first table its cost. */
+    /** Built on first use, so that it does not slow down the first reading of the table. */
     private @Nullable KeysByHolder byHolder;
 
     private KeyScope scope = KeyScope.NONE;
@@ -20,7 +20,7 @@ final class Mirror {
     private int keysInAll;
     private long changes;
 
-    /** Hears of each key that came, went or is to be shown otherwise, when the mirror has it so. */
+    /** Is called after a key in the mirror was added, removed or changed. */
     interface Listener {
         void changed(Key key, boolean wasThere);
     }
@@ -76,12 +76,17 @@ final class Mirror {
         connections.forEach(connection -> holderChanged(byHolder().ofConnection(connection)));
     }
 
-    /** These {@link OwnerSeries} got or lost their connection, and with them what an earlier leader granted them. */
+    /**
+     * Reports as changed the inherited keys of these {@link OwnerSeries}, which have gained or lost their connection.
+     */
     void seriesChanged(Set<Long> series) {
         series.forEach(each -> holderChanged(byHolder().ofSeries(each)));
     }
 
-    /** A holder whose connection closed or was found is shown so, though nothing changed in the table. */
+    /**
+     * Reports keys whose holder's connection has closed or been identified. Observers must see this although the table
+     * has not changed.
+     */
     private void holderChanged(Set<Key> keys) {
         keys.forEach(key -> listener.changed(key, true));
     }
@@ -100,30 +105,30 @@ final class Mirror {
         rows = new KeyMap<>();
     }
 
-    /** As much of {@link #clear} as can be done without memory. */
+    /** Does the part of {@link #clear} that needs no allocation. */
     void dropRows() {
         rows.clear();
         byHolder = null;
         expectRereading();
     }
 
-    /** Its rows stay and follow, but there may be others. */
+    /** Marks the mirror as incomplete. The existing rows stay and continue to be updated. */
     void expectRereading() {
         shardsRead = 0;
         complete = false;
     }
 
-    /** Whether the shards that have been read have all the keys of this scope, and these. */
+    /** Returns whether the shards that have been read contain all keys of this scope, and also the given keys. */
     boolean follows(KeyScope wanted, Set<Key> keys) {
         return scope.includes(wanted) && (scope.isAll() || watched.containsAll(keys));
     }
 
-    /** Whether all of the table has been read once; since then it follows. */
+    /** Returns whether the whole table has been read once, after which the mirror receives only changes. */
     boolean isComplete() {
         return complete;
     }
 
-    /** The shards below this one have been read, and follow. */
+    /** Returns the number of shards, counted from shard 0, that have been read and are being kept up to date. */
     int shardsRead() {
         return shardsRead;
     }

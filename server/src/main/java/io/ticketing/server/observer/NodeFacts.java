@@ -3,12 +3,15 @@ package io.ticketing.server.observer;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
 
-/** What a server says of its place among others. */
+/** Supplies a server's Raft state for its statistics. */
 @FunctionalInterface
 public interface NodeFacts {
-    /** A single server: it leads itself, and there is nothing replicated to take a checksum of. */
+    /** The facts of a single server, which is its own leader and has no replicated state to checksum. */
     NodeFacts SINGLE = figures -> figures.setRole(Role.ROLE_SINGLE).setLeaderSlot(0);
 
-    /** Fills in role, term, leader, indexes, checksum and followers. Called on the loop; cheap, and waits for nothing. */
+    /**
+     * Fills in the role, term, leader, indexes, checksum and followers. It is called on the lock loop, so it must be
+     * fast and must not block.
+     */
     void describe(NodeFigures.Builder figures);
 }

@@ -22,7 +22,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One connection to the observer port: Hello within ten seconds, then requests that change nothing but its own view. */
+/**
+ * Handles one connection to the observer port. The observer must send Hello within ten seconds. Its requests affect
+ * only what it is sent, never the locks.
+ */
 final class ObserverConnection extends SimpleChannelInboundHandler<ObserverRequest> {
     static final int PROTOCOL_VERSION = 1;
     static final long HELLO_SECONDS = 10;
@@ -57,7 +60,10 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
         helloLimit = context.executor().schedule(() -> timeOut(context), HELLO_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Without a refusal, after which an observer that was only slow would not come back. */
+    /**
+     * Closes the connection without a refusal, because an observer that was merely slow would not reconnect after a
+     * refusal.
+     */
     private void timeOut(ChannelHandlerContext context) {
         ended = true;
         log.line("observer {}: closed: no Hello within {} s", Ports.remoteOf(context.channel()), HELLO_SECONDS);
@@ -136,7 +142,7 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
                                 .setClock(hub.clock())));
     }
 
-    /** The name is whatever an unknown peer sent: one short line of it goes into the log. */
+    /** Shortens the name and removes control characters, because the name is untrusted input that goes into the log. */
     private static String printable(String name) {
         return name.codePoints()
                 .filter(c -> !Character.isISOControl(c))
@@ -145,7 +151,7 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
                 .toString();
     }
 
-    /** No pong while the lock loop is stuck: what the observer shows is not fresh then, and silence tells it so. */
+    /** Answers a ping unless the lock loop is stuck. The silence then tells the observer that its data is stale. */
     private void pong(ChannelHandlerContext context, long id) {
         if (context.channel().isWritable() && hub.live().isAlive()) {
             var _ = write(
@@ -164,7 +170,7 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
         end(context, reason, sentence);
     }
 
-    /** Tells a welcomed observer why it is served no more, so that it knows whether to come back. */
+    /** Tells a welcomed observer why it is being disconnected, so that it knows whether to reconnect. */
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (!welcomed || ended) {
@@ -180,7 +186,7 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
         }
     }
 
-    /** Fired on a connection whose keys the heap has no room for. */
+    /** Fired on a connection whose subscribed keys do not fit into the heap. */
     record NoMemory(String sentence) {}
 
     /** Fired on each connection when the port closes. */

@@ -27,10 +27,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
-/** The port that observers connect to, with a thread of its own. Opened and closed by one thread. */
+/**
+ * The port that observers connect to. It has its own thread, the observers' loop. Open and close it from one thread.
+ */
 public final class ObserverPort implements AutoCloseable {
     private static final int MAX_OBSERVERS = 32;
-    /** Those that have not said Hello yet as well. */
+    /** The limit on connections, including those that have not sent Hello yet. */
     private static final int MAX_CONNECTIONS = 2 * MAX_OBSERVERS;
 
     private static final long FINAL_STATE_SECONDS = 5;
@@ -39,7 +41,10 @@ public final class ObserverPort implements AutoCloseable {
     private final Ports ports = new Ports("ticketing-observers");
     private final EventLoop thread = ports.thread();
 
-    /** Started by its first task. Tasks that come after its end are for observers that are gone. */
+    /**
+     * Writes and sends the history. The thread starts with its first task. Tasks after shutdown are dropped, because
+     * their observers are gone.
+     */
     private final ExecutorService pastThread = new ThreadPoolExecutor(
             1,
             1,
@@ -57,7 +62,7 @@ public final class ObserverPort implements AutoCloseable {
     private volatile Optional<HostPort> address = Optional.empty();
     private final ChannelGroup channels = ports.connections();
 
-    /** A port that is not open yet. */
+    /** Creates a port that is not open yet. */
     public ObserverPort(
             FiguresSource figures, Clocks clocks, HeapRoom heap, ObserverToken token, Optional<ServerTls> tls) {
         this.hub = new ObserverHub(thread, figures.loop(), clocks, figures, heap, ObserverHub.RING_EVENTS);
@@ -69,7 +74,7 @@ public final class ObserverPort implements AutoCloseable {
     /**
      * Opens the port.
      *
-     * @param welcome what every observer is told first, but for the clock and the heartbeat
+     * @param welcome supplies the first message to each observer; the clock and the heartbeat interval are added here
      */
     public void open(HostPort asked, Supplier<Welcome.Builder> welcome) throws IOException {
         address = Optional.of(
@@ -79,7 +84,7 @@ public final class ObserverPort implements AutoCloseable {
                 hub::tick, ObserverHub.TICK_MILLIS, ObserverHub.TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Begins to keep a past, if the port is open and the limits leave room for one. */
+    /** Starts keeping a history, unless the port is closed or the limits give the history no memory. */
     public void keepPast(PastLimits limits, Welcome welcome) {
         address.filter(_ -> limits.memoryBytes() > 0).ifPresent(own -> {
             ServerPast kept = new ServerPast(limits);
@@ -88,12 +93,15 @@ public final class ObserverPort implements AutoCloseable {
         });
     }
 
-    /** Where it is open, with the port that was taken where 0 was asked for; empty while it is not. */
+    /**
+     * Returns the bound address, with the actual port if port 0 was requested, or empty if the port has not been
+     * opened.
+     */
     public Optional<HostPort> address() {
         return address;
     }
 
-    /** How many observers were welcomed and are still there. From any thread. */
+    /** Returns the number of connected observers that have been welcomed. Any thread may call this method. */
     public int observerCount() {
         return hub.live().observerCount();
     }
@@ -120,8 +128,8 @@ public final class ObserverPort implements AutoCloseable {
     }
 
     /**
-     * Brings observers up to date with the table, which the lock loop has been told to freeze, and tells them that it is final. Waits
-     * for that five seconds at most.
+     * Sends observers the latest state of the table and tells them that it is final, waiting at most five seconds. The
+     * lock loop must already have been told to freeze the table.
      */
     public void sendFinalState() {
         Promise<Boolean> sent = thread.newPromise();

@@ -7,12 +7,13 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Finds the client of a lock that another leader granted. Connections are not replicated, but owners are, and all owners of one
- * client share their upper half (docs/wire.md): its next acquire tells where it is connected now. Keeps one series for each open
- * connection at most. Written on the lock loop, read on the observers' loop.
+ * Finds the connection of a client whose lock was granted by another leader. Connections are not replicated, but owners
+ * are, and all owners of one client share their upper 32 bits, called the series (see {@code docs/wire.md}). The
+ * client's next acquire therefore reveals its current connection. At most one series is kept for each open connection.
+ * The lock loop writes this object, and the observers' loop reads it.
  */
 final class OwnerSeries {
-    /** Far more than connect between two ticks. */
+    /** Far more than the number of clients that connect between two ticks. */
     private static final int MOST_CHANGED = 16_384;
 
     private final Map<Long, Long> connectionOfSeries = new ConcurrentHashMap<>();
@@ -23,7 +24,10 @@ final class OwnerSeries {
         return owner >>> Integer.SIZE;
     }
 
-    /** Small owners were chosen by hand, and tell nothing of who uses them. */
+    /**
+     * Links the owner's series to this connection. Series 0 is ignored, because small owners are chosen by hand and do
+     * not identify a client.
+     */
     void acquired(long connection, long owner) {
         long series = of(owner);
         if (series != 0
@@ -48,12 +52,12 @@ final class OwnerSeries {
         }
     }
 
-    /** An open connection of this owner's client, or 0. */
+    /** Returns an open connection of this owner's client, or 0 if none is known. */
     long connectionOf(long owner) {
         return connectionOfSeries.getOrDefault(of(owner), 0L);
     }
 
-    /** The series that got or lost their connection since the last call. */
+    /** Returns the series that have gained or lost their connection since the last call. */
     Set<Long> takeChanged() {
         Set<Long> taken = new HashSet<>(changed);
         changed.removeAll(taken);

@@ -7,11 +7,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happened since the sample before, as the observers' loop hands it to the past's thread. Immutable.
+ * The changes since the previous sample, which the observers' loop passes to the history's thread. This record is
+ * immutable.
  *
- * @param missed events that were left out before the first
- * @param changed null while changed keys wait for their turn
- * @param all keys, where a segment or this node's leadership begins; else null
+ * @param missed the number of events that were skipped before the first event
+ * @param changed the changed keys, or null if the rate limit postpones them to a later sample
+ * @param all all keys if a segment begins or this node has become the leader; otherwise null
  */
 record PastSample(
         NodeFigures figures,
@@ -20,7 +21,10 @@ record PastSample(
         @Nullable List<KeySnapshot> changed,
         List<Key> gone,
         @Nullable List<KeySnapshot> all) {
-    /** Whether the node decides over locks. Consoles show the keys of no other, so those are not kept. */
+    /**
+     * Returns whether the node is a single server or the leader. Consoles show the keys of no other node, so the
+     * history does not keep those.
+     */
     static boolean decides(NodeFigures figures) {
         return figures.getRole() == Role.ROLE_SINGLE || figures.getRole() == Role.ROLE_LEADER;
     }

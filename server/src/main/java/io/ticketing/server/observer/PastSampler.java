@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Collects for the past twice a second, and no more than its rate allows, so that its cost does not grow with the load. Events of a
- * burst wait in the ring, and changed keys in a set, each once. It has a feed and a mirror of its own, both bounded.
- * On the observers' loop only.
+ * Takes a sample for the history twice a second. The history's rate limits each sample, so that the cost does not grow
+ * with the load. During a burst, events wait in the ring and changed keys wait in a set. The sampler has its own
+ * bounded feed and mirror. Use it only on the observers' loop.
  */
 final class PastSampler {
     private static final Logger LOG = LoggerFactory.getLogger(PastSampler.class);
@@ -32,7 +32,7 @@ final class PastSampler {
     private final PastWriter writer;
     private final PastLimits limits;
 
-    /** The keys that changed, and whether the past has an older state of each. */
+    /** The changed keys, each mapped to whether the history contains an older state of it. */
     private Map<Key, Boolean> pending = new HashMap<>();
 
     private @Nullable NodeFigures last;
@@ -49,7 +49,7 @@ final class PastSampler {
         this.limits = limits;
     }
 
-    /** To be used on the lock loop. */
+    /** Returns the feed, which must be used only on the lock loop. */
     StateFeed feed() {
         return feed;
     }
@@ -63,9 +63,11 @@ final class PastSampler {
     }
 
     /**
-     * Takes what its feed has read at the time of these figures, and a sample if that was all.
+     * Applies a batch from the feed, and takes a sample if the batch is complete.
      *
-     * @param newestEvent at that time. A reader would take a later wait for ended, since the sample's keys do not show it.
+     * @param figures the statistics at the time of the batch
+     * @param newestEvent the newest event at that time; later events are held back, because a reader would assume that
+     *     a wait has ended if the sample's keys do not show it
      */
     void accept(RowBatch batch, NodeFigures figures, long newestEvent) {
         mirror.apply(batch);
@@ -82,7 +84,9 @@ final class PastSampler {
         }
     }
 
-    /** A key that came and went between two samples leaves only its events. */
+    /**
+     * Notes a changed key. A key that appears and disappears between two samples leaves only its events in the history.
+     */
     private void changed(Key key, boolean wasThere) {
         pending.putIfAbsent(key, wasThere);
         if (mirror.find(key) == null) {
@@ -97,7 +101,7 @@ final class PastSampler {
         }
     }
 
-    /** The server stops: what waits goes into the past now. */
+    /** Writes all pending changes to the history, because the server is stopping. */
     void finish(Clock clock) {
         if (last != null) {
             keysDueNanos = 0;
@@ -131,7 +135,8 @@ final class PastSampler {
 
     private List<RingEntry> takeEvents(long newest, int most) {
         if (nextEvent < ring.oldest()) {
-            // Overrun. The server needs its processors now, and a larger share of the events would tell no more.
+            // The ring has overrun the sampler, so the server is very busy. Keep only a few recent events, because more
+            // would cost CPU and add little.
             nextEvent = Math.max(ring.oldest(), newest - most / 50);
         }
         List<RingEntry> events = new ArrayList<>();

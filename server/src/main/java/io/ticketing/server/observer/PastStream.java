@@ -10,7 +10,10 @@ import java.util.NavigableMap;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** Sends segments to one observer, each part when the one before has left: a slow reader costs one part. On the past's thread. */
+/**
+ * Sends history segments to one observer. Each part is sent only after the previous part has been written, so a slow
+ * reader ties up only one part. Use it only on the history's thread.
+ */
 final class PastStream {
     private static final int PART_BYTES = 64 * 1024;
 
@@ -21,7 +24,11 @@ final class PastStream {
     private final int newestFormat;
     private @Nullable SegmentReader segment;
 
-    /** @param unsent the bytes of each segment by its start */
+    /**
+     * Creates a stream.
+     *
+     * @param unsent the size in bytes of each segment to send, by the segment's start instant
+     */
     PastStream(ServerPast past, NavigableMap<Long, Long> unsent, int newestFormat, Channel channel, Executor thread) {
         this.past = past;
         this.unsent = unsent;

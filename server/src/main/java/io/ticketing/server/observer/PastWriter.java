@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Turns samples into the signals that an observer would have recorded, on the past's thread. Called on the observers' loop. */
+/**
+ * Converts samples to the signals that an observer would have recorded, and adds them to the history. It is called on
+ * the observers' loop, and does its work on the history's thread.
+ */
 final class PastWriter {
     private static final Logger LOG = LoggerFactory.getLogger(PastWriter.class);
     private static final int MOST_WAITING = 4;
@@ -38,7 +41,7 @@ final class PastWriter {
     private final AtomicBoolean wantsWhole = new AtomicBoolean(true);
     private volatile OptionalLong startNanos = OptionalLong.empty();
     private @Nullable NodeFigures last;
-    /** Whether changes of keys are missing, which only a new segment makes up for. */
+    /** Whether some key changes were lost. Only a new segment, which starts with all keys, repairs that. */
     private boolean lacksChanges;
 
     PastWriter(ServerPast past, Executor thread, Signal.Connected welcome, ConnectionNames names) {
@@ -49,17 +52,19 @@ final class PastWriter {
         this.events = new EventTranslator(names);
     }
 
-    /** Whether its thread does not keep up, as with a disk that hangs. */
+    /** Returns whether the history's thread has fallen behind, for example because the disk hangs. */
     boolean isBehind() {
         return waiting.get() >= MOST_WAITING;
     }
 
-    /** Whether the next sample is to have all keys; true once for each segment. */
+    /**
+     * Returns whether the next sample must contain all keys, and clears that request. It is true once for each segment.
+     */
     boolean takeWishForWhole() {
         return wantsWhole.getAndSet(false);
     }
 
-    /** How far the past goes back; 0 while there is none. */
+    /** Returns how far the history goes back, or 0 while it is empty. */
     long ageMillis(long nowNanos) {
         return TimeUnit.NANOSECONDS.toMillis(nowNanos - startNanos.orElse(nowNanos));
     }
@@ -84,7 +89,7 @@ final class PastWriter {
         waiting.incrementAndGet();
     }
 
-    /** What it said of keys is made up for with one of the next. */
+    /** Requests a new segment with all keys, to make up for the key changes in a lost sample. */
     void sampleWasLost() {
         thread.execute(this::wishForWhole);
     }
@@ -126,7 +131,10 @@ final class PastWriter {
         }
     }
 
-    /** A reader takes events only from the node that leads: they follow the figures of a new leader, and precede those of a former. */
+    /**
+     * Returns the entries for a sample. A reader accepts events only from the leader, so events are placed after the
+     * statistics of a new leader and before the statistics of a former leader.
+     */
     private List<SignalEntry> news(PastSample sample) {
         NodeFigures figures = sample.figures();
         long nowNanos = figures.getClock().getMonotonicNanos();
@@ -176,7 +184,10 @@ final class PastWriter {
                 figures.getClock().getMonotonicNanos());
     }
 
-    /** Each is translated while it is written: all at once would be another copy of the table on the heap. */
+    /**
+     * Returns a list that translates each key on access. Translating all keys at once would put another copy of the
+     * table on the heap.
+     */
     private List<ReportedKey> keys(List<KeySnapshot> rows, Clock clock) {
         MessageDecoder reader = reader(clock);
         return new AbstractList<>() {

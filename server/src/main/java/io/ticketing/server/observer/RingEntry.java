@@ -3,16 +3,16 @@ package io.ticketing.server.observer;
 import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.Effect;
 
-/** What the ring keeps: a request as it came or an outcome as it happened, numbered from 1 without holes. */
+/** An entry of the {@link EventRing}: a request or an outcome. Entries are numbered consecutively from 1. */
 sealed interface RingEntry {
     long sequence();
 
-    /** Of the server's monotonic clock. */
+    /** Returns the entry's instant on the server's monotonic clock. */
     long atNanos();
 
-    /** A request. */
+    /** A request that the lock loop received. */
     record Asked(long sequence, long atNanos, Command.Request command) implements RingEntry {}
 
-    /** An outcome. */
+    /** An outcome that the lock table produced. */
     record Happened(long sequence, long atNanos, Effect effect) implements RingEntry {}
 }

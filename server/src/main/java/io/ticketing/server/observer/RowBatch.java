@@ -6,17 +6,17 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a feed has read since the last batch.
+ * What a feed has read since its previous batch.
  *
- * @param rows keys that may have changed
- * @param gone keys that are not in the table, or no longer wanted
- * @param shards that were read anew: their keys that are not among the rows are gone too
- * @param scope the keys that the feed follows
- * @param watched those that it follows besides, for their queues
- * @param closed connections that closed, whose held keys are to be shown so
- * @param complete whether nothing more was waiting, so that the mirror equals the table at this instant
- * @param changes of the table's state since the server started
- * @param isStale whether changes went unnoted, so that even a complete batch leaves the mirror behind
+ * @param rows the keys that may have changed
+ * @param gone the keys that are no longer in the table or no longer wanted
+ * @param shards the shards that were reread; their keys that are not in {@code rows} are gone too
+ * @param scope the keys that the feed tracks
+ * @param watched the keys that the feed also tracks because their queues are watched
+ * @param closed the connections that have closed while holding keys
+ * @param complete whether no further changes were pending, so that the mirror now equals the table
+ * @param changes the number of state changes since the server started
+ * @param isStale whether the feed has missed changes, so that the mirror is behind even after a complete batch
  */
 record RowBatch(
         Map<Key, KeySnapshot> rows,

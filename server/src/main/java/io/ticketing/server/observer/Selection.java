@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Which keys a subscriber sees: a filter, and where it asked for the first few only, an order. Immutable. */
+/**
+ * Selects the keys that a subscriber sees. It is a filter, optionally with a window: the first few keys in some order.
+ * This class is immutable.
+ */
 final class Selection {
     private final ByteString prefix;
     private final boolean contendedOnly;
@@ -35,7 +38,10 @@ final class Selection {
         return !isWindow() && prefix.isEmpty() && !contendedOnly && !expiredOnly;
     }
 
-    /** The keys that it chooses from. Which of them have expired, or are first, changes without a word from the table. */
+    /**
+     * Returns the keys that must be mirrored for this selection. Expiry and the window cannot narrow the scope, because
+     * they can change without a notification from the table.
+     */
     KeyScope scope() {
         return contendedOnly ? KeyScope.CONTENDED : KeyScope.beginningWith(prefix);
     }
@@ -46,7 +52,7 @@ final class Selection {
                 && (!expiredOnly || row.view().isExpired(nowNanos));
     }
 
-    /** The first few of all rows that pass; equal ones by key, so that the choice is stable. */
+    /** Returns the first matching keys in the requested order. Ties are broken by key, so that the window is stable. */
     Set<Key> window(Stream<KeySnapshot> rows, long nowNanos) {
         return FirstFew.of(
                         rows.filter(row -> passes(row, nowNanos)),

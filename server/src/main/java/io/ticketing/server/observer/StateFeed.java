@@ -23,21 +23,25 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notes which keys changed, and reads them when asked. A key that changes a thousand times between two looks is read
- * once. On the lock loop only; while nobody looks it notes nothing.
+ * Tracks which keys have changed, and reads them on request. A key that changes a thousand times between two requests
+ * is read once. While the feed is inactive it tracks nothing. Use it only on the lock loop.
  *
- * <p>A note for each change costs a busy loop a tenth of its time. Notes therefore end where it is cheaper to read the
- * whole table anew, shard by shard, and at the feed's rate, which also makes that the rarer the larger the table is.
+ * <p>Tracking every change costs a busy loop about a tenth of its time. The feed therefore stops tracking when
+ * rereading the whole table shard by shard is cheaper, or when the changes exceed the feed's rate. That rate also makes
+ * rereading less frequent for larger tables.
  */
 final class StateFeed implements LockWatcher {
-    /** About so many keys are read in one go, that the loop is never away from its clients for long. */
+    /**
+     * The approximate number of keys per batch. It is small enough that the lock loop never keeps its clients waiting
+     * for long.
+     */
     static final int SLICE_KEYS = 2_000;
 
-    /** And about so many are held against a prefix to find them. */
+    /** The approximate number of prefix comparisons per batch. */
     private static final int SLICE_LOOKS = 10 * SLICE_KEYS;
 
     private static final int MOST_DIRTY = 65_536;
-    /** To read a key costs about as much as so many notes. */
+    /** Reading one key costs about as much as tracking this many changes. */
     private static final int NOTES_FOR_A_READ = 4;
 
     private final LockService loop;
@@ -46,12 +50,12 @@ final class StateFeed implements LockWatcher {
     private final LinkedHashSet<Key> dirty = new LinkedHashSet<>();
     private Set<Long> closed = new HashSet<>();
     private Map<Key, Integer> watchedQueues = Map.of();
-    /** Whose queue is watched from now on, or no longer. */
+    /** The keys whose queues have just started or stopped being watched. */
     private final Set<Key> watchChanged = new HashSet<>();
 
     private boolean active;
     private KeyScope scope = KeyScope.NONE;
-    /** Whether the table is beyond {@link #mostKeys}. */
+    /** Whether the table has more than {@link #mostKeys} keys. */
     private boolean isTooLarge;
 
     private long changes;
@@ -61,16 +65,16 @@ final class StateFeed implements LockWatcher {
     private int rereadKeys;
     private long rereadNanos;
 
-    /** Of all keys, as fast as it is asked. */
+    /** Creates a feed without limits on its rate or on the number of keys. */
     StateFeed(LockService loop) {
         this(loop, Integer.MAX_VALUE, Integer.MAX_VALUE);
     }
 
     /**
-     * A bounded one.
+     * Creates a bounded feed.
      *
-     * @param perSecond about so many keys are read, at two looks a second
-     * @param mostKeys of a larger table only the keys that somebody waits for are read, and no more than so many
+     * @param perSecond the approximate number of keys to read per second, assuming two requests per second
+     * @param mostKeys if the table is larger than this, only keys with waiters are read, and at most this many
      */
     StateFeed(LockService loop, int perSecond, int mostKeys) {
         this.loop = loop;
@@ -109,7 +113,10 @@ final class StateFeed implements LockWatcher {
         }
     }
 
-    /** Refusals change nothing that is shown; a lease that lapses changes what its key is shown as. */
+    /**
+     * Returns whether the effect changes what observers see. Refusals do not, but a lapsed lease changes its key's
+     * status.
+     */
     private static boolean changesState(Effect effect) {
         return switch (effect) {
             case Effect.Busy _, Effect.NotCurrent _, Effect.OtherKeySet _ -> false;
@@ -131,14 +138,14 @@ final class StateFeed implements LockWatcher {
         }
     }
 
-    /** Takes notes from now on; every key of the scope that is there will be read once. */
+    /** Starts tracking changes, and schedules every existing key of the scope to be read once. */
     void activate(KeyScope wanted) {
         active = true;
         scope = wanted;
         beginRereading();
     }
 
-    /** Stops taking notes. */
+    /** Stops tracking changes. */
     void deactivate() {
         active = false;
         dirty.clear();
@@ -150,14 +157,17 @@ final class StateFeed implements LockWatcher {
         watchChanged.clear();
     }
 
-    /** The keys that are read with their queues, in the scope or not, with the limit for each. The next batch has them. */
+    /**
+     * Sets the keys that are read with their queues, even outside the scope, each with its maximum number of waiters.
+     * The next batch contains these keys.
+     */
     void watchQueues(Map<Key, Integer> limits) {
         watchChanged.addAll(watchedQueues.keySet());
         watchChanged.addAll(limits.keySet());
         watchedQueues = limits;
     }
 
-    /** Reads a slice of what changed, and one of the table if that is being read anew. */
+    /** Reads a slice of the changed keys and, while the table is being reread, a slice of the table. */
     RowBatch take() {
         long nowNanos = loop.nowNanos();
         int keyCount = loop.state().keyCount();
@@ -189,7 +199,7 @@ final class StateFeed implements LockWatcher {
                 hasLostTrack);
     }
 
-    /** To pass over the keys that have another prefix takes time too. */
+    /** Limits the shards per batch, because skipping the keys that do not match a prefix also takes time. */
     private int mostShards(int keyCount) {
         if (!looksAtEveryKey()) {
             return KeyMap.SHARDS;
@@ -213,7 +223,7 @@ final class StateFeed implements LockWatcher {
 
     private void plan(int keyCount, long nowNanos) {
         notesLeft = Math.min(perSecond / 2, KeyMap.SHARDS + (long) NOTES_FOR_A_READ * keyCount);
-        // A table that stays near the limit must not be read anew at each look.
+        // Use hysteresis, so that a table whose size stays near the limit is not reread at every request.
         boolean isTooLargeNow = keyCount > (isTooLarge ? mostKeys - mostKeys / 10 : mostKeys);
         boolean isRereadDue = hasLostTrack
                 && !isRereading()
@@ -244,7 +254,7 @@ final class StateFeed implements LockWatcher {
         return keys.subList(0, taken);
     }
 
-    /** Some may be named twice. */
+    /** Returns the wanted keys of a shard, possibly with duplicates. */
     private List<Key> wantedKeys(int shard) {
         if (scope.isAll()) {
             return isTooLarge ? loop.state().contendedKeys(shard) : loop.state().keys(shard);
@@ -260,7 +270,7 @@ final class StateFeed implements LockWatcher {
         return keys;
     }
 
-    /** False if the key is not in the table, or not wanted. */
+    /** Adds the key to {@code rows}, or returns false if it is not in the table or not wanted. */
     private boolean read(Key key, Map<Key, KeySnapshot> rows, long nowNanos) {
         Optional<KeyView> found =
                 loop.state().view(key).filter(view -> scope.has(view) || watchedQueues.containsKey(key));

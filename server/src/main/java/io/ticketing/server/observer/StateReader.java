@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 
 /** Fetches changed keys and statistics from the lock loop. It is called on the observers' loop, and answers there. */
 interface StateReader {
-    /** Everything that was read at one instant of the lock loop. The clock in {@code figures} has that instant. */
+    /** Everything that was read at one instant on the lock loop. The clock in {@code figures} contains that instant. */
     record Reading(RowBatch batch, NodeFigures.Builder figures, long newestEvent) {}
 
     /**

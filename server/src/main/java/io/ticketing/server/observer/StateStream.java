@@ -20,20 +20,28 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * One subscriber's key state: a snapshot in parts, then deltas. Keys that changed wait in a set, each once, for as long as
- * the subscriber does not read, and only while they are in the table or on the subscriber's screen; so a slow one costs a
- * bounded set and sees the newest state when it comes back. The snapshot is taken shard by shard, as far as the mirror has been read:
- * the subscriber takes the first keys of a large table while the last are still being read for it.
+ * Sends the key state to one subscriber: a snapshot in parts, followed by deltas. While the subscriber is not reading,
+ * its changed keys wait in a set. That set contains only keys that are in the table or were sent earlier, so a slow
+ * subscriber needs bounded memory and gets the newest state when it resumes.
+ *
+ * <p>The snapshot is sent shard by shard as the mirror fills, so the subscriber receives the first keys of a large
+ * table while the last keys are still being read.
  */
 final class StateStream {
     private static final int FRAME_KEYS = 1_000;
-    /** A frame ends with the key that passes this: long queues for sets of long keys would not fit the protocol's limit. */
+    /**
+     * A frame ends as soon as it exceeds this size. Otherwise long queues for sets of long keys could exceed the
+     * protocol's frame limit.
+     */
     private static final int FRAME_BYTES = ObserverFrames.MAX_REPLY_BYTES / 4;
 
     private static final int FRAMES_A_TICK = 50;
-    /** Looking who is among the first few goes over all keys; it is not done more often than this. */
+    /** The minimum interval between two computations of the window, each of which scans all keys. */
     private static final long WINDOW_EVERY_NANOS = 200_000_000L;
-    /** And more rarely in a large table, that the other observers have the thread for most of the time: every 2 s for a million keys. */
+    /**
+     * Lengthens that interval for large tables, to 2 s for a million keys, so that the thread stays available for other
+     * observers.
+     */
     private static final long WINDOW_NANOS_A_KEY = 2_000;
 
     private final Channel channel;
@@ -42,14 +50,17 @@ final class StateStream {
     private final Supplier<Clock> clock;
     private final LinkedHashSet<Key> pending = new LinkedHashSet<>();
     private final Set<Key> shown = new HashSet<>();
-    /** Taken from the shards below {@link #nextShard}, and not yet sent. */
+    /** The snapshot's unsent keys from the shards below {@link #nextShard}. */
     private final ArrayDeque<Key> snapshot = new ArrayDeque<>();
 
     private int nextShard;
     private Selection selection = new Selection(StateFilter.getDefaultInstance());
     private Map<Key, Integer> watchedQueues = Map.of();
     private Set<Key> windowKeys = Set.of();
-    /** A key that came and went unseen may have kept another out of the window. */
+    /**
+     * Whether the window must be recomputed. Even a key that came and went without being sent may have kept another key
+     * out of the window.
+     */
     private boolean windowDue;
 
     private long windowNanosAKey = WINDOW_NANOS_A_KEY;
@@ -88,7 +99,7 @@ final class StateStream {
         pending.clear();
     }
 
-    /** With the most waiters to be sent of each. */
+    /** Sets the keys whose queues are sent, each with its maximum number of waiters. */
     void watchQueues(Map<Key, Integer> limits) {
         if (subscribed) {
             pending.addAll(watchedQueues.keySet());
@@ -97,7 +108,10 @@ final class StateStream {
         watchedQueues = limits;
     }
 
-    /** A key that came and went unseen is not worth a word, and not an entry; nor is one that the snapshot will have. */
+    /**
+     * Marks a key as changed. Keys that the snapshot will still cover are ignored, and so are keys that came and went
+     * without being sent.
+     */
     void changed(Key key) {
         if (!subscribed || snapshotDue) {
             return;
@@ -113,7 +127,7 @@ final class StateStream {
         }
     }
 
-    /** Deltas are due as soon as there are any. */
+    /** Removes all delays between deltas. */
     void sendWithoutPauses() {
         deltasEveryNanos = 0;
         windowNanosAKey = 0;
@@ -124,27 +138,29 @@ final class StateStream {
         return subscribed;
     }
 
-    /** The keys that it may be due, besides those whose queues it watches. */
+    /** Returns the keys that this subscriber may need, apart from the keys whose queues it watches. */
     KeyScope scope() {
         return subscribed ? selection.scope() : KeyScope.NONE;
     }
 
-    /** Whether some of its snapshot is still to be sent. */
+    /** Returns whether any part of the snapshot remains to be sent. */
     boolean lacksSnapshot() {
         return snapshotDue || snapshotRunning;
     }
 
-    /** How many keys of a table of this size it is sent: with a filter as many as have passed, since few do as a rule. */
+    /**
+     * Estimates how many keys the subscriber is sent from a table of this size. With a filter, it counts only the keys
+     * that have been sent, because filters usually match few keys.
+     */
     int sentKeysOf(int keysInAll) {
         return subscribed && selection.isAll() ? keysInAll : shown.size();
     }
 
-    /** Keys that wait to be sent. */
     int pendingCount() {
         return pending.size();
     }
 
-    /** Whether the subscriber has been sent all there is, so that an empty delta tells the truth. */
+    /** Returns whether the subscriber has been sent everything, so that an empty delta would be accurate. */
     boolean isUpToDate() {
         return subscribed && !lacksSnapshot() && !isDeltaDue();
     }
@@ -153,7 +169,7 @@ final class StateStream {
         return windowDue || !pending.isEmpty();
     }
 
-    /** Sends what is due, as far as the subscriber reads. True if something was sent. */
+    /** Sends what is due while the channel is writable, and returns whether anything was sent. */
     boolean send(long nowNanos) {
         if (!subscribed || (snapshotDue && !canBeginSnapshot())) {
             return false;
@@ -192,7 +208,10 @@ final class StateStream {
         return frames > 0;
     }
 
-    /** Whether the next part can go: it is full and not the last, or there is no more to come. */
+    /**
+     * Collects keys for the next part, and returns whether the part can be sent: either more than a full part is
+     * waiting, or the mirror is complete.
+     */
     private boolean fillPart(long nowNanos) {
         while (snapshot.size() <= FRAME_KEYS && nextShard < mirror.shardsRead()) {
             mirror.rows(nextShard++)
@@ -240,7 +259,7 @@ final class StateStream {
         return sent;
     }
 
-    /** Looks again who is among the first few: those who came and those who left are due as well. */
+    /** Recomputes the window, and marks the keys that have entered or left it as pending. */
     private void moveWindow(long nowNanos) {
         windowDue = false;
         chooseWindow(nowNanos);
@@ -271,7 +290,7 @@ final class StateStream {
         return true;
     }
 
-    /** Returns the bytes of the state that it added. */
+    /** Adds the key to the delta as changed or gone, and returns the encoded size of the added state. */
     private int addChange(Key key, Delta.Builder delta, long nowNanos) {
         KeySnapshot row = mirror.find(key);
         if (row != null && belongs(row, nowNanos)) {
@@ -286,7 +305,7 @@ final class StateStream {
         return 0;
     }
 
-    /** Says that nothing has changed. Only when {@link #isUpToDate}. */
+    /** Sends an empty delta, which means that nothing has changed. Call it only while {@link #isUpToDate} is true. */
     void sendHeartbeat() {
         write(ObserverReply.newBuilder().setDelta(newDelta()));
     }
@@ -299,7 +318,10 @@ final class StateStream {
                 .setChanges(mirror.changes());
     }
 
-    /** A frame that is lost, as to a full heap, must be the last: the subscriber could not tell that it lacks keys. */
+    /**
+     * Writes a frame, and closes the connection if that fails, for example on a full heap. The subscriber could not
+     * otherwise detect that it lacks keys.
+     */
     private void write(ObserverReply.Builder reply) {
         var _ = channel.writeAndFlush(reply.build()).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
     }

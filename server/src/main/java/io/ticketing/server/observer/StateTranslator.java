@@ -11,7 +11,10 @@ import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.loop.ConnectionInfo;
 import org.jspecify.annotations.Nullable;
 
-/** Rows in the words of the observer protocol: instants become ages and remaining durations at {@code nowNanos}. */
+/**
+ * Converts key snapshots to messages of the observer protocol. Instants become ages and remaining durations, relative
+ * to {@code nowNanos}.
+ */
 final class StateTranslator {
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
@@ -21,7 +24,7 @@ final class StateTranslator {
         this.names = names;
     }
 
-    /** With so many of its waiters; 0 for none of them. */
+    /** Converts one key, including at most {@code queueLimit} of its waiters. */
     KeyState translate(KeySnapshot row, int queueLimit, long nowNanos) {
         KeyView view = row.view();
         KeyState.Builder state = KeyState.newBuilder()
@@ -107,7 +110,7 @@ final class StateTranslator {
         return Math.max(0, nowNanos - sinceNanos) / NANOS_PER_MILLI;
     }
 
-    /** Rounded up, so that a lease with something left never reads 0. */
+    /** Returns the remaining milliseconds, rounded up so that a lease that has not ended never shows 0. */
     private static long ahead(long untilNanos, long nowNanos) {
         return (Math.max(0, untilNanos - nowNanos) + NANOS_PER_MILLI - 1) / NANOS_PER_MILLI;
     }

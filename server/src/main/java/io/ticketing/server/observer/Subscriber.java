@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One welcomed observer. On the observers' loop only. */
+/** The subscriptions of one welcomed observer. Use it only on the observers' loop. */
 final class Subscriber {
     static final int DEFAULT_QUEUE_LIMIT = 200;
     static final int MAX_QUEUE_LIMIT = 1_000;
@@ -90,12 +90,18 @@ final class Subscriber {
         var _ = write(figures);
     }
 
-    /** Whether it follows keys and figures, and the word that they are final has not left for it yet. */
+    /**
+     * Returns whether the observer subscribes to keys and statistics, and has not yet been sent the confirmation that
+     * they are final.
+     */
     boolean lacksFinalState() {
         return state.isSubscribed() && figuresEveryNanos > 0 && (finalFigures == null || !finalFigures.isDone());
     }
 
-    /** The mirror equals the frozen table. Says so once, when all of it has been sent. Source: {@code docs/observer.md}. */
+    /**
+     * Confirms once that the state is final, as soon as all of it has been sent. Call it only when the mirror equals
+     * the frozen table. See {@code docs/observer.md}.
+     */
     void confirmFinalState(NodeFigures.Builder figures) {
         if (finalFigures == null && lacksFinalState() && state.isUpToDate()) {
             state.sendHeartbeat();
@@ -109,15 +115,18 @@ final class Subscriber {
                 .build());
     }
 
-    /** Whether a pause would cost it more than a later look at the keys: events, or its first table. */
+    /** Returns whether skipping a tick would make this subscriber miss events or delay its first snapshot. */
     boolean needsEveryTick(EventRound round) {
         return state.lacksSnapshot() || events.keepsUp(round);
     }
 
-    /** Sends all that is due, events only with a round, and a heartbeat when nothing was for a while. */
+    /**
+     * Sends the keys that are due, and the events if {@code round} is not null. Sends a heartbeat if nothing has been
+     * sent for a while.
+     */
     void tick(@Nullable EventRound round, long nowNanos, long heartbeatNanos) {
         boolean spoke = state.send(nowNanos);
-        // To read tens of thousands of old events would keep an observer from its first table.
+        // Postpone old events, because reading tens of thousands of them would delay the observer's first snapshot.
         boolean isTableFirst = state.lacksSnapshot() && events.canWait();
         spoke |= round != null && !isTableFirst && events.send(round);
         if (spoke) {
@@ -128,7 +137,10 @@ final class Subscriber {
         }
     }
 
-    /** An empty delta would say that nothing has changed; where that is not known to be so, a pong to no ping. */
+    /**
+     * Sends an empty delta if the subscriber is up to date. Otherwise it sends an unsolicited pong, because an empty
+     * delta would claim that nothing has changed.
+     */
     private void sendHeartbeat() {
         if (state.isUpToDate()) {
             state.sendHeartbeat();

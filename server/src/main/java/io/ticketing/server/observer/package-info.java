@@ -1,10 +1,11 @@
 /**
- * The observer port: what happens to the lock table, shown to whoever may look, at a cost that does not grow with how
- * slowly they look. Source: {@code docs/observer.md}.
+ * The observer port, which streams the lock table's state and events to authorised observers. Slow observers do not
+ * increase the server's cost. See {@code docs/observer.md}.
  *
- * <p>Two threads meet here. On the lock loop, {@link io.ticketing.server.observer.EventRing} and {@link
- * io.ticketing.server.observer.StateFeed} take notes; on the observers' own loop, {@link
- * io.ticketing.server.observer.ObserverHub} collects the notes every tick and serves its subscribers from a mirror.
+ * <p>Two threads cooperate here. On the lock loop, {@link io.ticketing.server.observer.EventRing} and
+ * {@link io.ticketing.server.observer.StateFeed} record what changes. On the observers' loop,
+ * {@link io.ticketing.server.observer.ObserverHub} collects the changes at every tick, and subscribers are served from
+ * a mirror of the table.
  */
 @NullMarked
 package io.ticketing.server.observer;

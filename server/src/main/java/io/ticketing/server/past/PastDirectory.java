@@ -36,11 +36,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A file for each segment, named by when it begins. Nothing here throws: what could not be written is written later, as far as it is
- * still in memory then. Other files in the directory are left alone.
+ * Stores each history segment in a file that is named after the segment's start time. Its methods do not throw: a
+ * failed write is retried later, as long as the segment is still in memory. Other files in the directory are left
+ * alone.
  */
 public final class PastDirectory {
-    /** Left free for the log of a cluster, which may be on the same disk and cannot do without. */
+    /** The disk space to leave free for a cluster's Raft log, which may be on the same disk and matters more. */
     static final long RESERVE_BYTES = 512L * 1024 * 1024;
 
     private static final Logger LOG = LoggerFactory.getLogger(PastDirectory.class);
@@ -61,7 +62,12 @@ public final class PastDirectory {
     private boolean hasDeletedInVain;
     private long retryNanos;
 
-    /** @param isOffered false for one that is dated after this server's start, by a clock that was set back since */
+    /**
+     * The file of one segment.
+     *
+     * @param isOffered false if the file is dated after this server's start because the clock was set back; such a file
+     *     is not sent to observers
+     */
     private record SegmentFile(Path path, long bytes, boolean isOffered) {}
 
     PastDirectory(Path path, PastLimits limits, ToLongFunction<Path> freeBytes) {
@@ -70,7 +76,10 @@ public final class PastDirectory {
         this.freeBytes = freeBytes;
     }
 
-    /** Why the past could not be written there, with the next move; or empty. Makes nothing, and lets go at once of what it locks. */
+    /**
+     * Returns why the history could not be written to this directory and how to fix that, or empty if it could be
+     * written. It creates nothing, and releases the directory's lock immediately.
+     */
     public static Optional<String> problemOf(Path path) {
         Path nearest = path.toAbsolutePath();
         while (!Files.exists(nearest, LinkOption.NOFOLLOW_LINKS) && nearest.getParent() != null) {
@@ -92,7 +101,7 @@ public final class PastDirectory {
         }
     }
 
-    /** Writes what these segments have that the files lack, and deletes what is beyond the limits. */
+    /** Writes the parts of these segments that are not on disk yet, and deletes the files that exceed the limits. */
     void update(NavigableMap<Long, Segment> memory, long nowNanos, long wallMillis) {
         if (isFailing && nowNanos < retryNanos) {
             return;
@@ -145,7 +154,10 @@ public final class PastDirectory {
         }
     }
 
-    /** The files hold what the observer token protects, and a directory that was there before may be open to all. */
+    /**
+     * Restricts access to the owner, because the files contain data that the observer token protects and an existing
+     * directory may be readable by everyone.
+     */
     private FileAttribute<?>[] withPermissions(String permissions) {
         return path.getFileSystem().supportedFileAttributeViews().contains("posix")
                 ? new FileAttribute<?>[] {
@@ -208,8 +220,9 @@ public final class PastDirectory {
     }
 
     /**
-     * Its own files give way, or a disk smaller than the limit would keep yesterday and lack today. They stay where all of them would not
-     * be enough, and where deleting has freed nothing, as under a file system's snapshots.
+     * Deletes the oldest history files when the disk is nearly full, so that a small disk keeps recent history and not
+     * old history. It deletes nothing if all files together would not free enough, or if the last deletion freed
+     * nothing, as happens with file system snapshots.
      */
     private void makeRoom(int bytes) throws IOException {
         long lackingBytes = RESERVE_BYTES + bytes - freeBytes.applyAsLong(path);

@@ -8,17 +8,18 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How much past a server keeps, and where.
+ * How much history a server keeps, and where.
  *
- * @param memoryBytes for segments: one half of {@code --history-memory}, whose other half is for {@link #mostKeys}; 0 for no past
- * @param perSecond events that are kept, and as many changed keys
+ * @param memoryBytes the memory for segments, or 0 to keep no history; it is half of {@code --history-memory}, and the
+ *     other half is for {@link #mostKeys}
+ * @param perSecond the maximum number of events, and also of changed keys, to keep per second
  */
 public record PastLimits(long memoryBytes, Optional<Path> directory, long diskBytes, Duration age, int perSecond) {
     private static final long MIB = 1024 * 1024;
-    /** A row of the mirror, and the note that it has changed. */
+    /** The heap for one key: its row in the mirror, and its entry in the set of changed keys. */
     private static final int BYTES_FOR_A_KEY = 300;
 
-    /** As the server was told. */
+    /** Reads the limits from the server's settings. */
     public static PastLimits of(SettingValues settings) {
         return new PastLimits(
                 settings.get(ServerSettings.HISTORY_MEMORY) * MIB / 2,
@@ -28,12 +29,15 @@ public record PastLimits(long memoryBytes, Optional<Path> directory, long diskBy
                 settings.get(ServerSettings.HISTORY_RATE));
     }
 
-    /** Of so many keys the past may keep a copy, from which it knows what has changed. */
+    /** Returns the maximum number of keys in the history's copy of the table, which it needs to detect changes. */
     public int mostKeys() {
         return Math.clamp(memoryBytes / BYTES_FOR_A_KEY, 0, Integer.MAX_VALUE);
     }
 
-    /** Segments are deleted whole, so each is a small part of every limit. */
+    /**
+     * Returns the target size of a segment. It is a small fraction of every limit, because segments are deleted as a
+     * whole.
+     */
     long segmentBytes() {
         return Math.min(2 * MIB, Math.min(memoryBytes, diskBytes) / 8);
     }

@@ -7,9 +7,9 @@ import io.ticketing.recording.SignalBlock;
 import java.io.IOException;
 
 /**
- * A stretch of the past that is a recording by itself: it begins with all keys.
+ * A period of the history. It begins with all keys, so it is a valid recording by itself.
  *
- * @param bytes as in its file, the header too
+ * @param bytes the contents of the segment's file, including the header
  */
 record Segment(RecordingHeader header, ByteString bytes) {
     long startNanos() {
@@ -20,7 +20,10 @@ record Segment(RecordingHeader header, ByteString bytes) {
         return new Segment(header, bytes.concat(ByteString.copyFrom(RecordingFormat.CURRENT.encode(block))));
     }
 
-    /** The same in a few large pieces: a piece for each small block takes a third more heap than the limit counts. */
+    /**
+     * Returns a copy that is stored in a few large pieces. With one piece per small block, a segment takes a third more
+     * heap than the limit accounts for.
+     */
     Segment compacted() throws IOException {
         return new Segment(header, ByteString.readFrom(bytes.newInput()));
     }

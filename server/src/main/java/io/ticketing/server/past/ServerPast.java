@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The segments of a server's past: the newest in memory, and copies of them in a directory if there is one. Instants are of the
- * server's monotonic clock. Used by one thread, which may wait for the disk.
+ * Stores the segments of a server's history. The newest segments are in memory, and are also written to a directory if
+ * one is configured. Instants use the server's monotonic clock. Use it from one thread, which may block on the disk.
  */
 public final class ServerPast implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServerPast.class);
@@ -35,7 +35,7 @@ public final class ServerPast implements AutoCloseable {
     private long nextSegmentNanos = Long.MIN_VALUE;
     private long fullAtBytes;
 
-    /** Touches no file yet. */
+    /** Creates an empty history without accessing any file. */
     public ServerPast(PastLimits limits) {
         this(limits, path -> path.toFile().getUsableSpace());
     }
@@ -45,13 +45,16 @@ public final class ServerPast implements AutoCloseable {
         this.directory = limits.directory().map(path -> new PastDirectory(path, limits, freeBytes));
     }
 
-    /** Whether a whole block is due, to begin the next segment. */
+    /** Returns whether the next segment is due, which must begin with a block that contains the full state. */
     public boolean wantsWhole(long nowNanos) {
         return nowNanos >= nextSegmentNanos
                 || (!memory.isEmpty() && memory.lastEntry().getValue().bytes().size() >= fullAtBytes);
     }
 
-    /** Adds the next block, and deletes what is beyond the limits. A disk that fails is logged and tried again later. */
+    /**
+     * Adds the next block, and deletes the segments that exceed the limits. A disk failure is logged, and the write is
+     * retried later.
+     */
     public void add(SignalBlock block) throws IOException {
         if (block.isWhole()) {
             begin(block);
@@ -76,7 +79,8 @@ public final class ServerPast implements AutoCloseable {
         RecordingHeader header = new RecordingHeader(whole.lastNanos(), whole.wallMillis());
         Segment segment = new Segment(header, ByteString.copyFrom(RecordingFormat.CURRENT.encode(header))).with(whole);
         long bytes = segment.bytes().size();
-        // At least half of a segment is for what happens: repeating many keys must not become the main work.
+        // Reserve at least half of each segment for changes, so that repeating a large table does not become most of
+        // the work.
         fullAtBytes = bytes + Math.max(bytes, limits.segmentBytes());
         if (fullAtBytes > limits.memoryBytes()) {
             LOG.warn(
@@ -93,14 +97,17 @@ public final class ServerPast implements AutoCloseable {
         }
     }
 
-    /** The oldest instant that is kept. */
+    /** Returns the oldest instant in the history, or empty if there is no segment. */
     public OptionalLong startNanos() {
         return Stream.concat(memory.keySet().stream().limit(1), directory.flatMap(PastDirectory::startNanos).stream())
                 .mapToLong(Long::longValue)
                 .min();
     }
 
-    /** The segments that answer a request: the bytes of each by its start. Those nearest to the moment have the room first. */
+    /**
+     * Selects the segments for a request, and returns the size of each by its start instant. Segments that are nearer
+     * to the requested moment have priority within the size limit.
+     */
     public NavigableMap<Long, Long> select(ReadHistory wanted, long nowNanos) {
         NavigableMap<Long, Long> all = new TreeMap<>();
         directory.ifPresent(disk -> all.putAll(disk.sizes()));
@@ -134,7 +141,10 @@ public final class ServerPast implements AutoCloseable {
                 unsignedMillis < 0 ? CENTURY_MILLIS : Math.min(unsignedMillis, CENTURY_MILLIS));
     }
 
-    /** Bytes of a segment, within the size that was selected; none if it is gone meanwhile. */
+    /**
+     * Returns bytes of a segment, or no bytes if the segment has been deleted. The range must be within the size that
+     * {@link #select} returned.
+     */
     public ByteString read(long startNanos, int offset, int length) {
         Segment segment = memory.get(startNanos);
         return segment != null

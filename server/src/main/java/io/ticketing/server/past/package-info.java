@@ -1,4 +1,4 @@
-/** Keeps the last while of what observers may see, as recordings in memory and on disk. Source: {@code docs/going-back.md}. */
+/** Keeps a server's recent observer data as recordings, in memory and on disk. See {@code docs/going-back.md}. */
 @NullMarked
 package io.ticketing.server.past;
 

@@ -8,62 +8,65 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** Everything that can change the state. */
+/** An input to the {@link Store}. The state changes only through actions. */
 public sealed interface Action {
-    /** A server was chosen; all that was known of another one is forgotten. */
+    /** A target was chosen. Everything known about the previous target is discarded. */
     record TargetChosen(Target target, boolean sandbox) implements Action {}
 
-    /** The connection was given up. */
+    /** The console has disconnected from its target. */
     record TargetLeft() implements Action {}
 
-    /** A server, or a cluster, is being started on this machine, which takes a while. */
+    /** A server or a cluster is starting on this machine. */
     record SandboxStarting() implements Action {}
 
     /** The embedded server could not start. */
     record SandboxFailed(Problem problem) implements Action {}
 
     /**
-     * An observer session of the chosen target reported something.
+     * An observer session of the chosen target has reported a signal.
      *
-     * @param node the observer address of the node whose session it is
+     * @param node the observer address of the session's node
      */
     record Observed(Target target, HostPort node, Signal signal) implements Action {
-        /** Of a single server. */
+        /** Creates the action for a target that is a single server. */
         public Observed(Target target, Signal signal) {
             this(target, target.observer(), signal);
         }
     }
 
     /**
-     * The past of the target was read.
+     * The target's history has been read.
      *
-     * @param isWanted asked on the state thread: false once another server is looked at
-     * @param leaderChanges that it tells of, newest first
+     * @param isWanted called on the state thread; returns false if the console has since connected to another server
+     * @param leaderChanges the leader changes in the history, newest first
      */
     record PastRead(BooleanSupplier isWanted, EarlierEvents events, List<LeaderChange> leaderChanges)
             implements Action {}
 
-    /** The target's observer port was found to belong to another server than its client port. */
+    /** The target's observer port and client port turned out to belong to different servers. */
     record PortsDiffer(Target target, Problem problem) implements Action {}
 
-    /** The client connection changed. */
+    /** The state of the client connection has changed. */
     record ClientChanged(Target target, ConnectionState connection) implements Action {}
 
-    /** The operator asked for something. */
+    /** The operator has started a request. */
     record RequestStarted(RequestEntry entry) implements Action {}
 
-    /** Bytes of a request went out or came in. */
+    /** A frame of a request was sent or received. */
     record RequestFrame(long id, RequestEntry.Frame frame) implements Action {}
 
-    /** A request has its outcome. */
+    /** A request has ended with this status. */
     record RequestEnded(long id, RequestStatus status, long nowNanos) implements Action {}
 
-    /** The operator cleared the list; what still runs stays. */
+    /** The operator has cleared the list of requests. Running requests stay in the list. */
     record RequestsCleared() implements Action {}
 
-    /** A follower's keys are to be held against the leader's, or no one's; by its observer address. */
+    /**
+     * The operator has chosen a follower, by observer address, to compare with the leader. An empty address ends the
+     * comparison.
+     */
     record ReplicaChosen(Optional<HostPort> node) implements Action {}
 
-    /** The operator has seen that nodes differ. */
+    /** The operator has acknowledged the warning that the states of some nodes differ. */
     record DivergencesAcknowledged() implements Action {}
 }

@@ -3,12 +3,16 @@ package io.ticketing.app.state;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A map that drops its eldest entry to stay within a limit. One thread at a time. */
+/** A map that evicts its eldest entry to stay within a size limit. This class is not thread-safe. */
 public final class BoundedMap<K, V> extends LinkedHashMap<K, V> {
     private final int limit;
     private long dropped;
 
-    /** @param byAccess whether the eldest is the one that was least recently used, rather than first put */
+    /**
+     * Creates an empty map.
+     *
+     * @param byAccess true to evict the least recently used entry, false to evict the entry that was inserted first
+     */
     public BoundedMap(int limit, boolean byAccess) {
         super(16, 0.75f, byAccess);
         this.limit = limit;
@@ -20,7 +24,7 @@ public final class BoundedMap<K, V> extends LinkedHashMap<K, V> {
         return size() > limit;
     }
 
-    /** How many entries made room for others. */
+    /** Returns the number of entries that have been evicted. */
     public long dropped() {
         return dropped;
     }

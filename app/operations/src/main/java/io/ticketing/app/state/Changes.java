@@ -7,12 +7,13 @@ import io.ticketing.protocol.Key;
 import java.util.List;
 
 /**
- * What one action changed in the keys and events.
+ * The changes to keys and events that one action caused.
  *
- * @param replaceAll whether {@code keys} is all there is, and everything shown before is gone
- * @param newServer whether events of before belong to another server or another start of it
- * @param missedEvents how many events are missing before the first of {@code events}
- * @param newSource the node of a cluster that keys and events come from now, or empty if that is as before
+ * @param replaceAll whether {@code keys} is a full snapshot that replaces all earlier keys
+ * @param newServer whether earlier events came from another server, or from before a restart
+ * @param missedEvents the number of events that are missing before the first of {@code events}
+ * @param newSource the name of the cluster node that supplies keys and events from now on, or empty if that node has
+ *     not changed
  */
 public record Changes(
         boolean replaceAll,
@@ -22,15 +23,17 @@ public record Changes(
         List<ReportedEvent> events,
         long missedEvents,
         String newSource) {
-    /** Nothing. */
     public static final Changes NONE = new Changes(false, false, List.of(), List.of(), List.of(), 0, "");
 
-    /** All that was known is gone: another server, or none, is looked at. */
+    /**
+     * Returns the changes that discard all keys and events, as when the console disconnects or connects to another
+     * server.
+     */
     public static Changes allGone() {
         return new Changes(true, true, List.of(), List.of(), List.of(), 0, "");
     }
 
-    /** What a signal says of keys and events. */
+    /** Returns the changes to keys and events that a signal contains. */
     public static Changes of(Signal signal) {
         return switch (signal) {
             case Signal.Snapshot all -> new Changes(true, false, all.keys(), List.of(), List.of(), 0, "");
@@ -52,7 +55,6 @@ public record Changes(
         return new Changes(false, isNew, List.of(), List.of(), List.of(), 0, "");
     }
 
-    /** The same with other events. */
     public Changes withEvents(List<ReportedEvent> others, long missed) {
         return new Changes(replaceAll, newServer, keys, gone, others, missed, newSource);
     }

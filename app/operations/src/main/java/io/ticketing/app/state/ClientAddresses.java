@@ -11,13 +11,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Where requests go: to all nodes, by the addresses that the nodes themselves have for each other, since a node names the
- * leader by those. What the operator named stays where the nodes tell something else.
+ * Chooses the addresses to which requests are sent. For a cluster, it prefers the addresses that the nodes advertise,
+ * because a node uses these to redirect clients to the leader. If the operator entered several addresses that the nodes
+ * do not advertise, the operator's addresses are used.
  */
 final class ClientAddresses {
     private ClientAddresses() {}
 
-    /** @param before where they went until now */
+    /**
+     * Returns the client addresses for the current state.
+     *
+     * @param before the addresses that have been used so far
+     */
     static List<HostPort> of(Target target, Nodes nodes, ConnectionState client, List<HostPort> before) {
         return nodes.all().stream()
                 .filter(node -> node.isOfCluster() && !node.isRefused())
@@ -39,16 +44,17 @@ final class ClientAddresses {
         if (matching.isPresent() || named.size() > 1) {
             return matching;
         }
-        // Other addresses mean a new connection; what the wire has decided must outlast that, or it would go round and
-        // round.
+        // Changing the addresses reconnects the client. Keep the choice while it reconnects, or the addresses would
+        // alternate forever.
         return each.contains(before) && !(client instanceof ConnectionState.Connected)
                 ? Optional.of(before)
                 : ofWireSpoken(target.client(), welcome, client, each);
     }
 
     /**
-     * One address that the nodes do not have, such as the name of one that they know by number: the wire decides, and until that is
-     * known the port.
+     * Chooses the addresses when the operator entered a single address that the nodes do not advertise, such as a host
+     * name for an IP address. It picks the listeners of the wire that the client speaks or, until the client has
+     * connected, the listeners with the same port.
      */
     private static Optional<List<HostPort>> ofWireSpoken(
             HostPort named, Welcome welcome, ConnectionState client, List<List<HostPort>> each) {

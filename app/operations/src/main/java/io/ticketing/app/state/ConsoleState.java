@@ -9,19 +9,20 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * All that the console knows, but for the keys and events, which travel as changes. Immutable.
+ * Everything that the console knows, except for keys and events, which are delivered as {@link Changes}. This record is
+ * immutable, apart from {@code inherited}.
  *
- * @param target what it is connected to, or empty
- * @param sandbox whether the target is the embedded server; without a target, whether one is being started
+ * @param target the server or cluster that the console is connected to, or empty
+ * @param sandbox whether the target is the embedded server; without a target, whether a local server is starting
  * @param problem why the embedded server could not be started, or empty
- * @param nodes the server, or the nodes of the cluster
- * @param replica a follower's keys beside the leader's, if they were asked for
- * @param client how the client connection stands
- * @param clientAddresses where requests go
- * @param requests the operator's requests, newest first, a bounded number
- * @param earlier what the past of the target told, once it is read
- * @param outages lost connections, restarts and changes of leader since the target was chosen
- * @param inherited the last known addresses of holders. Unlike the rest, it goes on learning from later steps
+ * @param nodes the single server, or the nodes of the cluster
+ * @param replica the comparison of a follower's keys with the leader's, if the operator has asked for one
+ * @param client the state of the client connection
+ * @param clientAddresses the addresses to which requests are sent
+ * @param requests a bounded list of the operator's requests, newest first
+ * @param earlier the events from the target's history, once it has been read
+ * @param outages the lost connections, restarts and leader changes since the target was chosen
+ * @param inherited the last known addresses of holders; later steps continue to update this object
  */
 public record ConsoleState(
         Optional<Target> target,
@@ -35,7 +36,7 @@ public record ConsoleState(
         EarlierEvents earlier,
         OutageLog outages,
         InheritedHolders inherited) {
-    /** At the start. */
+    /** The state before any target is chosen. */
     public static final ConsoleState EMPTY = new ConsoleState(
             Optional.empty(),
             false,
@@ -49,7 +50,7 @@ public record ConsoleState(
             OutageLog.NONE,
             InheritedHolders.NONE);
 
-    /** How the keys and events that are shown stand. */
+    /** Returns the state of the observer connection that supplies the keys and events. */
     public Link link() {
         if (isStarting()) {
             return new Link.Connecting(1);
@@ -57,7 +58,7 @@ public record ConsoleState(
         return problem.isEmpty() ? nodes.link() : new Link.Refused(problem.get());
     }
 
-    /** Whether a server is being started on this machine, to be looked at. */
+    /** Returns whether a server is starting on this machine, to which the console will then connect. */
     public boolean isStarting() {
         return sandbox && target.isEmpty() && problem.isEmpty();
     }
@@ -77,12 +78,12 @@ public record ConsoleState(
                 inherited);
     }
 
-    /** What the server that they come from said of itself. */
+    /** Returns what the node that supplies the keys and events has reported about itself. */
     public ServerFacts facts() {
         return nodes.facts();
     }
 
-    /** Tokens of locks that were granted to us here and not seen gone since. */
+    /** Returns the fencing tokens of the locks that this console holds, as far as it knows. */
     public Set<Long> ourTokens() {
         Set<Long> tokens = new HashSet<>();
         for (RequestEntry entry : requests) {
@@ -108,7 +109,7 @@ public record ConsoleState(
                 inherited);
     }
 
-    /** The same as a state of this target, for its past. */
+    /** Returns a copy with another target, so that a state from the history can pass as a state of the live target. */
     public ConsoleState withTarget(Optional<Target> next) {
         return new ConsoleState(
                 next, sandbox, problem, nodes, replica, client, clientAddresses, requests, earlier, outages, inherited);
@@ -166,7 +167,7 @@ public record ConsoleState(
                 target, sandbox, problem, nodes, replica, client, clientAddresses, next, earlier, outages, inherited);
     }
 
-    /** With the client addresses that follow from what the nodes tell. */
+    /** Returns this state with its client addresses updated from the addresses that the nodes advertise. */
     ConsoleState addressed() {
         List<HostPort> next = target.map(chosen -> ClientAddresses.of(chosen, nodes, client, clientAddresses))
                 .orElse(List.of());

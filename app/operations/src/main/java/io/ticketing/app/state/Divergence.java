@@ -1,18 +1,18 @@
 package io.ticketing.app.state;
 
 /**
- * Two nodes that have applied the same entries and have not the same state: at least one of them is wrong.
+ * Two nodes that have applied the same log entries but have different states, so at least one of them is wrong.
  *
- * @param one a slot
- * @param other another slot
- * @param appliedIndex of both
- * @param oneChecksum of the first node's state there
- * @param otherChecksum of the other's
- * @param acknowledged whether the operator has seen it
+ * @param one the first node's slot
+ * @param other the second node's slot
+ * @param appliedIndex the log index that both nodes had applied
+ * @param oneChecksum the checksum of the first node's state at that index
+ * @param otherChecksum the checksum of the second node's state at that index
+ * @param acknowledged whether the operator has acknowledged the warning
  */
 public record Divergence(
         int one, int other, long appliedIndex, long oneChecksum, long otherChecksum, boolean acknowledged) {
-    /** Whether this node is one of them. */
+    /** Returns whether the node in this slot is one of the two. */
     public boolean concerns(int slot) {
         return one == slot || other == slot;
     }

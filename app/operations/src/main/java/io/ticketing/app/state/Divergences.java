@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which nodes were found to differ, at most once for each two. One that was not acknowledged stays, whatever comes after; an
- * acknowledged one goes when the two agree again. Immutable.
+ * The known divergences, at most one for each pair of nodes. A divergence is removed only after the operator has
+ * acknowledged it and the two nodes agree again. This record is immutable.
  */
 public record Divergences(List<Divergence> all) {
     static final Divergences NONE = new Divergences(List.of());
 
-    /** One that the operator has not seen yet, or empty. */
+    /** Returns a divergence that the operator has not acknowledged yet, if there is one. */
     public Optional<Divergence> unseen() {
         return all.stream().filter(found -> !found.acknowledged()).findFirst();
     }
 
-    /** Whether this node was found to differ from another one. */
+    /** Returns whether the node in this slot differs from any other node. */
     public boolean concern(int slot) {
         return all.stream().anyMatch(found -> found.concerns(slot));
     }
@@ -25,7 +25,9 @@ public record Divergences(List<Divergence> all) {
         return new Divergences(all.stream().map(Divergence::acknowledge).toList());
     }
 
-    /** After the figures of this node were held against the others. */
+    /**
+     * Returns the divergences after the checksum of this slot's node has been compared with those of the other nodes.
+     */
     Divergences after(int slot, RecentChecksums.ChecksumMatch verdict) {
         if (all.isEmpty() && verdict.differing().isEmpty()) {
             return this;

@@ -5,49 +5,52 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-/** The events that came from the servers' past, as opposed to live. Immutable, and equal only to itself. */
+/**
+ * The events that were read from the servers' history, as opposed to received live. This class is immutable, and its
+ * instances are compared by identity.
+ */
 public final class EarlierEvents {
-    /** No past was read. */
+    /** The value before any history has been read. */
     public static final EarlierEvents NONE = new EarlierEvents(List.of(), Map.of());
 
     private final List<Batch> batches;
     private final Map<String, Long> lastSequences;
 
     /**
-     * Events in order.
+     * Consecutive events from one node.
      *
-     * @param node the name of the node that told them
+     * @param node the name of the node that reported the events
      * @param outagesBefore the outages between the previous batch and this one
      */
     public record Batch(String node, List<ReportedEvent> events, List<Outage> outagesBefore) {
-        /** Events that follow the previous batch without an outage. */
+        /** Creates a batch that follows the previous batch without an outage. */
         public Batch(String node, List<ReportedEvent> events) {
             this(node, events, List.of());
         }
     }
 
     /**
-     * What a past had.
+     * Copies the events of a history.
      *
-     * @param batches its newest events, oldest first
-     * @param lastSequences the number of its last event, by server id
+     * @param batches the history's newest events, oldest first
+     * @param lastSequences the sequence number of the history's last event, by server id
      */
     public EarlierEvents(Collection<Batch> batches, Map<String, Long> lastSequences) {
         this.batches = List.copyOf(batches);
         this.lastSequences = Map.copyOf(lastSequences);
     }
 
-    /** The newest of them, oldest first. */
+    /** Returns the history's newest events, oldest first. */
     public List<Batch> batches() {
         return batches;
     }
 
-    /** The number of the last event of this server that the past had; 0 for none. */
+    /** Returns the sequence number of this server's last event in the history, or 0 if there is none. */
     public long lastSequence(ServerFacts server) {
         return lastSequences.getOrDefault(server.welcome().getServerId(), 0L);
     }
 
-    /** What this server tells live, without the events that the past has told or counted as missed. */
+    /** Returns the live changes without the events that the history already contains or has counted as missed. */
     public Changes newIn(Changes live, ServerFacts server) {
         long last = lastSequence(server);
         if (last == 0 || live.events().isEmpty()) {

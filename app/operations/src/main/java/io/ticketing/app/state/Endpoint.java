@@ -3,23 +3,23 @@ package io.ticketing.app.state;
 import io.ticketing.protocol.HostPort;
 
 /**
- * Where one server, or one node of a cluster, is reached.
+ * The addresses of a single server, or of one node of a cluster.
  *
- * @param client where requests go
- * @param observer where the live state comes from
+ * @param client the address to which requests are sent
+ * @param observer the address from which the live state is read
  */
 public record Endpoint(HostPort client, HostPort observer) {
-    /** With the observer port where convention puts it. */
+    /** Returns the endpoint whose observer port has the default offset from this client port. */
     public static Endpoint at(HostPort client) {
         return new Endpoint(client, client.observerByConvention());
     }
 
-    /** Whether both addresses name the same host in the same way. */
+    /** Returns whether both addresses have the same host, spelled in the same way. */
     public boolean isOnOneHost() {
         return client.withPort(observer.port()).equals(observer);
     }
 
-    /** Whether the observer port is where convention puts it. */
+    /** Returns whether the observer port is on the same host and has the default offset from the client port. */
     public boolean isByConvention() {
         return isOnOneHost() && observer.port() == client.port() + HostPort.OBSERVER_PORT_OFFSET;
     }

@@ -12,26 +12,33 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the addresses of holders that a new leader, or a restarted server, has inherited. Such a server knows no address, or
- * takes the first connection with similar owner numbers for the holder, although forked workers on other hosts share those numbers.
- * The state thread writes it, and any thread may read it. It keeps at most {@value #MAX_HOLDERS} addresses.
+ * Remembers the addresses of holders that a new leader, or a restarted server, has inherited. Such a server either has
+ * no address for a holder, or guesses it from the first connection with similar owner numbers. That guess can be wrong,
+ * because forked workers on other hosts share those numbers. The state thread writes this object, and any thread may
+ * read it. It keeps at most {@value #MAX_HOLDERS} addresses.
  */
 public final class InheritedHolders {
-    /** Knows no address. It is never written. */
+    /** An empty instance that is never modified. */
     static final InheritedHolders NONE = new InheritedHolders();
 
     private static final int MAX_HOLDERS = 250_000;
 
     private final Map<Key, Grant> grants = new ConcurrentHashMap<>();
 
-    /** Set from a restart that lost the locks until the next snapshot: earlier releases then give the same tokens out again. */
+    /**
+     * True from a restart that lost the locks until the next snapshot. Tokens cannot be compared across such a restart,
+     * because servers of earlier versions then issue the same tokens again.
+     */
     private boolean areKeysVoid;
 
     private record Grant(long fencingToken, String address) {}
 
     InheritedHolders() {}
 
-    /** The address at which this holder was last known, if the server now gives no address for it or one of another host. */
+    /**
+     * Returns the holder's last known address if the server now reports no address for the holder, or an address on
+     * another host.
+     */
     public Optional<String> lastAddress(Key key, ObservedHolder holder) {
         Grant grant = grants.get(key);
         return grant != null
@@ -46,7 +53,7 @@ public final class InheritedHolders {
         grants.clear();
     }
 
-    /** Takes a step's changes while {@code before} does not have them yet. */
+    /** Processes a step's changes. Call it before the changes are applied to {@code before}. */
     void accept(Changes changes, KeyMirror before) {
         if (!areKeysVoid) {
             changes.keys().forEach(key -> compare(key, before));
@@ -67,12 +74,12 @@ public final class InheritedHolders {
         }
     }
 
-    /** Forgets the keys that a snapshot no longer has. */
+    /** Forgets the keys that have no holder in the given mirror. */
     void retain(KeyMirror keys) {
         grants.keySet().removeIf(key -> keys.holder(key) == null);
     }
 
-    /** Takes addresses from the grants among the history's events, for a console that was opened after the failover. */
+    /** Learns addresses from the grants in the history, for a console that was opened after the failover. */
     void learn(List<ReportedEvent> events, KeyMirror keys) {
         for (ReportedEvent event : events) {
             if (event.kind() == ObservedEvent.Kind.GRANTED) {

@@ -8,13 +8,12 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The keys of a server as last observed, kept up to date from {@link Changes}. One thread at a time. */
+/** A local copy of a server's keys, which is kept up to date from {@link Changes}. This class is not thread-safe. */
 public final class KeyMirror {
     private StatesByKey all = new StatesByKey(0);
     private final Map<Key, ReportedKey> contended = new HashMap<>();
     private boolean isRead;
 
-    /** Takes what a step changed. */
     public void apply(Changes changes) {
         if (changes.replaceAll()) {
             all = new StatesByKey(changes.keys().size());
@@ -33,28 +32,31 @@ public final class KeyMirror {
         changes.gone().forEach(contended::remove);
     }
 
-    /** Whether there was a snapshot, so that a key that is missing here is one that the server does not have. */
+    /**
+     * Returns whether a snapshot has been received. Only then does a missing key mean that the server does not have the
+     * key.
+     */
     public boolean isRead() {
         return isRead;
     }
 
-    /** A view of all keys until the next snapshot, in no particular order. */
+    /** Returns an unordered, read-only view of all keys. The view is valid until the next snapshot. */
     public Map<Key, ReportedKey> all() {
         return all;
     }
 
-    /** A view of the keys that somebody waits for. */
+    /** Returns a read-only view of the keys that have waiters. */
     public Map<Key, ReportedKey> contended() {
         return Collections.unmodifiableMap(contended);
     }
 
-    /** Who holds this key, or null when nobody is known to. */
+    /** Returns the key's holder, or null if no holder is known. */
     public @Nullable ObservedHolder holder(Key key) {
         ReportedKey state = all.get(key);
         return state == null ? null : state.holder();
     }
 
-    /** The fencing token that holds this key, unsigned; 0 for none. */
+    /** Returns the unsigned fencing token of the key's holder, or 0 if no holder is known. */
     public long token(Key key) {
         ObservedHolder holder = holder(key);
         return holder == null ? 0 : holder.fencingToken();

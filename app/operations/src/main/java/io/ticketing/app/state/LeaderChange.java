@@ -1,23 +1,26 @@
 package io.ticketing.app.state;
 
 /**
- * A node took over, as the console saw it.
+ * A change of leader, as the console observed it.
  *
- * @param atNanos when, by the local monotonic clock
- * @param wallMillis the same by the new leader's wall clock, since 1970
- * @param from the slot that led before, or {@link NodeState#NO_SLOT} if none was seen to
- * @param to the slot that leads from then on
- * @param term of the new leader
- * @param withoutNanos how long no leader was seen: from the last word of the old one to when the new one began, as it says;
- *     0 if none was seen before
+ * @param atNanos when the new leader took over, by the local monotonic clock
+ * @param wallMillis the same moment by the new leader's wall clock, in milliseconds since 1970
+ * @param from the previous leader's slot, or {@link NodeState#NO_SLOT} if no earlier leader was observed
+ * @param to the new leader's slot
+ * @param term the new leader's term
+ * @param withoutNanos the time from the old leader's last report until the takeover that the new leader reports; 0 if
+ *     no earlier leader was observed
  */
 public record LeaderChange(long atNanos, long wallMillis, int from, int to, long term, long withoutNanos) {
-    /** Whether both tell of the same leader in the same term, as seen live and by a past. */
+    /**
+     * Returns whether both changes have the same new leader and term. This matches a change seen live with its copy in
+     * the history.
+     */
     public boolean isSameAs(LeaderChange other) {
         return to == other.to && term == other.term;
     }
 
-    /** Whether this is only the first leader that was seen. */
+    /** Returns whether this is merely the first leader that was observed, and not a real change. */
     public boolean isFirst() {
         return from == NodeState.NO_SLOT;
     }

@@ -3,33 +3,37 @@ package io.ticketing.app.state;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
 
-/** How the observer link to a server or a cluster stands. Instants are of the local monotonic clock. */
+/** The state of the observer connection to a server or a cluster. Instants use the local monotonic clock. */
 public sealed interface Link {
-    /** Why a node is {@link Lost} in a time of which it has no past. It may have been well then. */
+    /**
+     * The reason with which a node is {@link Lost} during a gap in its history. The node may have been healthy at that
+     * time.
+     */
     Problem NO_PAST = AppProblem.of("past.gap");
 
-    /** Nothing is connected. */
+    /** The console has no target. */
     record None() implements Link {}
 
     /**
-     * An attempt is under way.
+     * A connection attempt is in progress.
      *
-     * @param isWelcomed whether the server has answered, and its keys are being read: seconds, for a large table
+     * @param isWelcomed whether the server has answered and its keys are being read, which takes seconds for a large
+     *     table
      */
     record Connecting(int attempt, boolean isWelcomed) implements Link {
-        /** Without an answer so far. */
+        /** Creates an attempt that has had no answer yet. */
         public Connecting(int attempt) {
             this(attempt, false);
         }
     }
 
-    /** Data flows. */
+    /** The connection is working, and the data is current. */
     record Live() implements Link {}
 
-    /** Nothing has come for two heartbeats: what is shown is as of then. */
+    /** Nothing has arrived for two heartbeats, so the data is only as recent as {@code lastFrameNanos}. */
     record Silent(long lastFrameNanos) implements Link {}
 
-    /** The connection is gone; the next attempt has a time. */
+    /** The connection was lost, and the next attempt is scheduled for {@code nextTryNanos}. */
     record Lost(Problem reason, long nextTryNanos) implements Link {
         /** Returns whether the history merely has a gap here. The node may have been healthy at that time. */
         public boolean isHistoryGap() {
@@ -37,25 +41,25 @@ public sealed interface Link {
         }
     }
 
-    /** The server refused, or has no observer port; no further attempt is made. */
+    /** The server refused the connection or has no observer port. The console does not retry. */
     record Refused(Problem problem) implements Link {}
 
-    /** Of a cluster: this node leads now, and its keys are being read. */
+    /** This node has become the cluster's leader, and its keys are being read. */
     record Reading(String leader) implements Link {}
 
     /**
-     * Of a cluster: no node that is seen says that it leads.
+     * None of the cluster's reachable nodes reports that it is the leader.
      *
-     * @param claimed the node that others say leads, or empty
+     * @param claimed the name of the node that the others report as leader, or empty
      */
     record NoLeader(long sinceNanos, String claimed) implements Link {}
 
-    /** Whether what is shown is of now. */
+    /** Returns whether the data is current. */
     default boolean isLive() {
         return this instanceof Live;
     }
 
-    /** Whether the server answers, but has not told all its keys yet. */
+    /** Returns whether the server is answering but has not sent all of its keys yet. */
     default boolean isReading() {
         return this instanceof Reading || (this instanceof Connecting connecting && connecting.isWelcomed());
     }

@@ -3,12 +3,12 @@ package io.ticketing.app.state;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
 
-/** Why the console sees no leader, as far as the nodes that answer it show. Immutable. */
+/** The reason why the console sees no leader, judging by the nodes that answer. All implementations are immutable. */
 public sealed interface MissingLeader {
-    /** Says it in one sentence. */
+    /** Returns the reason as a message of one sentence. */
     Problem problem();
 
-    /** The console's first attempt to reach a node is still under way, so nothing can be said yet. */
+    /** The console's first attempt to reach a node is still in progress, so it is too early to give a reason. */
     record Undecided() implements MissingLeader {
         @Override
         public Problem problem() {
@@ -16,7 +16,10 @@ public sealed interface MissingLeader {
         }
     }
 
-    /** The node {@code witness} names a leader that the console cannot observe. That leader may well serve its clients. */
+    /**
+     * The node {@code witness} reports a leader that the console cannot observe. That leader may still be serving its
+     * clients.
+     */
     record Unreachable(String witness, String leader) implements MissingLeader {
         @Override
         public Problem problem() {
@@ -24,7 +27,7 @@ public sealed interface MissingLeader {
         }
     }
 
-    /** In the history, the node {@code witness} names a leader that has kept no history of that time. */
+    /** In the history, the node {@code witness} reports a leader that has kept no history of that time. */
     record Unrecorded(String witness, String leader) implements MissingLeader {
         @Override
         public Problem problem() {
@@ -32,7 +35,7 @@ public sealed interface MissingLeader {
         }
     }
 
-    /** Too few nodes answer to elect a leader, and none of them knows one. */
+    /** Too few nodes answer to elect a leader, and none of them knows of a leader. */
     record NoMajority(int answering, int nodes) implements MissingLeader {
         @Override
         public Problem problem() {
@@ -40,7 +43,7 @@ public sealed interface MissingLeader {
         }
     }
 
-    /** No node that answers leads or names an absent leader, as during an election. */
+    /** No answering node is the leader or reports an unreachable leader. This is normal during an election. */
     record NoneElected() implements MissingLeader {
         @Override
         public Problem problem() {

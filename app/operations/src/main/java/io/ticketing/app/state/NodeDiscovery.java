@@ -12,14 +12,19 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Which nodes there are, from what the operator named and what each node's welcome tells. */
+/**
+ * Determines the nodes of a cluster from the addresses that the operator entered and from each node's welcome message.
+ */
 public final class NodeDiscovery {
-    /** More than any cluster has; what a server says is not believed beyond it. */
+    /** More nodes than any cluster has. Further nodes in a welcome message are ignored. */
     private static final int MAX_NODES = 9;
 
     private NodeDiscovery() {}
 
-    /** The nodes once this one has been welcomed: it may be refused, and others may become known through it. */
+    /**
+     * Returns the nodes after one node's welcome message. That node is refused if it does not belong to the cluster;
+     * otherwise the nodes that it lists are added.
+     */
     static List<NodeState> after(List<NodeState> nodes, NodeState welcomed) {
         Optional<Problem> mismatch = whyNoMember(nodes, welcomed);
         if (mismatch.isPresent()) {
@@ -50,12 +55,15 @@ public final class NodeDiscovery {
                 .or(() -> sameProcess(nodes, welcomed));
     }
 
-    /** Others that are known to belong to the cluster. */
+    /** Returns the nodes other than {@code but} that are known to belong to the cluster. */
     private static Stream<NodeState> members(List<NodeState> nodes, NodeState but) {
         return nodes.stream().filter(node -> !node.id().equals(but.id()) && node.isOfCluster() && !node.isRefused());
     }
 
-    /** While a node is replaced by one at another address, not all tell the same. */
+    /**
+     * Returns whether a majority of the listed nodes match. The lists can differ while a node is being replaced by one
+     * at another address.
+     */
     private static boolean isSameCluster(Welcome one, Welcome other) {
         int size = Math.max(one.getNodesCount(), other.getNodesCount());
         long alike = IntStream.range(0, Math.min(one.getNodesCount(), other.getNodesCount()))
@@ -64,7 +72,10 @@ public final class NodeDiscovery {
         return 2 * alike > size;
     }
 
-    /** A node knows only its own observer port, and guesses those of the others; client addresses are configured alike in all. */
+    /**
+     * Accepts a match of either address. A node only guesses the observer ports of the other nodes, whereas all nodes
+     * are configured with the same client addresses.
+     */
     private static boolean isSameNode(NodeAddress one, NodeAddress other) {
         return one.getObserverAddress().equals(other.getObserverAddress())
                 || one.getListenersList().stream().anyMatch(listener -> other.getListenersList().stream()
@@ -86,7 +97,10 @@ public final class NodeDiscovery {
                 .equals(other.facts().welcome().getServerId());
     }
 
-    /** A slot is that of whoever says so itself: one that was only told of goes, and one that was guessed has none again. */
+    /**
+     * Resolves conflicts over a slot in favour of the node that has just reported the slot itself. A discovered node
+     * with that slot is removed, and a node whose slot was only guessed loses the slot.
+     */
     private static List<NodeState> withoutDoubles(List<NodeState> nodes, NodeState placed) {
         return nodes.stream()
                 .filter(node -> !isDouble(node, placed) || !node.told())
@@ -115,7 +129,7 @@ public final class NodeDiscovery {
         return nodes.stream().anyMatch(node -> node.slot() == slot);
     }
 
-    /** A node that was named by the address that others have for it. */
+    /** Assigns a free slot to the known node whose observer address matches the advertised one. */
     private static void place(List<NodeState> nodes, int slot, NodeAddress address) {
         Optional<HostPort> observer = read(address.getObserverAddress(), 0);
         if (!isTaken(nodes, slot)) {
@@ -123,7 +137,10 @@ public final class NodeDiscovery {
         }
     }
 
-    /** Where as many nodes were named as there are, they were named in slot order; otherwise the rest is as told. */
+    /**
+     * Fills a slot that is still free. If the operator entered as many nodes as there are slots, they are assumed to be
+     * in slot order. Otherwise the advertised node is added.
+     */
     private static void fill(List<NodeState> nodes, int slot, NodeAddress address, int slots) {
         Optional<HostPort> observer = read(address.getObserverAddress(), 0);
         if (isTaken(nodes, slot)) {
@@ -153,7 +170,7 @@ public final class NodeDiscovery {
                 .orElse(observer);
     }
 
-    /** An address as a node names it; empty for what is none. */
+    /** Parses an address that a node advertises, and returns empty if it is blank or invalid. */
     public static Optional<HostPort> read(String address, int defaultPort) {
         try {
             return address.isBlank() ? Optional.empty() : Optional.of(HostPort.parse(address, defaultPort));
@@ -162,7 +179,7 @@ public final class NodeDiscovery {
         }
     }
 
-    /** By slot; what has none yet comes last, as it was named. */
+    /** Sorts the nodes by slot. Nodes without a slot come last, in their original order. */
     private static List<NodeState> inOrder(List<NodeState> nodes) {
         return nodes.stream()
                 .sorted((one, other) -> Integer.compareUnsigned(one.slot(), other.slot()))

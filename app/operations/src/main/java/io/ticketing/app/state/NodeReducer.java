@@ -4,11 +4,14 @@ import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
 
-/** What a node's observer session reports, as the next state of the nodes. On the state thread only. */
+/** Computes the next {@link Nodes} from a signal of one node's observer session. Use it only on the state thread. */
 final class NodeReducer {
     private final RecentChecksums checksums = new RecentChecksums();
 
-    /** What was read of the source is complete from a snapshot on, until the connection is lost. */
+    /**
+     * Returns the nodes after the signal. The source node's keys count as complete from a snapshot until the connection
+     * is lost.
+     */
     Nodes after(Nodes nodes, NodeState node, Signal signal, long nowNanos) {
         ServerFacts facts = node.facts();
         return switch (signal) {
@@ -45,7 +48,10 @@ final class NodeReducer {
         return before.isCluster() || !next.isCluster() ? next : next.withoutSource();
     }
 
-    /** A single server is live once its keys are read; a node of a cluster once it has reported its role. */
+    /**
+     * Applies a snapshot. This makes a single server live, whereas a cluster node becomes live when it reports its
+     * role.
+     */
     private static NodeState snapshot(NodeState node, Signal.Snapshot snapshot) {
         NodeState next = node.withFacts(node.facts().withKeys(snapshot.keysInAll(), snapshot.asOfNanos()));
         return next.isOfCluster() ? next : next.withLink(new Link.Live());

@@ -6,16 +6,17 @@ import io.ticketing.protocol.HostPort;
 import java.util.Set;
 
 /**
- * One server, or one node of a cluster, as its own observer session shows it. Immutable.
+ * The state of a single server, or of one node of a cluster, as its observer session reports it. This record is
+ * immutable.
  *
- * @param endpoint where it is reached; its observer address tells it from the others
- * @param slot its place among the nodes, as it or another one has said; -1 while nobody has
- * @param told whether another node told of it, rather than the operator
- * @param link how its observer link stands
- * @param facts what it said of itself
+ * @param endpoint the node's addresses; the observer address identifies the node
+ * @param slot the node's index in the cluster, or {@link #NO_SLOT} until some node has reported it
+ * @param told whether the node was discovered through another node, and not entered by the operator
+ * @param link the state of the observer connection
+ * @param facts what the node has reported about itself
  */
 public record NodeState(Endpoint endpoint, int slot, boolean told, Link link, ServerFacts facts) {
-    /** No place is known. */
+    /** Means that the slot is unknown. */
     public static final int NO_SLOT = -1;
 
     private static final long NANOS_PER_MILLI = 1_000_000L;
@@ -28,80 +29,88 @@ public record NodeState(Endpoint endpoint, int slot, boolean told, Link link, Se
         return new NodeState(endpoint, slot, true, new Link.Connecting(1), ServerFacts.NONE);
     }
 
-    /** What tells it from the others. */
+    /** Returns the observer address, which identifies the node. */
     public HostPort id() {
         return endpoint.observer();
     }
 
-    /** As short as it is clear: by its slot where that is known, such as n2. */
+    /** Returns a short name such as n2 if the slot is known, and otherwise the client address. */
     public String name() {
         return slot == NO_SLOT ? endpoint.client().toString() : nameOf(slot);
     }
 
-    /** The name of the node at this slot. */
+    /** Returns the name of the node in this slot, such as n2. */
     public static String nameOf(int slot) {
         return "n" + slot;
     }
 
-    /** Whether what it shows is of now. */
+    /** Returns whether the node's data is current. */
     public boolean isLive() {
         return link.isLive();
     }
 
-    /** Whether it has said that it is a node of a cluster. */
+    /** Returns whether the node has reported that it belongs to a cluster. */
     public boolean isOfCluster() {
         return facts.isWelcomed() && facts.welcome().getMode() == Mode.MODE_CLUSTER;
     }
 
-    /** Whether its past can be read now. */
+    /** Returns whether the node's history can be downloaded now. */
     public boolean offersPast() {
         return isLive() && facts.welcome().getKeepsHistory();
     }
 
-    /** Whether its session was ended for good. */
+    /** Returns whether the session was refused, so that the console does not retry. */
     public boolean isRefused() {
         return link instanceof Link.Refused;
     }
 
-    /** Whether this is a moment in the history of which the node has kept nothing. It may have been well then. */
+    /** Returns whether this state falls in a gap of the node's history. The node may have been healthy at that time. */
     public boolean lacksHistory() {
         return link instanceof Link.Lost lost && lost.isHistoryGap();
     }
 
-    /** Whether it has just welcomed the console, or the very first attempt to reach it is still under way. */
+    /**
+     * Returns whether the node has just welcomed the console, or the very first attempt to reach it is still in
+     * progress.
+     */
     boolean isBeingReached() {
         return link instanceof Link.Connecting connecting
                 && (connecting.isWelcomed() || (connecting.attempt() == 1 && !hasFigures()));
     }
 
-    /** It has answered and serves its clients, but it, or this program, has no room to show its keys. */
+    /**
+     * Returns whether the node is running but cannot be observed, because the node or this program lacks the memory for
+     * its keys.
+     */
     boolean isRefusedForMemory() {
         return link instanceof Link.Refused refused
                 && Set.of("observer.memory", "observer.heap")
                         .contains(refused.problem().code());
     }
 
-    /** Whether it says, now, that it leads. */
+    /** Returns whether the node is live and reports that it is the leader. */
     public boolean leads() {
         return isLive() && hasFigures() && facts.figures().getRole() == Role.ROLE_LEADER;
     }
 
-    /** Whether it has ever told its figures. */
+    /** Returns whether the node has sent at least one statistics report. */
     public boolean hasFigures() {
         return facts.figuresNanos() != 0;
     }
 
-    /** Of its newest figures. */
+    /** Returns the term in the node's newest report. */
     public long term() {
         return facts.figures().getTerm();
     }
 
-    /** The slot of the node that leads, as it says; -1 if it knows of none or has not said. */
+    /**
+     * Returns the slot of the leader according to this node, or -1 if the node knows no leader or has not reported yet.
+     */
     public int claimedLeader() {
         return hasFigures() ? facts.figures().getLeaderSlot() : NO_SLOT;
     }
 
-    /** Since when it has known that, by the local monotonic clock. */
+    /** Returns the local monotonic instant since which this node has known its current leader. */
     public long claimedSinceNanos() {
         return facts.figuresNanos() - facts.figures().getLeaderClaimMillis() * NANOS_PER_MILLI;
     }

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The server, or the nodes of the cluster, that are looked at. Immutable.
+ * The observed server, or the observed nodes of a cluster. This record is immutable.
  *
- * @param all by slot; those whose slot is not known last
- * @param source the node whose keys and events are shown: the server, or the last leader that was seen
- * @param isRead whether its keys have been read since it became the source or was lost
- * @param reading rises whenever its keys are to be read anew
- * @param leadership who leads
- * @param divergences which nodes were found to differ
+ * @param all the nodes in slot order, followed by the nodes whose slot is unknown
+ * @param source the node whose keys and events are shown: the single server, or the most recent leader
+ * @param isRead whether the source's keys have been read since it became the source or lost its connection
+ * @param reading a counter that is incremented whenever the source's keys must be read again
+ * @param leadership the current leader and the recent leader changes
+ * @param divergences the pairs of nodes whose states differ
  */
 public record Nodes(
         List<NodeState> all,
@@ -22,43 +22,45 @@ public record Nodes(
         int reading,
         ObservedLeadership leadership,
         Divergences divergences) {
-    /** None. */
     public static final Nodes NONE =
             new Nodes(List.of(), Optional.empty(), false, 0, ObservedLeadership.NONE, Divergences.NONE);
 
-    /** Those that the operator named. A single one is taken for a single server until it says otherwise. */
+    /**
+     * Returns the nodes that the operator entered. A single address is assumed to be a single server until the server
+     * reports otherwise.
+     */
     public static Nodes of(Target target) {
         List<NodeState> all = target.endpoints().stream().map(NodeState::given).toList();
         Optional<HostPort> source = all.size() == 1 ? Optional.of(all.getFirst().id()) : Optional.empty();
         return new Nodes(all, source, false, 0, ObservedLeadership.NONE, Divergences.NONE);
     }
 
-    /** Whether these are nodes of a cluster, rather than a single server, as far as is known. */
+    /** Returns whether the target is a cluster and not a single server, as far as is known. */
     public boolean isCluster() {
         return all.size() > 1 || all.stream().anyMatch(NodeState::isOfCluster);
     }
 
-    /** The name of the node that keys and events come from; empty while there is none. */
+    /** Returns the name of the node that supplies keys and events, or an empty string while there is no such node. */
     public String sourceName() {
         return source().flatMap(this::node).map(NodeState::name).orElse("");
     }
 
-    /** The node that is reached at this observer address. */
+    /** Returns the node with this observer address. */
     public Optional<NodeState> node(HostPort id) {
         return all.stream().filter(node -> node.id().equals(id)).findFirst();
     }
 
-    /** The node that leads now. */
+    /** Returns the current leader, if there is one. */
     public Optional<NodeState> leader() {
         return ObservedLeadership.leaderOf(all);
     }
 
-    /** What the source said of itself. */
+    /** Returns what the source node has reported about itself. */
     public ServerFacts facts() {
         return source.flatMap(this::node).map(NodeState::facts).orElse(ServerFacts.NONE);
     }
 
-    /** How the keys and events that are shown stand. */
+    /** Returns the state of the observer connection that supplies the keys and events. */
     public Link link() {
         if (all.isEmpty()) {
             return new Link.None();
@@ -83,7 +85,7 @@ public record Nodes(
                 .orElseGet(() -> new Link.NoLeader(leadership.withoutSinceNanos(), claimed));
     }
 
-    /** Why no leader is seen; present exactly while {@link #link} is {@link Link.NoLeader}. */
+    /** Returns the reason why no leader is seen. It is present exactly while {@link #link} is {@link Link.NoLeader}. */
     public Optional<MissingLeader> missingLeader() {
         if (!(link() instanceof Link.NoLeader none)) {
             return Optional.empty();
@@ -103,7 +105,10 @@ public record Nodes(
                 : new MissingLeader.Unreachable(witness, claimed);
     }
 
-    /** A node that refuses the console runs, and one that has kept no history may have run. */
+    /**
+     * Decides whether a majority is missing. A node that refuses the console is running, and a node without history may
+     * have been running, so both count as answering.
+     */
     private MissingLeader withoutClaim() {
         if (all.stream().anyMatch(node -> node.isBeingReached() && !node.hasFigures())) {
             return new MissingLeader.Undecided();
@@ -118,14 +123,17 @@ public record Nodes(
                 : new MissingLeader.NoneElected();
     }
 
-    /** Of the live nodes, the one with the newest knowledge of who leads. */
+    /** Returns the live node that has the most recent knowledge about the leader. */
     private Optional<NodeState> witness() {
         return all.stream()
                 .filter(NodeState::isLive)
                 .max(Comparator.comparingLong(NodeState::term).thenComparing(node -> node.claimedLeader() >= 0));
     }
 
-    /** The leader that the live node of the highest term names, if that is none of the live ones itself. */
+    /**
+     * Returns the name of the leader that the live node with the highest term reports, or an empty string if there is
+     * no such leader or that leader is live.
+     */
     private String claimedLeader() {
         return witness()
                 .map(NodeState::claimedLeader)
@@ -134,7 +142,7 @@ public record Nodes(
                 .orElse("");
     }
 
-    /** No node is live: what gives most hope. */
+    /** Returns the most promising connection state among the nodes, for the case that none of them is live. */
     private Link linkToNobody() {
         return first(Link.Silent.class)
                 .or(() -> first(Link.Connecting.class))
@@ -162,22 +170,22 @@ public record Nodes(
         return new Nodes(all, source, isRead, reading, leadership, next);
     }
 
-    /** Whether the keys and events that are shown are those of the node at this observer address. */
+    /** Returns whether the node with this observer address supplies the keys and events. */
     public boolean isSource(HostPort id) {
         return source.filter(id::equals).isPresent();
     }
 
-    /** The keys of this node are complete from now on, or are not; only those of the source count. */
+    /** Marks the node's keys as complete or incomplete. This has no effect unless the node is the source. */
     Nodes read(NodeState node, boolean complete) {
         return isSource(node.id()) ? new Nodes(all, source, complete, reading, leadership, divergences) : this;
     }
 
-    /** Its keys are to be read anew, while those that were read stay shown. */
+    /** Requests a new snapshot from the source. The current keys stay visible in the meantime. */
     Nodes readAgain() {
         return new Nodes(all, source, isRead, reading + 1, leadership, divergences);
     }
 
-    /** After a step: who leads, and whose keys are shown. */
+    /** Updates the leadership after a step, and makes a new leader the source. */
     Nodes settled(long nowNanos) {
         if (!isCluster()) {
             return this;
@@ -190,7 +198,10 @@ public record Nodes(
                 : new Nodes(all, leader, false, reading + 1, next, divergences);
     }
 
-    /** It turned out to be a node of a cluster: nobody's keys are shown before it is known who leads. */
+    /**
+     * Clears the source when a supposed single server turns out to be a cluster node. No keys are shown until the
+     * leader is known.
+     */
     Nodes withoutSource() {
         return new Nodes(all, Optional.empty(), false, reading, leadership, divergences);
     }

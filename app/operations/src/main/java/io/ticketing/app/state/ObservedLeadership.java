@@ -7,38 +7,41 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Who was seen to lead, and since when nobody is. Immutable. Instants are of the local monotonic clock.
+ * The leadership of a cluster, as the console has observed it. This record is immutable. Instants use the local
+ * monotonic clock.
  *
- * @param slot of the last leader that was seen, or {@link NodeState#NO_SLOT}
- * @param term in which it led
- * @param seenNanos when it last said so
- * @param withoutSinceNanos when it was found to lead no more, or at first when nobody was known to; meaningless while there
- *     is a leader
- * @param hasLeader whether there is one now
- * @param changes newest first, a bounded number
+ * @param slot the slot of the most recent leader, or {@link NodeState#NO_SLOT}
+ * @param term that leader's term
+ * @param seenNanos when that leader last reported that it leads
+ * @param withoutSinceNanos when the console noticed that there is no leader; meaningless while there is a leader
+ * @param hasLeader whether there is a leader now
+ * @param changes a bounded list of leader changes, newest first
  */
 public record ObservedLeadership(
         int slot, long term, long seenNanos, long withoutSinceNanos, boolean hasLeader, List<LeaderChange> changes) {
-    /** So many changes are kept. */
+    /** The maximum number of leader changes that are kept. */
     public static final int KEPT = 200;
 
     static final ObservedLeadership NONE = new ObservedLeadership(NodeState.NO_SLOT, 0, 0, 0, false, List.of());
 
     /**
-     * Of these nodes the one that leads: it says so, is live, and no other says so in a higher term. A leader that was cut
-     * off may go on saying it for a while.
+     * Returns the live node with the highest term among those that claim to lead. Several nodes can claim it, because a
+     * leader that was cut off may not notice for a while.
      */
     public static Optional<NodeState> leaderOf(List<NodeState> nodes) {
         return nodes.stream().filter(NodeState::leads).max(Comparator.comparingLong(NodeState::term));
     }
 
-    /** After a step, by what these nodes say now. */
+    /** Returns the leadership according to the nodes' latest reports. */
     ObservedLeadership after(List<NodeState> nodes, long nowNanos) {
         Optional<NodeState> leader = leaderOf(nodes);
         return leader.isPresent() ? ledBy(leader.get()) : without(nowNanos);
     }
 
-    /** With the changes of a past, which knows better who led before the first leader that was seen live. */
+    /**
+     * Adds the leader changes from the history. For a change that is in both lists, the history's version wins, because
+     * it knows the predecessor of the first leader that was seen live.
+     */
     ObservedLeadership withEarlier(List<LeaderChange> earlier) {
         Stream<LeaderChange> later =
                 changes.stream().filter(change -> earlier.stream().noneMatch(change::isSameAs));

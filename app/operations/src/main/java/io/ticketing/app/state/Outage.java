@@ -5,13 +5,15 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * One step of an outage, such as a lost connection or a new leader. It is shown as a line among the events. Immutable.
+ * One stage of an outage, such as a lost connection or a new leader. It is shown as a line in the event list. This
+ * record is immutable.
  *
- * @param what says it in a sentence; its code begins with the prefix of one {@link Kind}
- * @param wallMillis when it was noticed, or when a new leader took over, in milliseconds since 1970; 0 if no clock was known
+ * @param what the message that describes it; its code begins with the prefix of a {@link Kind}
+ * @param wallMillis when it was noticed, or when a new leader took over, in milliseconds since 1970; 0 if no clock was
+ *     known
  */
 public record Outage(Problem what, long wallMillis) {
-    /** What happened. The names are exported. */
+    /** The kinds of outage. The constants' names appear in exports, so they must not change. */
     public enum Kind {
         CONNECTION_LOST("outage.lost"),
         CONNECTION_BACK("outage.back"),

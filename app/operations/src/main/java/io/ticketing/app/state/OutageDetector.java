@@ -14,19 +14,25 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Finds the outages in the signals of one target, each once however often connecting fails again. On the state thread only. */
+/**
+ * Detects outages in the signals of one target. Each outage is reported once, however often reconnecting fails. Use it
+ * only on the state thread.
+ */
 final class OutageDetector {
     private final Set<HostPort> connected = new HashSet<>();
     private final Set<HostPort> lost = new HashSet<>();
     private Optional<MissingLeader> announced = Optional.empty();
 
-    /** A recording begins by telling at one instant how each node stands. A connection that it tells as lost was lost earlier. */
+    /**
+     * The instant of the first signal. A recording starts with every node's state at one instant, and a connection that
+     * is lost in that state is not a new outage.
+     */
     private long firstNanos = Long.MAX_VALUE;
 
     /**
-     * The outages that one signal shows.
+     * Returns the outages that one signal reveals.
      *
-     * @param node the node that sent the signal, as it was before
+     * @param node the state of the sending node before the signal
      */
     List<Outage> find(Nodes before, Nodes after, NodeState node, Signal signal, long nowNanos) {
         firstNanos = Math.min(firstNanos, nowNanos);
@@ -58,7 +64,7 @@ final class OutageDetector {
                 .toList();
     }
 
-    /** A leader tells when it took over, which is a moment before the console hears of it. */
+    /** Dates a new leader by the takeover time that it reports, which is slightly before the console notices it. */
     private static Outage dated(Outage noticed, Nodes nodes) {
         return noticed.kind() == Outage.Kind.NEW_LEADER
                 ? new Outage(
@@ -114,7 +120,10 @@ final class OutageDetector {
                 : Optional.empty();
     }
 
-    /** A leader that is out of reach has its line already: the lost connection. */
+    /**
+     * Returns whether the missing leader needs a new line. An unreachable leader does not, because its lost connection
+     * already has one.
+     */
     private boolean isNews(MissingLeader missing) {
         return switch (missing) {
             case MissingLeader.NoneElected _ -> announced.isEmpty();
@@ -123,7 +132,7 @@ final class OutageDetector {
         };
     }
 
-    /** By the server's clock, as the events around it are. */
+    /** Estimates the current time on the server's wall clock, which the surrounding events also use. */
     private static long wallMillis(Nodes nodes, Signal signal, long nowNanos) {
         if (signal instanceof Signal.Figures told) {
             return told.figures().getClock().getWallMillis();

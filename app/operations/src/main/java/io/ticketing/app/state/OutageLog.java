@@ -4,17 +4,20 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The newest outages of the chosen target. Immutable.
+ * The most recent outages of the chosen target. This record is immutable.
  *
- * @param newest oldest first, at most {@value #MAX_KEPT}
- * @param total how many there were since the target was chosen
+ * @param newest at most {@value #MAX_KEPT} outages, oldest first
+ * @param total the number of outages since the target was chosen
  */
 public record OutageLog(List<Outage> newest, long total) {
     public static final OutageLog NONE = new OutageLog(List.of(), 0);
 
     private static final int MAX_KEPT = 200;
 
-    /** The outages that were added after {@code earlier}, a log of the same target; oldest first. */
+    /**
+     * Returns the outages that were added since {@code earlier}, oldest first. Both logs must belong to the same
+     * target.
+     */
     public List<Outage> since(OutageLog earlier) {
         return newest.subList(newest.size() - Math.clamp(total - earlier.total, 0, newest.size()), newest.size());
     }

@@ -5,14 +5,15 @@ import io.ticketing.observer.proto.Row;
 import io.ticketing.observer.proto.RowCount;
 
 /**
- * How often something happens at a server: counted over a second or more, however often the figures come. Immutable.
+ * A server's activity per second. The rates are measured over about a second or more, however often the server reports.
+ * This record is immutable.
  *
- * @param changesPerSecond state changes
- * @param operationsPerSecond requests answered or queued
- * @param changes at the beginning of what is being counted
- * @param operations likewise
- * @param sinceNanos that beginning, by the server's monotonic clock
- * @param counting whether there is such a beginning
+ * @param changesPerSecond the rate of state changes
+ * @param operationsPerSecond the rate of requests that were answered or queued
+ * @param changes the server's count of changes at the start of the current interval
+ * @param operations the server's count of operations at the start of the current interval
+ * @param sinceNanos the start of the current interval, by the server's monotonic clock
+ * @param counting whether an interval has started
  */
 public record Rates(
         double changesPerSecond,
@@ -21,12 +22,12 @@ public record Rates(
         long operations,
         long sinceNanos,
         boolean counting) {
-    /** Nothing counted yet. */
+    /** The rates before the first report. */
     public static final Rates NONE = new Rates(0, 0, 0, 0, 0, false);
 
     private static final double MIN_SECONDS = 0.9;
 
-    /** After these figures. */
+    /** Returns the rates after this report. */
     Rates after(NodeFigures figures) {
         long now = figures.getClock().getMonotonicNanos();
         double seconds = (now - sinceNanos) / 1e9;
@@ -41,7 +42,10 @@ public record Rates(
                         changed / seconds, operated / seconds, figures.getChanges(), operationsIn(figures), now, true);
     }
 
-    /** The rows of acquire and release; what expires or disconnects nobody asked for. */
+    /**
+     * Sums the counts of the acquire and release rows. Expiries and disconnects are left out, because they are not
+     * requests.
+     */
     private static long operationsIn(NodeFigures figures) {
         return figures.getRowCountsList().stream()
                 .filter(count -> count.getRow() != Row.UNRECOGNIZED

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The checksums that the nodes named lately, by applied index. Figures of two nodes seldom come at the same index, but each
- * node passes the places of the others. On the state thread only.
+ * Keeps each node's recent state checksums by applied index. Two nodes rarely report the same index at the same time,
+ * so each report is compared with the recent reports of the other nodes. Use it only on the state thread.
  */
 final class RecentChecksums {
     private static final int KEPT = 256;
@@ -18,19 +18,19 @@ final class RecentChecksums {
     private final Map<Integer, Map<Long, Long>> bySlot = new HashMap<>();
 
     /**
-     * What the comparison of one node's newest figures with the others tells.
+     * The result of comparing one node's newest checksum with the other nodes.
      *
-     * @param differing those that it does not agree with
-     * @param agreeing the slots that it agrees with
+     * @param differing a divergence for each node that has another checksum at the same index
+     * @param agreeing the slots of the nodes that have the same checksum
      */
     record ChecksumMatch(List<Divergence> differing, Set<Integer> agreeing) {}
 
-    /** A node was started anew, or is another one. */
+    /** Forgets the checksums of a node that has restarted or been replaced. */
     void forget(int slot) {
         bySlot.remove(slot);
     }
 
-    /** Notes what this node says of its state, and holds it against the others. */
+    /** Stores this node's checksum, and compares it with the checksums of the other nodes. */
     ChecksumMatch note(int slot, NodeFigures figures) {
         long index = figures.getAppliedIndex();
         long checksum = figures.getStateChecksum();

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
-/** The one place where state becomes the next state. On the state thread only. */
+/**
+ * Computes the next state from the current state and an action. No other class changes the state. Use it only on the
+ * state thread.
+ */
 final class Reducer {
     private final KeyMirror keys = new KeyMirror();
     private final ReplicaComparison replica = new ReplicaComparison(keys);
@@ -23,9 +26,9 @@ final class Reducer {
     }
 
     /**
-     * A step.
+     * The result of one action.
      *
-     * @param changes what it changed in keys and events
+     * @param changes the changes to keys and events
      */
     record Step(ConsoleState state, Changes changes) {}
 
@@ -79,7 +82,10 @@ final class Reducer {
         return state.withEarlier(read.events()).withNodes(state.nodes().withEarlier(read.leaderChanges()));
     }
 
-    /** What was shown belongs to another server, so all of it goes, and no session stays open. */
+    /**
+     * Discards all observed data, because it came from the wrong server, and marks all nodes as refused so that their
+     * sessions close.
+     */
     private Step portsDiffer(ConsoleState state, Action.PortsDiffer differ) {
         if (state.target().filter(differ.target()::equals).isEmpty()) {
             return unchanged(state);
@@ -120,7 +126,7 @@ final class Reducer {
         return next.equals(before) ? step : new Step(step.state().withRequests(next), step.changes());
     }
 
-    /** The same server chosen again is the same list of requests; another one begins with an empty list. */
+    /** Resets the state for a target. Finished requests are kept only if the same target was chosen again. */
     private Step chosen(ConsoleState state, Action.TargetChosen chosen) {
         boolean again = state.target().filter(chosen.target()::equals).isPresent();
         List<RequestEntry> ended = again ? state.requests() : RequestReducer.cleared(state.requests());
@@ -144,7 +150,7 @@ final class Reducer {
                 Changes.allGone());
     }
 
-    /** Without a reply the state tells what happened, and is read again for that. */
+    /** Ends a request. If no reply came, the keys are read again, because they can reveal the outcome. */
     private Step ended(ConsoleState state, Action.RequestEnded ended) {
         List<RequestEntry> next =
                 RequestReducer.ended(state.requests(), ended.id(), ended.status(), ended.nowNanos(), keys);
@@ -196,7 +202,10 @@ final class Reducer {
         return same ? "" : now.sourceName();
     }
 
-    /** What a signal of the source says of keys and events; changes count only to what was read. */
+    /**
+     * Returns the changes in a signal of the source node. In a cluster, deltas are ignored until the leader's snapshot
+     * has arrived.
+     */
     private Changes changes(Nodes nodes, Signal signal) {
         if (signal instanceof Signal.Connected connected && !nodes.isCluster()) {
             return connected(connected.welcome());
@@ -205,7 +214,10 @@ final class Reducer {
         return isEarly ? Changes.NONE : Changes.of(signal);
     }
 
-    /** A cluster's events outlive the start of a node; those of a single server do not, and its locks only if it says so. */
+    /**
+     * Detects the restart of a single server, which resets its events. Its locks survive only if the welcome message
+     * says that it keeps them.
+     */
     private Changes connected(Welcome welcome) {
         String id = welcome.getServerId();
         serverKeepsLocks = welcome.getKeepsLocks();

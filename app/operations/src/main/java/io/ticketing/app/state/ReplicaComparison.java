@@ -15,12 +15,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Holds a follower's keys against the leader's. The two pictures come over connections of their own and are never of one
- * instant. So a difference is only taken for one once the follower has applied all that the leader had applied when the
- * difference was seen, and has had time to show it. On the state thread only.
+ * Compares a follower's keys with the leader's keys. The two copies arrive over separate connections, so they never
+ * show the same instant. A difference therefore counts as real only after the follower has applied everything that the
+ * leader had applied when the difference appeared, and has had time to report it. Use this class only on the state
+ * thread.
  */
 final class ReplicaComparison {
-    /** Deltas come every 40 ms and figures every 250 ms; twice that is time enough to be told. */
+    /**
+     * How long the follower gets to report its changes. Deltas arrive every 40 ms and statistics every 250 ms, so twice
+     * the longer interval is enough.
+     */
     static final long SETTLE_NANOS = 500_000_000L;
 
     private final KeyMirror leader;
@@ -30,10 +34,10 @@ final class ReplicaComparison {
     private boolean isRead;
 
     /**
-     * A difference; where either side changes, it is another one.
+     * A difference between the two tokens of a key. If either token changes, it counts as a new difference.
      *
-     * @param leaderIndex what the leader had applied soon after it was seen; -1 while that is not known
-     * @param reachedNanos when the follower was found to have applied that; 0 before
+     * @param leaderIndex the leader's applied index soon after the difference appeared, or -1 until that is known
+     * @param reachedNanos when the follower was found to have applied that index, or 0 until then
      */
     private record Seen(long here, long leader, long leaderIndex, long reachedNanos) {
         Seen leaderAt(long index) {
@@ -50,12 +54,16 @@ final class ReplicaComparison {
         }
     }
 
-    /** @param leader kept up to date by its owner, before this is told of the same step */
+    /**
+     * Creates a comparison.
+     *
+     * @param leader the leader's keys; the caller must apply each step to them before passing the step to this object
+     */
     ReplicaComparison(KeyMirror leader) {
         this.leader = leader;
     }
 
-    /** Looks at this node from now on, or at none. */
+    /** Starts comparing this node, or stops comparing if the address is empty. */
     Optional<ReplicaState> choose(Optional<HostPort> chosen) {
         node = chosen;
         here.clear();
@@ -64,7 +72,10 @@ final class ReplicaComparison {
         return chosen.map(ReplicaState::unread);
     }
 
-    /** After a signal of any node; the report stays as it was unless there is news. */
+    /**
+     * Processes a signal of any node. Returns a new report after statistics or a snapshot, and otherwise the previous
+     * report.
+     */
     Optional<ReplicaState> after(ConsoleState state, Action.Observed observed, Changes changes, long now) {
         Nodes nodes = state.nodes();
         Signal signal = observed.signal();
@@ -162,7 +173,7 @@ final class ReplicaComparison {
                 alike + differing.size() - rows.size());
     }
 
-    /** Of a large table a sample: to keep a million keys in order would hold up the store for seconds. */
+    /** Returns a sorted sample of the matching keys. Sorting a million keys would block the store for seconds. */
     private List<Key> someAlike() {
         return here.keySet().stream()
                 .filter(key -> !differing.containsKey(key))

@@ -3,19 +3,22 @@ package io.ticketing.app.state;
 import io.ticketing.protocol.Key;
 
 /**
- * A key at a follower and at the leader.
+ * The fencing tokens of one key on a follower and on the leader.
  *
- * @param here the follower's token, unsigned; 0 if it has none
- * @param leader the leader's token, unsigned; 0 if it has none
+ * @param here the follower's unsigned token, or 0 if it has none
+ * @param leader the leader's unsigned token, or 0 if it has none
  */
 public record ReplicaRow(Key key, long here, long leader, Difference difference) {
-    /** What a difference may mean. */
+    /** How to interpret a difference between the two tokens. */
     public enum Difference {
-        /** The follower has not yet applied, or not yet shown, all that the leader had when the difference was seen. */
+        /**
+         * The difference may be replication lag: the follower has not yet applied or reported everything that the
+         * leader had when the difference appeared.
+         */
         LAG,
-        /** The follower has applied all that and still differs. */
+        /** The follower has caught up with the leader and still differs. */
         REAL,
-        /** There is none. */
+        /** The tokens are equal. */
         NONE
     }
 }

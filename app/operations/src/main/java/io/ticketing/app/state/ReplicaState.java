@@ -4,16 +4,17 @@ import io.ticketing.protocol.HostPort;
 import java.util.List;
 
 /**
- * A follower's keys beside the leader's. Immutable.
+ * The result of comparing a follower's keys with the leader's. This record is immutable.
  *
  * @param node the follower's observer address
- * @param isRead whether its keys have been read
- * @param keys how many it has
- * @param alike how many of them the leader has with the same token
- * @param lagging differences that may be lag alone
- * @param differing differences that are none of lag
- * @param rows what differs first, then the rest, or a sample of it, by key; a bounded number
- * @param leftOut how many rows are not among them
+ * @param isRead whether the follower's keys have been read
+ * @param keys the number of keys that are held on the follower
+ * @param alike the number of those keys that have the same token on the leader
+ * @param lagging the number of differences that may be due to replication lag
+ * @param differing the number of differences that lag cannot explain
+ * @param rows a bounded list with the differing keys first and then a sample of the matching keys, each group sorted by
+ *     key
+ * @param leftOut the number of keys that are not in {@code rows}
  */
 public record ReplicaState(
         HostPort node,
@@ -24,10 +25,10 @@ public record ReplicaState(
         int differing,
         List<ReplicaRow> rows,
         int leftOut) {
-    /** So many rows are told. */
+    /** The maximum number of rows in a report. */
     public static final int SHOWN = 1_000;
 
-    /** Nothing read yet. */
+    /** Returns the state before the follower's keys have been read. */
     static ReplicaState unread(HostPort node) {
         return new ReplicaState(node, false, 0, 0, 0, 0, List.of(), 0);
     }

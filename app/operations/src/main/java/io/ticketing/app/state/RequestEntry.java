@@ -6,17 +6,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One request of the operator and what became of it. Immutable.
+ * One of the operator's requests and its outcome. This record is immutable.
  *
- * @param id rising, of this console
- * @param owner of an acquire; unsigned
- * @param fencingToken of a release; of an acquire the token that it got, 0 before; unsigned
- * @param startedNanos local monotonic instant
- * @param endedNanos 0 while it runs
- * @param reason of a force release, as the operator gave it
- * @param status where it stands
- * @param shown what the server's state and events have told of it, which may be ahead of the reply
- * @param frames the exact bytes, in order
+ * @param id an increasing number that is unique within this console
+ * @param owner the unsigned owner of an acquire
+ * @param fencingToken the unsigned token to release, or the token that an acquire was granted (0 until then)
+ * @param startedNanos the local monotonic instant at which the request started
+ * @param endedNanos the instant at which the request ended, or 0 while it runs
+ * @param reason the reason that the operator gave for a force release
+ * @param status the request's current status
+ * @param shown the status according to the observed keys and events, which may arrive before the reply
+ * @param frames the exact bytes that were sent and received, in order
  */
 public record RequestEntry(
         long id,
@@ -34,25 +34,27 @@ public record RequestEntry(
         List<Frame> frames) {
     private static final RequestStatus RUNNING = new RequestStatus.Running();
 
-    /** What was asked. */
     public enum Kind {
         ACQUIRE,
         RELEASE,
         FORCE_RELEASE,
-        /** Of several locks at once. The entry's key is the first of them, and its status is a batch. */
+        /**
+         * A force release of several locks. The entry's key is the first of them, and its status is a
+         * {@link RequestStatus.Batch}.
+         */
         FORCE_RELEASE_BATCH
     }
 
     /**
-     * Bytes that went out or came in.
+     * A frame that was sent or received.
      *
-     * @param wire which the connection spoke
-     * @param bytes nobody changes them
+     * @param wire the wire version of the connection
+     * @param bytes the frame's bytes, which must not be modified
      */
     @SuppressWarnings("ArrayRecordComponent")
     public record Frame(boolean sent, WireVersion wire, byte[] bytes) {}
 
-    /** An acquire that begins at this instant. */
+    /** Returns the entry for an acquire that has just started. */
     public static RequestEntry acquire(
             long id, Key key, int waitSeconds, int leaseSeconds, long owner, long startedNanos) {
         return new RequestEntry(
@@ -71,26 +73,30 @@ public record RequestEntry(
                 List.of());
     }
 
-    /** A release, or a force release with its reason, that begins at this instant. */
+    /** Returns the entry for a release or force release that has just started. */
     public static RequestEntry release(
             long id, Kind kind, Key key, long fencingToken, String reason, long startedNanos) {
         return new RequestEntry(
                 id, kind, key, 0, 0, 0, fencingToken, startedNanos, 0, reason, RUNNING, RUNNING, List.of());
     }
 
-    /** Whether it still waits for its outcome. */
+    /** Returns whether the request is still waiting for its outcome. */
     public boolean isRunning() {
         return status instanceof RequestStatus.Batch batch
                 ? batch.releases().getLast().isRunning()
                 : status instanceof RequestStatus.Running;
     }
 
-    /** The requests to the server that this entry stands for: the releases of a batch, or else the entry itself. */
+    /**
+     * Returns the requests to the server that this entry represents: the releases of a batch, or else the entry itself.
+     */
     public List<RequestEntry> parts() {
         return status instanceof RequestStatus.Batch batch ? batch.releases() : List.of(this);
     }
 
-    /** Whether this entry has released the token by force, or is about to. It takes constant time, also for a batch. */
+    /**
+     * Returns whether this entry has force-released the token or is about to. It takes constant time, even for a batch.
+     */
     public boolean forces(long token) {
         if (status instanceof RequestStatus.Batch batch) {
             Integer place = batch.placeByToken().get(token);
@@ -101,22 +107,24 @@ public record RequestEntry(
                 && (isRunning() || status instanceof RequestStatus.Released);
     }
 
-    /** Whether it asked for a lock, rather than gave one back. */
     public boolean isAcquire() {
         return kind == Kind.ACQUIRE;
     }
 
-    /** With its outcome; a second one changes nothing. A batch takes outcomes until all its releases have ended. */
+    /**
+     * Returns this entry with its outcome. An entry that has already ended is returned unchanged. A batch accepts
+     * outcomes until all its releases have ended.
+     */
     public RequestEntry ended(RequestStatus end, long nowNanos) {
         return isRunning() ? with(end.given(shown), shown, nowNanos, frames) : this;
     }
 
-    /** With what the server has shown of it by now. */
+    /** Returns this entry updated with the status that the observed keys and events imply. */
     RequestEntry withShown(RequestStatus next) {
         return next.equals(shown) ? this : with(status.given(next), next, endedNanos, frames);
     }
 
-    /** With another status, whatever the server showed. */
+    /** Returns this entry with another status, regardless of what was observed. */
     RequestEntry withStatus(RequestStatus next) {
         return with(next, shown, endedNanos, frames);
     }

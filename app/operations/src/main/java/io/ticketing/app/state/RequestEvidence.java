@@ -8,8 +8,8 @@ import io.ticketing.protocol.MatrixRow;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the server's state and events tell about a request. Events are exact; the state may leave steps out, and may be
- * older than a reply, since both come over connections of their own.
+ * Infers the outcome of a request from the observed keys and events. Events are exact, but the key state may skip
+ * intermediate steps. The key state may also be older than a reply, because the two arrive over separate connections.
  */
 final class RequestEvidence {
     private static final After NOT_YET_KNOWN = new After.NotYetKnown();
@@ -17,9 +17,9 @@ final class RequestEvidence {
     private RequestEvidence() {}
 
     /**
-     * The entry in the light of who holds its key.
+     * Updates the entry from the current holder of its key.
      *
-     * @param certain whether the state was just told; without it, that nobody is known to hold the key says nothing
+     * @param certain whether the server has just reported this key; if not, a null holder proves nothing
      */
     static RequestEntry byHolder(RequestEntry entry, @Nullable ObservedHolder holder, boolean certain) {
         return entry.isAcquire() ? acquired(entry, holder, certain) : released(entry, holder, certain);
@@ -65,7 +65,10 @@ final class RequestEvidence {
         return new After.HeldBy(holder.owner(), holder.fencingToken(), holder.address());
     }
 
-    /** The entry, if its reply was lost, now that the whole state was read again since: what it did not do is certain. */
+    /**
+     * Updates an entry whose reply was lost, after a new snapshot has been read. If the snapshot does not show the
+     * request's effect, the request had none.
+     */
     static RequestEntry byReading(RequestEntry entry, @Nullable ObservedHolder holder) {
         if (!(entry.status() instanceof RequestStatus.Unknown)) {
             return entry;
@@ -78,7 +81,7 @@ final class RequestEvidence {
         return still ? entry.withStatus(new RequestStatus.StillHeld()) : entry;
     }
 
-    /** The entry in the light of an event. */
+    /** Updates the entry from an event. */
     static RequestEntry byEvent(RequestEntry entry, ReportedEvent event, KeyMirror keys) {
         if (!event.keys().contains(entry.key())) {
             return entry;
@@ -97,7 +100,7 @@ final class RequestEvidence {
         };
     }
 
-    /** The entry of an acquire, when this token on this key is no longer current. */
+    /** Marks the lock as no longer held if the entry is the acquire that was granted this token on this key. */
     static RequestEntry noLongerOurs(RequestEntry entry, Key key, long fencingToken) {
         boolean ours = entry.isAcquire()
                 && entry.key().equals(key)
@@ -124,7 +127,10 @@ final class RequestEvidence {
         };
     }
 
-    /** Who gets the key after a hand-over comes with the grant that follows. */
+    /**
+     * Handles the event of a release. After a handover, the next holder is known only from the grant event that
+     * follows.
+     */
     private static RequestEntry releasedBy(RequestEntry entry, ReportedEvent event) {
         if (event.row() == MatrixRow.R2) {
             return gone(entry, new After.Nobody());

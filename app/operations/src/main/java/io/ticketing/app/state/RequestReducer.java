@@ -10,13 +10,15 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * What becomes of the operator's requests. An outcome comes from the reply; what it led to comes from what the server
- * shows, and until that has told, it is "not yet known".
+ * Updates the list of the operator's requests. An outcome comes from the reply. The key's next holder comes from the
+ * observed keys and events, and is "not yet known" until they arrive.
  */
 final class RequestReducer {
     private static final int KEPT = 200;
 
-    /** Batches are large, so the list also ends where its entries stand for this many requests. */
+    /**
+     * The limit on single requests in the whole list. It is needed because one batch entry can contain many requests.
+     */
     private static final int KEPT_PARTS = 100_000;
 
     private RequestReducer() {}
@@ -42,8 +44,9 @@ final class RequestReducer {
         return each(requests, entry -> entry.id() == id ? change.apply(entry) : entry);
     }
 
-    /** The connection was given up: no reply will come, and what another server shows says nothing about these. A batch keeps
-     * the outcomes that it has, and gets the rest when its closed client fails them.
+    /**
+     * Ends the running requests when the console disconnects, because no reply will come and another server's state
+     * says nothing about them. A batch keeps its outcomes so far, and gets the rest when its closed client fails them.
      */
     static List<RequestEntry> left(List<RequestEntry> requests) {
         return each(
@@ -53,12 +56,15 @@ final class RequestReducer {
                         : entry);
     }
 
-    /** A server without a data directory was started anew, and has forgotten every lock. */
+    /** Updates the requests after a server without a data directory has restarted and so lost all locks. */
     static List<RequestEntry> serverRestarted(List<RequestEntry> requests) {
         return each(requests, entry -> entry.withStatus(entry.status().afterRestart(entry.isAcquire())));
     }
 
-    /** Ends a request. What its reply says of a lock goes for the entry of the acquire that had got it, too. */
+    /**
+     * Ends a request. If a release shows that its token is gone, the entry of the acquire that got the token is updated
+     * too.
+     */
     static List<RequestEntry> ended(
             List<RequestEntry> requests, long id, RequestStatus end, long nowNanos, KeyMirror keys) {
         List<RequestEntry> next = change(
@@ -79,7 +85,7 @@ final class RequestReducer {
                 || status instanceof RequestStatus.NoLongerHeld;
     }
 
-    /** Looks again at every request that a step may have told something about. */
+    /** Updates every request whose key is affected by these changes. */
     static List<RequestEntry> reconciled(List<RequestEntry> requests, Changes changes, KeyMirror keys) {
         Set<Key> asked = requests.stream().map(RequestEntry::key).collect(Collectors.toSet());
         Set<Key> told = changes.replaceAll() ? asked : touched(asked, changes);
@@ -106,7 +112,10 @@ final class RequestReducer {
         return told;
     }
 
-    /** The same list when nothing changed, so that views can tell at a glance. */
+    /**
+     * Applies the change to every entry. It returns the same list instance if nothing changed, so that views can detect
+     * this cheaply.
+     */
     private static List<RequestEntry> each(List<RequestEntry> requests, UnaryOperator<RequestEntry> change) {
         List<RequestEntry> next = requests.stream().map(change).toList();
         return next.equals(requests) ? requests : next;

@@ -4,60 +4,66 @@ import io.ticketing.problem.Problem;
 import java.util.List;
 import java.util.Map;
 
-/** Where a request stands, and afterwards what the server's state and events told about it. Immutable. */
+/**
+ * The status of a request, including what the observed keys and events revealed after it ended. All implementations are
+ * immutable.
+ */
 public sealed interface RequestStatus {
-    /** Sent or waiting to be sent. */
+    /** The request has been sent or is waiting to be sent. */
     record Running() implements RequestStatus {}
 
     /**
-     * The lock was granted to us.
+     * The lock was granted to this console.
      *
-     * @param fencingToken unsigned, never 0
-     * @param held false once the server has shown that it is no longer ours
+     * @param fencingToken the unsigned token, which is never 0
+     * @param held false once the server has reported that the lock is no longer held with this token
      */
     record Granted(long fencingToken, boolean held) implements RequestStatus {}
 
-    /** The wait ended. */
+    /** The wait timed out before the lock became free. */
     record TimedOut() implements RequestStatus {}
 
-    /** A limit is reached. */
+    /** The server rejected the request because one of its limits was reached. */
     record Busy() implements RequestStatus {}
 
-    /** Given back; what came after, as far as the server has shown. */
+    /** The lock was released. {@code after} is the key's next holder, as far as it is known. */
     record Released(After after) implements RequestStatus {}
 
-    /** The token is not the current one: nothing was released. What holds the key now, as far as known. */
+    /**
+     * Nothing was released, because the token is not the current one. {@code now} is the key's holder, as far as it is
+     * known.
+     */
     record NotCurrent(After now) implements RequestStatus {}
 
     /**
-     * No reply to a release came, but the server has shown that the token is not the current one any more, be it by this
-     * request or by another cause.
+     * A release got no reply, but the server has reported that the token is no longer current. The cause may or may not
+     * have been this request.
      */
     record NoLongerHeld(After now) implements RequestStatus {}
 
-    /** Nothing was sent or done, for a reason. */
+    /** The request was not sent, or the server refused it, so it had no effect. */
     record Refused(Problem problem) implements RequestStatus {}
 
-    /** Sent, and no reply came; what the server shows may tell. */
+    /** The request was sent but got no reply. The observed keys and events may still reveal its outcome. */
     record Unknown(Problem problem) implements RequestStatus {}
 
-    /** No reply to an acquire came, and the state, read again since, shows that the lock is not held by this request. */
+    /** An acquire got no reply, and a later snapshot shows that the request does not hold the lock. */
     record NotHeld() implements RequestStatus {}
 
-    /** No reply to a release came, and the state, read again since, shows the key still held with that token. */
+    /** A release got no reply, and a later snapshot shows that the key is still held with that token. */
     record StillHeld() implements RequestStatus {}
 
-    /** The console left the server before the reply came; nothing will tell any more. */
+    /** The console disconnected before the reply arrived, so the outcome will stay unknown. */
     record Left() implements RequestStatus {}
 
     /**
-     * Where a force release of several locks stands.
+     * The status of a force release of several locks.
      *
-     * @param releases one for each lock; they end in this order
+     * @param releases one release for each lock, in the order in which they end
      * @param placeByToken the index in {@code releases} for each fencing token
      */
     record Batch(List<RequestEntry> releases, Map<Long, Integer> placeByToken) implements RequestStatus {
-        /** How many of the releases have a status of this type. */
+        /** Returns the number of releases whose status has this type. */
         public long count(Class<? extends RequestStatus> type) {
             return releases.stream()
                     .map(RequestEntry::status)
@@ -66,21 +72,21 @@ public sealed interface RequestStatus {
         }
     }
 
-    /** What holds a key after a release. */
+    /** The holder of a key after a release. */
     sealed interface After {
-        /** The server has not shown it yet. */
+        /** The server has not reported the next holder yet. */
         record NotYetKnown() implements After {}
 
-        /** Nobody holds it. */
+        /** The key is free. */
         record Nobody() implements After {}
 
-        /** Somebody else holds it; owner and token are unsigned. */
+        /** Another client holds the key. The owner and the token are unsigned. */
         record HeldBy(long owner, long fencingToken, String address) implements After {}
     }
 
     /**
-     * This status in the light of what the server has shown. A reply is never contradicted, only completed; without a reply
-     * what was shown counts.
+     * Combines this status with the status that was observed. An observation adds details to a reply but never
+     * contradicts it. If there was no reply, the observed status is used.
      */
     default RequestStatus given(RequestStatus shown) {
         return switch (this) {
@@ -94,7 +100,7 @@ public sealed interface RequestStatus {
         };
     }
 
-    /** This status once the server was started anew, and has forgotten every lock. */
+    /** Returns this status after the server has restarted and lost all locks. */
     default RequestStatus afterRestart(boolean isAcquire) {
         return switch (this) {
             case Granted granted -> new Granted(granted.fencingToken(), false);
@@ -104,7 +110,7 @@ public sealed interface RequestStatus {
         };
     }
 
-    /** Whether what came after a release is still to be shown. */
+    /** Returns whether this is a finished release whose next holder is not yet known. */
     default boolean isIncomplete() {
         return switch (this) {
             case Released released -> released.after() instanceof After.NotYetKnown;

@@ -5,11 +5,10 @@ import io.ticketing.app.words.AppProblem;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.ReleaseOutcome;
 
-/** The client's outcomes as the statuses of the operator's requests. */
+/** Converts the client library's outcomes to {@link RequestStatus}. */
 public final class RequestStatuses {
     private RequestStatuses() {}
 
-    /** Of an acquire. */
     public static RequestStatus acquire(AcquireOutcome outcome) {
         return switch (outcome) {
             case AcquireOutcome.Granted granted -> new RequestStatus.Granted(granted.fencingToken(), true);
@@ -22,7 +21,6 @@ public final class RequestStatuses {
         };
     }
 
-    /** Of a release. */
     public static RequestStatus release(ReleaseOutcome outcome) {
         return switch (outcome) {
             case ReleaseOutcome.Released _ -> new RequestStatus.Released(new After.NotYetKnown());

@@ -12,14 +12,15 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Follows the waits in the events, and recognises a client that asks again after a restart or a failover: the same host and owner
- * queue for the same keys, and the earlier wait has had no outcome. Instants are of the local monotonic clock. One thread at a time.
+ * Tracks the waits in the events, and recognises a client that retries after a restart or a failover: the same host and
+ * owner queue for the same keys, and the earlier wait has had no outcome. Instants use the local monotonic clock. This
+ * class is not thread-safe.
  */
 final class ResumedWaits {
-    /** The same instant differs by up to this much between an event and a key's state. */
+    /** An event and a key's state may report the same instant with a difference of up to this much. */
     static final long TOLERANCE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** A client that asks later than this after the outage has ended is taken to begin a new wait. */
+    /** A client that retries later than this after the end of an outage is assumed to begin a new wait. */
     private static final long RETURN_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /** A connection that closed at most this long before an outage may have been closed by it. */
@@ -39,25 +40,29 @@ final class ResumedWaits {
         }
     }
 
-    /** @param droppedNanos when its connection closed; {@link Long#MAX_VALUE} if it has not */
+    /**
+     * One client's wait.
+     *
+     * @param droppedNanos when the client's connection closed, or {@link Long#MAX_VALUE} if it is still open
+     */
     private record Wait(long firstNanos, long queuedNanos, long endsNanos, long droppedNanos) {}
 
-    /** The queues may have been lost just after this instant. */
+    /** Records that the server may have lost its queues just after this instant. */
     void interrupt(long atNanos) {
         interruptedNanos = Math.max(atNanos, newestNanos);
         returnUntilNanos = Long.MAX_VALUE;
     }
 
-    /** Requests are served again from this instant on. */
+    /** Records that the server is serving requests again from this instant on. */
     void serveFrom(long atNanos) {
         returnUntilNanos = atNanos + RETURN_NANOS;
     }
 
-    /** Takes new events, and returns the keys for which a wait was resumed or a resumed wait has ended. */
+    /** Processes new events, and returns the keys for which a wait was resumed or a resumed wait has ended. */
     Set<Key> accept(Changes changes) {
         Set<Key> changed = new HashSet<>();
         if (changes.missedEvents() > 0) {
-            // Their outcomes may be among the missed events.
+            // Forget the waits since the last outage, because their outcomes may be among the missed events.
             open.values().removeIf(wait -> wait.queuedNanos() > interruptedNanos);
         }
         for (ReportedEvent event : changes.events()) {
@@ -132,14 +137,14 @@ final class ResumedWaits {
         }
     }
 
-    /** For each key, when the oldest wait began whose client is known. */
+    /** Returns, for each key, the start of the oldest wait whose client is known. */
     Map<Key, Long> oldestKnown() {
         Map<Key, Long> oldest = new HashMap<>();
         open.forEach((waiter, wait) -> waiter.keys().forEach(key -> oldest.merge(key, wait.firstNanos(), Math::min)));
         return oldest;
     }
 
-    /** The same key, with its resumed waits counted from their first request. */
+    /** Returns the key with each resumed wait dated from its first request. */
     ReportedKey fromFirstRequests(ReportedKey key) {
         Map<Waiter, Wait> waits = resumed.get(key.key());
         if (waits == null || key.waiters() == 0) {

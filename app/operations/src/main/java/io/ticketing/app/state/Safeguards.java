@@ -1,16 +1,16 @@
 package io.ticketing.app.state;
 
 /**
- * How careful one has to be with a server.
+ * The restrictions that protect a server from mistakes.
  *
- * @param production whether people depend on it: a force release then asks for the key's name
- * @param readOnly whether the console may only look: no acquire and no release is sent
+ * @param production whether this is a production server, for which a force release requires typing the key's name
+ * @param readOnly whether the console must not send acquires and releases
  */
 public record Safeguards(boolean production, boolean readOnly) {
-    /** No more than usual. */
+    /** No restrictions. */
     public static final Safeguards USUAL = new Safeguards(false, false);
 
-    /** As careful as both. */
+    /** Returns the restrictions of both combined. */
     public Safeguards and(Safeguards other) {
         return new Safeguards(production || other.production, readOnly || other.readOnly);
     }

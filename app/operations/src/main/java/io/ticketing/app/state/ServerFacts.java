@@ -4,13 +4,13 @@ import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
 
 /**
- * What an observed server said of itself. Instants are of the local monotonic clock.
+ * What an observed server has reported about itself. Instants use the local monotonic clock.
  *
- * @param roundTripNanos 0 while not measured
- * @param wallOffsetMillis the server's wall clock minus ours
- * @param keysInAll at the server, before any filter
- * @param figuresNanos when the newest figures came; 0 before the first
- * @param asOfNanos when the newest frame came; 0 before the first
+ * @param roundTripNanos the round-trip time, or 0 until it has been measured
+ * @param wallOffsetMillis the server's wall clock minus the local wall clock
+ * @param keysInAll the number of keys on the server, before any filter
+ * @param figuresNanos when the newest statistics arrived, or 0 before the first report
+ * @param asOfNanos when the newest frame arrived, or 0 before the first frame
  */
 public record ServerFacts(
         Welcome welcome,
@@ -21,26 +21,29 @@ public record ServerFacts(
         Rates rates,
         long figuresNanos,
         long asOfNanos) {
-    /** Nothing said yet. */
+    /** The facts before the server has reported anything. */
     public static final ServerFacts NONE =
             new ServerFacts(Welcome.getDefaultInstance(), NodeFigures.getDefaultInstance(), 0, 0, 0, Rates.NONE, 0, 0);
 
-    /** State changes, over the last second or so. */
+    /** Returns the rate of state changes over about the last second. */
     public double changesPerSecond() {
         return rates.changesPerSecond();
     }
 
-    /** Acquires and releases, over the last second or so. */
+    /** Returns the rate of acquires and releases over about the last second. */
     public double operationsPerSecond() {
         return rates.operationsPerSecond();
     }
 
-    /** Whether it has welcomed us at all. */
+    /** Returns whether the server has ever sent a welcome message. */
     public boolean isWelcomed() {
         return !welcome.getServerId().isEmpty();
     }
 
-    /** Figures of an earlier connection say nothing of this one, but stay to be shown as what was known last. */
+    /**
+     * Returns the facts for a new connection. The rates are reset, but the old statistics stay as the last known
+     * values.
+     */
     ServerFacts withWelcome(Welcome said) {
         return new ServerFacts(
                 said, figures, roundTripNanos, wallOffsetMillis, keysInAll, Rates.NONE, figuresNanos, asOfNanos);

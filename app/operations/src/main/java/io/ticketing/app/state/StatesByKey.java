@@ -16,8 +16,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A hash table in arrays, without an object for each entry: a console has several copies of the table, and the collector would spend
- * seconds on their millions of nodes. As a map it is read-only. One thread at a time.
+ * A hash table that uses arrays instead of an object per entry. A console has several copies of the key table, and the
+ * garbage collector would spend seconds on their millions of entry objects. The {@link Map} methods are read-only. This
+ * class is not thread-safe.
  */
 final class StatesByKey extends AbstractMap<Key, ReportedKey> {
     private static final int NONE = -1;
@@ -25,10 +26,10 @@ final class StatesByKey extends AbstractMap<Key, ReportedKey> {
 
     private final List<ReportedKey> states;
 
-    /** By bucket, the place of its first state. */
+    /** For each bucket, the index of its first state. */
     private int[] first;
 
-    /** By place, that of the next state in the same bucket. */
+    /** For each state's index, the index of the next state in the same bucket. */
     private int[] next;
 
     StatesByKey(int expected) {
@@ -45,7 +46,7 @@ final class StatesByKey extends AbstractMap<Key, ReportedKey> {
         }
     }
 
-    /** In place of its key's earlier state. */
+    /** Adds the state, or replaces the earlier state of the same key. */
     void set(ReportedKey state) {
         int place = placeOf(state.key());
         if (place != NONE) {
@@ -59,7 +60,7 @@ final class StatesByKey extends AbstractMap<Key, ReportedKey> {
         link(states.size() - 1);
     }
 
-    /** The last state moves into the gap. */
+    /** Removes the key, and moves the last state into the gap. */
     void delete(Key key) {
         int place = placeOf(key);
         if (place == NONE) {

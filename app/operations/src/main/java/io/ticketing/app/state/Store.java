@@ -7,8 +7,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.function.LongSupplier;
 
 /**
- * Holds the state and its one writing thread. Actions come from any thread and are carried out in order; listeners are
- * told on the state thread, in order, and must return at once.
+ * Holds the console's state, which only the state thread changes. Any thread may dispatch actions, and they are applied
+ * in order. Listeners are called in order on the state thread, and must not block.
  */
 public final class Store implements AutoCloseable {
     private final Executor thread;
@@ -17,7 +17,7 @@ public final class Store implements AutoCloseable {
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private volatile ConsoleState state = ConsoleState.EMPTY;
 
-    /** An empty store with the clock of all its instants. */
+    /** Creates an empty store with its own state thread. All instants in the state use the given clock. */
     public Store(LongSupplier nanoTime) {
         this(nanoTime, new SerialExecutor("console-state"));
     }
@@ -33,28 +33,28 @@ public final class Store implements AutoCloseable {
     }
 
     /**
-     * An empty store without a thread: {@link #dispatch} has carried the action out when it returns, and is called by one
-     * thread alone.
+     * Creates an empty store without a thread. {@link #dispatch} then applies each action before it returns, and must
+     * be called from one thread only.
      */
     public static Store ofCaller(LongSupplier nanoTime) {
         return new Store(nanoTime, Runnable::run, () -> {});
     }
 
-    /** Hears of every step. */
+    /** Is notified of every step. A step is the result of applying one action. */
     @FunctionalInterface
     public interface Listener {
-        /** The state after a step, and what the step changed in keys and events. */
+        /** Receives the state after a step, and the step's changes to keys and events. */
         void onStep(ConsoleState state, Changes changes);
     }
 
-    /** A listener's place in the store; closing it ends the calls. */
+    /** A listener's registration. Closing it removes the listener. */
     @FunctionalInterface
     public interface Subscription extends AutoCloseable {
         @Override
         void close();
     }
 
-    /** Carries the action out, soon, on the state thread. Actions after {@link #close} are dropped. */
+    /** Applies the action asynchronously on the state thread. Actions are dropped after {@link #close}. */
     public void dispatch(Action action) {
         thread.execute(() -> step(action));
     }
@@ -65,18 +65,18 @@ public final class Store implements AutoCloseable {
         listeners.forEach(listener -> listener.onStep(step.state(), step.changes()));
     }
 
-    /** Hears every step from now on. */
+    /** Registers a listener for all later steps. */
     public Subscription listen(Listener listener) {
         listeners.add(listener);
         return () -> listeners.remove(listener);
     }
 
-    /** The keys that belong to {@link #state}; on the state thread only. */
+    /** Returns the keys that belong to {@link #state}. Use them only on the state thread. */
     public KeyMirror keys() {
         return reducer.keys();
     }
 
-    /** The newest state; from any thread. */
+    /** Returns the newest state. Any thread may call this method. */
     public ConsoleState state() {
         return state;
     }

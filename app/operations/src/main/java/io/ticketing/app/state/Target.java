@@ -11,15 +11,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A server or a cluster to look at and to talk to.
+ * A server or cluster to connect to, with its connection settings.
  *
- * @param name for people; the client addresses when nobody gave one
- * @param endpoints the server, or the nodes that were named, in slot order; at least one. What other nodes there are, the
- *     cluster tells
- * @param tokens what it asks for
- * @param tls whether it is spoken to by TLS, and who is trusted
- * @param wire the only one that is spoken with it; empty for the one that it speaks
- * @param safeguards how careful one has to be with it
+ * @param name the display name, which defaults to the client addresses
+ * @param endpoints the server, or at least one node of the cluster, in slot order; the other nodes are discovered from
+ *     the cluster
+ * @param tokens the secrets that the server requires
+ * @param tls whether to use TLS, and which certificates to trust
+ * @param wire the wire version to use, or empty to detect it
+ * @param safeguards the restrictions that protect the server from mistakes
  */
 public record Target(
         String name,
@@ -29,7 +29,7 @@ public record Target(
         Optional<WireVersion> wire,
         Safeguards safeguards) {
     /**
-     * Checks that there is something to look at.
+     * Validates the endpoints.
      *
      * @throws IllegalArgumentException if there is no endpoint
      */
@@ -40,52 +40,52 @@ public record Target(
         }
     }
 
-    /** With the usual safeguards. */
+    /** Creates a target without safeguards, whose wire version is detected. */
     public Target(String name, List<Endpoint> endpoints, Tokens tokens, ClientTls tls) {
         this(name, endpoints, tokens, tls, Optional.empty(), Safeguards.USUAL);
     }
 
-    /** Without TLS. */
+    /** Creates a target without TLS. */
     public Target(String name, List<Endpoint> endpoints, Tokens tokens) {
         this(name, endpoints, tokens, new ClientTls.Off());
     }
 
-    /** One server without TLS. */
+    /** Creates a target for a single server without TLS. */
     public Target(String name, HostPort client, HostPort observer, Tokens tokens) {
         this(name, List.of(new Endpoint(client, observer)), tokens);
     }
 
-    /** One server that asks for no tokens. */
+    /** Creates a target for a single server without TLS or tokens. */
     public Target(String name, HostPort client, HostPort observer) {
         this(name, client, observer, Tokens.NONE);
     }
 
-    /** The same with these tokens. */
     public Target with(Tokens others) {
         return new Target(name, endpoints, others, tls, wire, safeguards);
     }
 
-    /** The same with this TLS. */
     public Target with(ClientTls choice) {
         return new Target(name, endpoints, tokens, choice, wire, safeguards);
     }
 
-    /** The same on this wire alone, or on whatever it speaks. */
+    /** Returns a copy that uses only this wire version, or detects the version if the argument is empty. */
     public Target with(Optional<WireVersion> only) {
         return new Target(name, endpoints, tokens, tls, only, safeguards);
     }
 
-    /** The same with the safeguards. */
     public Target with(Safeguards other) {
         return new Target(name, endpoints, tokens, tls, wire, other);
     }
 
-    /** The same under this name. */
+    /** Returns a copy with another name. */
     public Target named(String other) {
         return new Target(other, endpoints, tokens, tls, wire, safeguards);
     }
 
-    /** The same, looked at where the other target has an observer address for one of its client addresses. */
+    /**
+     * Returns a copy that takes its observer addresses from the other target, for each client address that both targets
+     * have.
+     */
     public Target observedAs(Target other) {
         List<Endpoint> looked = endpoints.stream()
                 .map(endpoint -> other.endpoints.stream()
@@ -96,7 +96,7 @@ public record Target(
         return new Target(name, looked, tokens, tls, wire, safeguards);
     }
 
-    /** How a client reaches it. */
+    /** Returns the options for a client of this target. */
     public ClientOptions clientOptions() {
         return ClientOptions.to(client())
                 .withAddresses(clients())
@@ -105,49 +105,55 @@ public record Target(
                 .withWire(wire);
     }
 
-    /** How an observer reaches one of its nodes, and what it calls itself there. */
+    /** Returns the options for observing one node. The observer identifies itself as {@code program}. */
     public ObserverOptions observerOptions(HostPort node, String program) {
         return ObserverOptions.to(node, program)
                 .withObserverToken(tokens.observer())
                 .withTls(tls);
     }
 
-    /** Whether anybody could pretend to be it. */
+    /**
+     * Returns whether TLS is used without verifying the server's certificate, so that anyone could impersonate the
+     * server.
+     */
     public boolean isInsecure() {
         return tls instanceof ClientTls.Insecure;
     }
 
-    /** A server at this client address, its observer port where convention puts it, named after its address. */
+    /**
+     * Returns a target for the server at this client address. It uses the default observer port and is named after the
+     * address.
+     */
     public static Target at(HostPort client) {
         return new Target(client.toString(), List.of(Endpoint.at(client)), Tokens.NONE);
     }
 
-    /** Where requests go: the first of {@link #clients()}. */
+    /** Returns the first of {@link #clients()}. */
     public HostPort client() {
         return endpoints.getFirst().client();
     }
 
-    /** Where the live state comes from: the first of them. */
+    /** Returns the first of {@link #observers()}. */
     public HostPort observer() {
         return endpoints.getFirst().observer();
     }
 
-    /** The client addresses, in order. */
+    /** Returns the client addresses in the order of the endpoints. */
     public List<HostPort> clients() {
         return endpoints.stream().map(Endpoint::client).toList();
     }
 
-    /** The observer addresses, in order. */
+    /** Returns the observer addresses in the order of the endpoints. */
     public List<HostPort> observers() {
         return endpoints.stream().map(Endpoint::observer).toList();
     }
 
-    /** The client addresses as people write them, commas between. */
+    /** Returns the client addresses, separated by commas. */
     public String clientText() {
         return written(endpoints.stream().map(Endpoint::client));
     }
 
-    /** The observer addresses as people write them, commas between. */
+    /** Returns the observer addresses, separated by commas. */
     public String observerText() {
         return written(endpoints.stream().map(Endpoint::observer));
     }

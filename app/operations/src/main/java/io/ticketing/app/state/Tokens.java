@@ -3,28 +3,31 @@ package io.ticketing.app.state;
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.ClientToken;
 
-/** The two secrets of a server: that of its clients and that of its observers. Never shown, never in the settings. Immutable. */
+/**
+ * The two secrets of a server: the client token and the observer token. They are never displayed or written to the
+ * settings file. This record is immutable.
+ */
 public record Tokens(ClientToken client, ObserverToken observer) {
-    /** A server that asks for none. */
+    /** The tokens for a server that requires none. */
     public static final Tokens NONE = new Tokens(ClientToken.NONE, ObserverToken.NONE);
 
-    /** As typed; an empty text is none. */
+    /** Creates the tokens from user input. An empty string means no token. */
     public static Tokens of(String client, String observer) {
         return new Tokens(ClientToken.of(client), ObserverToken.of(observer));
     }
 
-    /** These, and in place of each the other's, where that has one. */
+    /** Returns these tokens, with each one replaced by its counterpart in {@code others} if that is set. */
     public Tokens overriddenBy(Tokens others) {
         return new Tokens(
                 others.client.isNone() ? client : others.client, others.observer.isNone() ? observer : others.observer);
     }
 
-    /** Whether there is neither. */
+    /** Returns whether neither token is set. */
     public boolean isNone() {
         return client.isNone() && observer.isNone();
     }
 
-    /** Whether there are both. */
+    /** Returns whether both tokens are set. */
     public boolean isBoth() {
         return !client.isNone() && !observer.isNone();
     }

@@ -16,28 +16,32 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Corrects the queues in a store's changes for restarts and failovers. A server's queues end with its term or its process, but its
- * clients go on waiting and ask again. So while there is no leader a key keeps the queue that it had last, and afterwards a wait
- * counts from the client's first request. It must be given every step of one target. One thread at a time.
+ * Corrects the wait queues in a store's changes for restarts and failovers. A server loses its queues when its term or
+ * its process ends, but its clients keep waiting and retry. So a key keeps its last queue while there is no leader, and
+ * afterwards a wait is dated from the client's first request. This class must receive every step of one target, and is
+ * not thread-safe.
  */
 public final class WaitContinuity {
-    /** A leader that steps down may show its emptied queues this long before it shows its new role. */
+    /** A leader that steps down may report its emptied queues up to this long before it reports its new role. */
     private static final long STEP_DOWN_NANOS = TimeUnit.MILLISECONDS.toNanos(600);
 
-    /** Waiters that queue within this time after an outage may be the ones from before it. */
+    /** Waiters that queue within this time after an outage may be the same clients that waited before the outage. */
     private static final long RETURN_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final long SWEEP_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final ResumedWaits waits = new ResumedWaits();
 
-    /** The keys with waiters, as the server shows them. */
+    /** The keys with waiters, as the server reports them. */
     private final Map<Key, ReportedKey> contended = new HashMap<>();
 
-    /** The keys whose queue has just vanished although their holder stayed; oldest first. */
+    /** The keys whose queue has just vanished although their holder stayed, oldest first. */
     private final Map<Key, Emptied> emptied = new LinkedHashMap<>();
 
-    /** The keys whose longest wait at the last outage had begun before the events that were seen. */
+    /**
+     * The keys whose longest wait at the last outage had begun before the first observed event, so that its client is
+     * unknown.
+     */
     private Set<Key> unidentified = Set.of();
 
     private boolean isLive;
@@ -50,7 +54,10 @@ public final class WaitContinuity {
 
     private record Emptied(ReportedKey before, ReportedKey now, long atNanos) {}
 
-    /** The same changes with corrected queues, and with the further keys whose correction has changed. */
+    /**
+     * Returns the changes with corrected queues. Keys whose correction has changed are added, even if the server did
+     * not report them.
+     */
     public Changes correct(ConsoleState state, Changes changes) {
         Set<Key> corrected = new HashSet<>();
         long nowNanos = state.facts().asOfNanos();
@@ -72,7 +79,8 @@ public final class WaitContinuity {
     private void follow(ConsoleState state, long nowNanos) {
         Link link = state.link();
         if (!hasBeenRead && (link.isLive() || link.isReading())) {
-            // The first events may reach back to an earlier term of the same leader.
+            // The first events may reach back to an earlier term of the same leader, so treat the start of this term as
+            // an outage.
             hasBeenRead = true;
             state.nodes().leader().ifPresent(leader -> waits.interrupt(leader.claimedSinceNanos()));
         }
@@ -176,8 +184,8 @@ public final class WaitContinuity {
     }
 
     /**
-     * Whether the key's longest wait may be longer than it is shown. That is so when its waiters queued right after an outage, and
-     * the events do not tell who had waited before.
+     * Returns whether the key's longest wait may be longer than shown. This is the case if its waiters queued right
+     * after an outage, and the events do not show who was waiting before.
      */
     public boolean mayWaitLonger(Key key) {
         ReportedKey state = contended.get(key);

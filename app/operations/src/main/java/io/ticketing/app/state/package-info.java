@@ -1,4 +1,7 @@
-/** What the console knows: immutable state, one reducer, one writing thread. No JavaFX, no network. */
+/**
+ * The console's state: immutable values that one reducer updates on one thread. This package uses neither JavaFX nor
+ * the network.
+ */
 @NullMarked
 package io.ticketing.app.state;
 

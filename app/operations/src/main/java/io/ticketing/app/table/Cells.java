@@ -7,7 +7,7 @@ import io.ticketing.protocol.KeyText;
 import java.util.List;
 import java.util.Locale;
 
-/** The text and the order that follow from a value. */
+/** The default text and sort order of cell values. */
 final class Cells {
     private Cells() {}
 
@@ -37,7 +37,7 @@ final class Cells {
         };
     }
 
-    /** What is nothing comes first. */
+    /** Compares two cells. A cell without a value sorts first. */
     static int compare(Cell one, Cell other) {
         if (one.getClass() != other.getClass()) {
             return kind(one).compareTo(kind(other));

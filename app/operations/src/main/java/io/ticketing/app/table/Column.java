@@ -12,10 +12,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A column of {@link Columns}: a field of CSV and JSON, a column of the screen, one of the terminal, or all of them. Its text and
- * its order follow from its value unless they are given. Described once, then read on any thread.
+ * One column of a {@link Columns} table. It can appear in exports (CSV and JSON), on the screen, in the terminal, or in
+ * any combination of these. Its text and sort order are derived from its value unless they are set explicitly. Once it
+ * is configured, any thread may read it.
  *
- * @param <R> what a row is of
+ * @param <R> the type of a row
  */
 public final class Column<R> {
     private final String name;
@@ -31,7 +32,7 @@ public final class Column<R> {
     private String heading = "";
     private int characters;
 
-    /** What a cell says of a row at an instant of the monotonic clock. */
+    /** Returns a cell's text for a row at an instant of the monotonic clock. */
     @FunctionalInterface
     public interface Text<R> {
         String of(R row, long nowNanos);
@@ -44,10 +45,10 @@ public final class Column<R> {
     }
 
     /**
-     * Puts it on the screen, titled by the string {@code column.ID}.
+     * Shows the column on the screen, with the string {@code column.ID} as its title.
      *
-     * @param id saved layouts know it by this
-     * @param width in pixels at 100 %
+     * @param id identifies the column in saved layouts
+     * @param width the width in pixels at a scale of 100 %
      */
     public Column<R> shown(String id, double width) {
         this.id = id;
@@ -55,55 +56,60 @@ public final class Column<R> {
         return this;
     }
 
-    /** The same, with a text of its own. */
+    /** Shows the column on the screen with a custom cell text. */
     public Column<R> shown(String id, double width, Text<R> text) {
         this.text = text;
         return shown(id, width);
     }
 
-    /** Its cells have these style classes. */
+    /** Sets the CSS style classes of the column's cells. */
     public Column<R> styled(String... styleClasses) {
         styles = List.of(styleClasses);
         return this;
     }
 
-    /** Its cells are aligned to the right. */
+    /** Aligns the cells to the right, as is usual for numbers. */
     public Column<R> figure() {
         return styled("figure");
     }
 
-    /** It grows with its longest text, as tokens and terms need. */
+    /**
+     * Makes the column grow to fit its longest text, for values such as tokens and terms that must not be truncated.
+     */
     public Column<R> neverCut() {
         isNeverCut = true;
         return this;
     }
 
-    /** It stands with its neighbours under the string {@code column.GROUP}. */
+    /** Groups the column with its neighbours under a shared heading, which is the string {@code column.GROUP}. */
     public Column<R> under(String group) {
         this.group = group;
         return this;
     }
 
-    /** Whoever points at a cell reads this, unless it is empty. */
+    /** Sets the cells' tooltip. An empty string shows no tooltip. */
     public Column<R> hinted(Function<R, String> hint) {
         this.hint = Optional.of(hint);
         return this;
     }
 
-    /** Its ascending order. */
+    /** Sets the ascending sort order. */
     public Column<R> sorted(Comparator<R> order) {
         this.order = order;
         return this;
     }
 
-    /** Puts it into the terminal's table, so many characters wide: at the right, or at the left if that is negative. */
+    /**
+     * Includes the column in terminal output with this width. A positive width aligns it to the right, and a negative
+     * width to the left.
+     */
     public Column<R> printed(String heading, int characters) {
         this.heading = heading;
         this.characters = characters;
         return this;
     }
 
-    /** Of its field; empty if it is not exported. */
+    /** Returns the field name in exports, or an empty string if the column is not exported. */
     String name() {
         return name;
     }
@@ -112,12 +118,14 @@ public final class Column<R> {
         return value.apply(row, now);
     }
 
-    /** Neither an order nor a text that follows from a value depends on the wall clock. */
+    /**
+     * Returns the value with a dummy wall clock, on which neither the default sort order nor the default text depends.
+     */
     private Cell valueAt(R row, long nowNanos) {
         return value(row, new Instants(nowNanos, 0));
     }
 
-    /** Empty if it is not on the screen. */
+    /** Returns the column's id on the screen, or an empty string if it is not shown there. */
     public String id() {
         return id;
     }
@@ -138,12 +146,15 @@ public final class Column<R> {
         return isNeverCut;
     }
 
-    /** What the screen says, in its language. */
+    /** Returns the cell's text for the screen, in the user's language. */
     public String text(R row, long nowNanos) {
         return text.of(row, nowNanos);
     }
 
-    /** The same with the name of its key or address, if it is a column of those. */
+    /**
+     * Returns the cell's text for the screen, with the user-defined name added if the column contains keys or
+     * addresses.
+     */
     public String text(R row, long nowNanos, Names names) {
         String plain = text(row, nowNanos);
         return names.isEmpty() || !NamedFields.isNamed(name)
@@ -155,13 +166,13 @@ public final class Column<R> {
         return hint;
     }
 
-    /** The order of rows at this instant. */
+    /** Returns the sort order of the rows at this instant. */
     public Comparator<R> order(boolean ascending, long nowNanos) {
         Comparator<R> up = order != null ? order : Comparator.comparing(row -> valueAt(row, nowNanos), Cells::compare);
         return ascending ? up : up.reversed();
     }
 
-    /** Empty if it is not in the terminal's table. */
+    /** Returns the heading in terminal output, or an empty string if the column is not printed. */
     public String heading() {
         return heading;
     }
@@ -170,7 +181,7 @@ public final class Column<R> {
         return characters;
     }
 
-    /** What the terminal says, alike in every language. */
+    /** Returns the cell's text for the terminal, which does not depend on the language. */
     public String printedText(R row, long nowNanos) {
         return Cells.printed(valueAt(row, nowNanos));
     }

@@ -17,52 +17,55 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * The columns of a table. A subclass describes each in a statement of its constructor, in the order of the export, and has the
- * titles in the strings beside it. After that it is read on any thread.
+ * Defines the columns of a table. A subclass declares each column in its constructor, in export order, and keeps the
+ * titles in its package's strings files. After construction, any thread may read it.
  *
- * @param <R> what a row is of
+ * @param <R> the type of a row
  */
 public abstract class Columns<R> {
     private final List<Column<R>> all = new ArrayList<>();
     private List<String> screenOrder = List.of();
 
-    /** A field of CSV and JSON. Its name is the same in every format and language, and promised to scripts. */
+    /**
+     * Adds a column that is exported to CSV and JSON. Its name is the same in every format and language, and must not
+     * change because scripts rely on it.
+     */
     protected final Column<R> field(String name, Function<R, Cell> value) {
         return field(name, (row, _) -> value.apply(row));
     }
 
-    /** A field whose value depends on the time. */
+    /** Adds an exported column whose value depends on the current time. */
     protected final Column<R> field(String name, BiFunction<R, Instants, Cell> value) {
         all.add(new Column<>(name, value));
         return all.getLast();
     }
 
-    /** A column of the screen alone; see {@link Column#shown}. */
+    /** Adds a column that appears only on the screen. See {@link Column#shown}. */
     protected final Column<R> shown(String id, double width, Column.Text<R> text) {
         return field("", (row, now) -> Cell.text(text.of(row, now.nowNanos()))).shown(id, width, text);
     }
 
-    /** On the screen these come first, in this order, and all others behind them. */
+    /** Puts these columns first on the screen, in this order. The other columns follow them. */
     protected final void screenOrder(String... ids) {
         screenOrder = List.of(ids);
     }
 
-    /** The strings beside the subclass. */
+    /** Returns the strings of the subclass's package. */
     public final Texts texts() {
         return Texts.beside(getClass());
     }
 
-    /** Of a column or a group, in the language of the screen. */
+    /** Returns the title of a column or group in the user's language. */
     public final String title(String id) {
         return texts().text("column." + id);
     }
 
-    /** Those of the screen, from the left. */
+    /** Returns the columns for the screen, from left to right. */
     public final List<Column<R>> onScreen() {
         return named(Column::id, screenOrder);
     }
 
-    /** Those of the terminal, the ones with these headings first. */
+    /** Returns the columns for the terminal, starting with those that have the given headings. */
     public final List<Column<R>> inTerminal(String... first) {
         return named(Column::heading, List.of(first));
     }
@@ -76,17 +79,17 @@ public abstract class Columns<R> {
                 .toList();
     }
 
-    /** The screen's column of this id; to ask for another is a bug. */
+    /** Returns the screen column with this id, which must exist. */
     public final Column<R> get(String id) {
         return all.stream().filter(column -> column.id().equals(id)).findFirst().orElseThrow();
     }
 
-    /** These rows as they stand at this instant, to be exported. */
+    /** Returns a sheet for exporting these rows with their values at this instant. */
     public final Sheet<R> sheet(List<R> rows, Instants now) {
         return sheet(Rows.of(rows), now);
     }
 
-    /** Of a table that has no field which depends on the time. */
+    /** Returns a sheet for exporting these rows. Use it only if no column depends on the current time. */
     public final Sheet<R> sheet(Rows<R> rows) {
         return sheet(rows, new Instants(0, 0));
     }
@@ -99,7 +102,7 @@ public abstract class Columns<R> {
         return new Sheet<>(fields, rows);
     }
 
-    /** Makes rows into what commands print in JSON, with times in UTC. */
+    /** Returns a function that converts a row to the JSON object that commands print, with times in UTC. */
     public final Function<R, Map<String, Object>> json(Instants now, Names names) {
         Sheet<R> sheet = NamedFields.addTo(sheet(List.of(), now), names);
         JsonRows rows = new JsonRows(ZoneOffset.UTC);

@@ -16,12 +16,15 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The columns of a table of events, wherever it stands; a gap is a row with its size. */
+/** The columns of every table of events. A gap appears as a row with the number of missed events. */
 public final class EventColumns extends Columns<EventLine> {
-    /** Of events as they come. */
+    /** The columns for live events. */
     public static final EventColumns LIVE = new EventColumns(false);
 
-    /** The same fields; the screen also says the day, and who told each event. */
+    /**
+     * The columns for archived events. They export the same fields, but the screen also shows the date and the
+     * reporting node.
+     */
     public static final EventColumns ARCHIVED = new EventColumns(true);
 
     private EventColumns(boolean isArchived) {
@@ -67,7 +70,7 @@ public final class EventColumns extends Columns<EventLine> {
         screenOrder("time", "row", "key", "token", "what");
     }
 
-    /** An event that this node told, as commands print it in JSON. */
+    /** Returns the JSON object that commands print for an event from this node. */
     public static Map<String, Object> json(ReportedEvent event, String node, Names names) {
         return LIVE.json(new Instants(0, 0), names).apply(new EventLine.Happened(event, node));
     }

@@ -12,7 +12,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
-/** The columns of the table of keys, wherever it stands: in the console, an export, or the output of a command. */
+/** The columns of the table of keys, for the console, exports and the output of commands. */
 public final class KeyColumns extends Columns<ReportedKey> {
     public static final KeyColumns ALL = new KeyColumns();
 
@@ -81,7 +81,7 @@ public final class KeyColumns extends Columns<ReportedKey> {
         screenOrder("KEY", "WAITERS", "ADDRESS", "SINCE", "STATE", "REMAINING", "TOKEN", "LONGEST_WAIT");
     }
 
-    /** A field that only a key with a holder has. */
+    /** Adds a column that has a value only for keys with a holder. */
     private Column<ReportedKey> held(String name, BiFunction<ObservedHolder, Instants, Cell> value) {
         return field(name, (key, now) -> key.holder() == null ? Cell.NOTHING : value.apply(key.holder(), now));
     }
@@ -90,7 +90,7 @@ public final class KeyColumns extends Columns<ReportedKey> {
         return key.holder() == null ? "" : text.apply(key.holder());
     }
 
-    /** Keys without a holder come last. */
+    /** Sorts by a value of the holder. Keys without a holder come last. */
     private static Comparator<ReportedKey> by(ToLongFunction<ObservedHolder> value) {
         return Comparator.comparingLong(key -> key.holder() == null ? Long.MAX_VALUE : value.applyAsLong(key.holder()));
     }
@@ -107,14 +107,17 @@ public final class KeyColumns extends Columns<ReportedKey> {
         };
     }
 
-    /** The holder's address, or why there is none, in the language of the screen. */
+    /** Returns the holder's address or, in the user's language, the reason why there is none. */
     public String address(ObservedHolder holder) {
         return holder.presence() == ObservedHolder.Presence.NOT_SEEN
                 ? texts().text("address.unseen")
                 : holder.address();
     }
 
-    /** An address that the server no longer knows, marked as such in the language of the screen. */
+    /**
+     * Formats an address that the server no longer knows, with a note in the user's language that it is the last known
+     * address.
+     */
     public String lastKnown(String address, Names names) {
         return texts().text("address.last", names.client(address));
     }

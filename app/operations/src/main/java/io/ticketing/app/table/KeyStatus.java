@@ -3,18 +3,21 @@ package io.ticketing.app.table;
 import io.ticketing.observer.ReportedKey;
 import java.util.Locale;
 
-/** How a key stands, as far as the server has told. A countdown at 0 says so, and leaves the verdict to the server. */
+/**
+ * The status of a key for display. When a lease's countdown reaches 0, the key is shown as expired until the server
+ * removes it or grants it again.
+ */
 public enum KeyStatus {
-    /** Held, and the lease runs. */
+    /** The key is held, and its lease has not ended. */
     HELD,
-    /** The countdown is at 0, or the server said that the lease ended: it waits for the server. */
+    /** The lease has ended according to the countdown or the server, but the server has not removed the holder yet. */
     EXPIRED,
-    /** Nobody holds it; its waiters wait for other keys of their sets. */
+    /** The key has no holder, and its waiters are waiting for other keys of their key sets. */
     RESERVED,
-    /** The server dropped it. */
+    /** The server has removed the key. */
     RELEASED;
 
-    /** Of a key that the server has; never {@link #RELEASED}. */
+    /** Returns the status of a key that the server has, which is never {@link #RELEASED}. */
     public static KeyStatus of(ReportedKey state, long nowNanos) {
         if (state.holder() == null) {
             return RESERVED;
@@ -22,7 +25,7 @@ public enum KeyStatus {
         return state.isExpiredAt(nowNanos) ? EXPIRED : HELD;
     }
 
-    /** As terminal, CSV and JSON have it, in every language. */
+    /** Returns the name for the terminal, CSV and JSON, which does not depend on the language. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

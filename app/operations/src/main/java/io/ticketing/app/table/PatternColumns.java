@@ -75,12 +75,12 @@ public final class PatternColumns extends Columns<PatternFigures> {
                 row -> row.suggestedLeaseSeconds() == 0 ? Cell.NOTHING : new Cell.Whole(row.suggestedLeaseSeconds()));
     }
 
-    /** Returns the pattern as it is shown, escaped. */
+    /** Returns the pattern's text, escaped for display. */
     public String name(KeyPattern pattern) {
         return pattern.equals(PatternStatistics.OTHERS) ? texts().text("pattern.others") : pattern.shown();
     }
 
-    /** Returns the lease that was asked for, or the range of leases; empty if no grant was seen. */
+    /** Returns the requested lease or the range of requested leases, or an empty string if no grant was seen. */
     public static String lease(PatternFigures row) {
         if (row.longestLease() == 0) {
             return "";
@@ -94,7 +94,10 @@ public final class PatternColumns extends Columns<PatternFigures> {
         return wholeSeconds(row.shortestLease()) == wholeSeconds(row.longestLease());
     }
 
-    /** Leases are whole seconds, but one whose grant was not seen is measured, and so a little off. */
+    /**
+     * Rounds a lease to seconds. Clients request whole seconds, but a lease whose grant was not observed is measured
+     * and so is slightly off.
+     */
     public static long wholeSeconds(long leaseNanos) {
         return Math.round(leaseNanos / 1e9);
     }
@@ -109,7 +112,7 @@ public final class PatternColumns extends Columns<PatternFigures> {
                 .figure();
     }
 
-    /** A zero is left out, so that the numbers that matter stand out. */
+    /** Formats a count. Zero is left blank, so that the other numbers stand out. */
     private static String count(long count) {
         return count == 0 ? "" : Formats.count(count);
     }

@@ -1,4 +1,4 @@
-/** What the columns of a table are, said once for the screen, CSV, JSON and the terminal. */
+/** Defines the columns of each table once, for the screen, CSV, JSON and the terminal. */
 @NullMarked
 package io.ticketing.app.table;
 

@@ -7,18 +7,21 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the problems of the console and the commands, whose words stand in {@code problems.properties} beside it. Any thread. */
+/**
+ * Creates the problems of the console and the commands. Their messages are in this package's
+ * {@code problems.properties}. This class is thread-safe.
+ */
 public final class AppProblem {
     static final String BUNDLE = "io.ticketing.app.words.problems";
 
     private AppProblem() {}
 
-    /** That of this code, with a part for each of its places. */
+    /** Returns the problem with this code. Pass one part for each placeholder in its message. */
     public static Problem of(String code, @Nullable Object... parts) {
         return new Problem(BUNDLE, code, parts);
     }
 
-    /** Why a file could not be written, in a few words and without its path. */
+    /** Returns a short reason why a file could not be written, without the file's path. */
     public static Problem ofWriting(IOException failed) {
         return switch (failed) {
             case AccessDeniedException _ -> AppProblem.of("disk.forbidden");

@@ -9,7 +9,10 @@ import java.time.format.FormatStyle;
 import java.util.HexFormat;
 import java.util.Locale;
 
-/** How figures are written, the same everywhere. Tokens and owners are plain unsigned digits that can be copied. */
+/**
+ * Formats numbers, durations and times consistently throughout the program. Tokens and owners are plain unsigned
+ * digits, so that users can copy them.
+ */
 public final class Formats {
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
     private static final DateTimeFormatter MILLIS = DateTimeFormatter.ofPattern("SSS", Locale.ROOT);
@@ -17,17 +20,17 @@ public final class Formats {
 
     private Formats() {}
 
-    /** An unsigned 64-bit number, exact. */
+    /** Formats an unsigned 64-bit number with all its digits. */
     public static String unsigned(long number) {
         return Long.toUnsignedString(number);
     }
 
-    /** The last four hex digits of an owner, enough to tell neighbours apart. */
+    /** Returns the last four hex digits of an owner, which are enough to distinguish similar owners. */
     public static String shortOwner(long owner) {
         return "#" + HexFormat.of().toHexDigits((short) owner);
     }
 
-    /** A duration of nanoseconds such as "0.4 s", "17 s", "2 min 05 s" or "3 h 20 min"; below zero counts as zero. */
+    /** Formats a duration like "0.4 s", "17 s", "2 min 05 s" or "3 h 20 min". A negative duration counts as zero. */
     public static String seconds(long nanos) {
         double seconds = Math.max(0, nanos) / (double) NANOS_PER_SECOND;
         if (seconds < 9.95) {
@@ -40,53 +43,53 @@ public final class Formats {
         return whole < 120 ? whole + " s" : String.format(Locale.getDefault(), "%d min %02d s", whole / 60, whole % 60);
     }
 
-    /** Whole seconds of a duration in milliseconds, such as "30 s"; with a decimal where it is not whole. */
+    /** Formats a lease like "30 s", with one decimal if it is not a whole number of seconds. */
     public static String leaseSeconds(long millis) {
         return millis % 1_000 == 0
                 ? millis / 1_000 + " s"
                 : String.format(Locale.getDefault(), "%.1f s", millis / 1_000.0);
     }
 
-    /** A duration of nanoseconds such as "0.31 ms" or "12 ms". */
+    /** Formats a duration like "0.31 ms" or "12 ms". */
     public static String millis(long nanos) {
         double millis = nanos / 1e6;
         return String.format(Locale.getDefault(), millis < 10 ? "%.2f ms" : "%.0f ms", millis);
     }
 
-    /** An English count for the command line: "1 key", "2 keys". */
+    /** Formats a count with an English noun for the command line, such as "1 key" or "2 keys". */
     public static String counted(long number, String noun) {
         return number + " " + noun + (number == 1 ? "" : "s");
     }
 
-    /** A count with the locale's grouping. */
+    /** Formats a count with the locale's digit grouping. */
     public static String count(long number) {
         return String.format(Locale.getDefault(), "%,d", number);
     }
 
-    /** The time of day of an instant, in the machine's zone, to the millisecond, with the locale's decimal sign. */
+    /** Formats the local time of day with milliseconds, using the locale's decimal separator. */
     public static String timeOfDay(long wallMillis) {
         ZonedDateTime time = Instant.ofEpochMilli(wallMillis).atZone(ZoneId.systemDefault());
         char decimalSign = DecimalFormatSymbols.getInstance(Locale.getDefault()).getDecimalSeparator();
         return CLOCK.format(time) + decimalSign + MILLIS.format(time);
     }
 
-    /** The time of day of an instant, in the machine's zone, to the second. */
+    /** Formats the local time of day with whole seconds. */
     public static String clockTime(long wallMillis) {
         return CLOCK.format(Instant.ofEpochMilli(wallMillis).atZone(ZoneId.systemDefault()));
     }
 
-    /** The day, as ISO 8601 has it, and the time of day as above. */
+    /** Formats the local date in ISO 8601, followed by the {@link #timeOfDay}. */
     public static String dayAndTime(long wallMillis) {
         return Instant.ofEpochMilli(wallMillis).atZone(ZoneId.systemDefault()).toLocalDate() + " "
                 + timeOfDay(wallMillis);
     }
 
-    /** A number with one decimal, as the locale writes it. */
+    /** Formats a number with one decimal, according to the locale. */
     public static String decimal(double number) {
         return String.format(Locale.getDefault(), "%.1f", number);
     }
 
-    /** A date and a time of day in the machine's zone as the locale writes them, to the second. */
+    /** Formats the local date and time with whole seconds, according to the locale. */
     public static String dateTime(Instant instant) {
         return DateTimeFormatter.ofLocalizedDateTime(FormatStyle.MEDIUM)
                 .withLocale(Locale.getDefault())
@@ -94,12 +97,15 @@ public final class Formats {
                 .format(instant);
     }
 
-    /** Bytes in hex, in pairs. */
+    /** Formats bytes as pairs of hex digits, separated by spaces. */
     public static String hex(byte[] bytes) {
         return HexFormat.ofDelimiter(" ").formatHex(bytes);
     }
 
-    /** A duration of nanoseconds, below a second in milliseconds; below zero counts as zero. */
+    /**
+     * Formats a duration like {@link #millis} below one second, and otherwise like {@link #seconds}. A negative
+     * duration counts as zero.
+     */
     public static String duration(long nanos) {
         return nanos < NANOS_PER_SECOND ? millis(Math.max(0, nanos)) : seconds(nanos);
     }

@@ -1,10 +1,13 @@
 package io.ticketing.app.words;
 
-/** Keeps text from being read as XML or HTML. Any thread. */
+/** Escapes text for XML and HTML. This class is thread-safe. */
 public final class Markup {
     private Markup() {}
 
-    /** For an element, or an attribute in double quotes. Characters that XML has no place for become U+FFFD. */
+    /**
+     * Escapes text for use in an element or a double-quoted attribute. Characters that XML does not allow become
+     * U+FFFD.
+     */
     public static String escaped(String text) {
         StringBuilder escaped = new StringBuilder(text.length());
         text.codePoints().forEach(letter -> {

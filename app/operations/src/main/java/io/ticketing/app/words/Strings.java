@@ -9,8 +9,8 @@ import java.util.ResourceBundle;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * One feature's strings in every language, read once, so that each is the same object for ever: what stands on the screen
- * can be found again by it. Any thread.
+ * One feature's strings in every language. Each string is loaded once and keeps its identity, so that a text on the
+ * screen can be traced back to its key when the language changes. This class is thread-safe.
  */
 public final class Strings {
     private static final Map<String, Strings> READ = new ConcurrentHashMap<>();
@@ -19,11 +19,12 @@ public final class Strings {
     private final ResourceBundle english;
     private final ResourceBundle german;
 
-    /** Where a string comes from. */
+    /** The bundle and key of a string. */
     private record Origin(Strings strings, String name) {}
 
     private Strings(String bundle) {
-        // The root rather than English: English would fall back to the system's language, which may be German.
+        // Ask for the root locale, because asking for English would fall back to the system's language, which may be
+        // German.
         english = ResourceBundle.getBundle(bundle, Locale.ROOT);
         german = ResourceBundle.getBundle(bundle, Locale.GERMAN);
         remember(english);
@@ -34,7 +35,7 @@ public final class Strings {
         bundle.keySet().forEach(name -> ORIGINS.put(bundle.getString(name), new Origin(this, name)));
     }
 
-    /** Those of the bundle of this name. */
+    /** Returns the strings of this resource bundle, and loads them on first use. */
     static Strings of(String bundle) {
         return READ.computeIfAbsent(bundle, Strings::new);
     }
@@ -47,7 +48,10 @@ public final class Strings {
         return isGerman(locale) ? german : english;
     }
 
-    /** The same string in the language of the moment; empty for text that is not one of ours, or has values in it. */
+    /**
+     * Translates a displayed string into the current language. Returns empty if the string did not come from a bundle
+     * or had values filled in.
+     */
     public static Optional<String> again(String shown) {
         return Optional.ofNullable(ORIGINS.get(shown))
                 .map(origin -> origin.strings().in(Locale.getDefault()).getString(origin.name()));

@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The strings of one feature, from the bundles beside it, in the language that is spoken at the moment: that of the default locale.
- * Whole sentences with places for values, as {@link Template} has them, never pieces. Any thread.
+ * Looks up one feature's strings in the language of the current default locale. Each string is a whole sentence with
+ * {@link Template} placeholders, and is never assembled from pieces. This class is thread-safe.
  */
 public final class Texts {
     private final Strings strings;
@@ -21,27 +21,33 @@ public final class Texts {
         this.locale = locale;
     }
 
-    /** The strings beside this class: {@code strings.properties} and {@code strings_de.properties} in its package. */
+    /**
+     * Returns the strings from {@code strings.properties} and {@code strings_de.properties} in the package of this
+     * class.
+     */
     public static Texts beside(Class<?> feature) {
         return new Texts(Strings.of(feature.getPackageName() + ".strings"), Locale::getDefault);
     }
 
-    /** The same in English, whatever is spoken. */
+    /** Returns the same strings in English, regardless of the current language. */
     public Texts inEnglish() {
         return new Texts(strings, () -> Locale.ROOT);
     }
 
-    /** Whether German is spoken now; otherwise it is English. */
+    /** Returns whether the current language is German. Otherwise it is English. */
     public static boolean isGerman() {
         return Strings.isGerman(Locale.getDefault());
     }
 
-    /** A problem in the language of the moment. */
+    /** Returns the problem's message in the current language. */
     public static String said(Problem problem) {
         return problem.in(Locale.getDefault());
     }
 
-    /** The string of this name with these values: problems and numbers in its language, all else as it is. */
+    /**
+     * Returns the named string with these values filled in. Problems and numbers are formatted in the string's
+     * language.
+     */
     public String text(String name, Object... values) {
         String template = strings.in(locale.get()).getString(name);
         return values.length == 0
@@ -50,7 +56,10 @@ public final class Texts {
                         template, Arrays.stream(values).map(this::written).toList());
     }
 
-    /** The string for a value that files have, such as "timed out" under {@code PREFIXtimed-out}; an unknown one stays. */
+    /**
+     * Translates a value that is stored in files. For example, "timed out" is looked up as {@code PREFIXtimed-out}. An
+     * unknown value is returned unchanged.
+     */
     public String ofStored(String prefix, String value) {
         String name = prefix + value.replaceAll("[ ,]+", "-");
         return strings.in(locale.get()).containsKey(name) ? text(name) : value;

@@ -2,11 +2,14 @@ package io.ticketing.app.words;
 
 import java.util.OptionalLong;
 
-/** A fencing token or an owner as people type it. */
+/** Parses a fencing token or an owner that a user has typed. */
 public final class UnsignedText {
     private UnsignedText() {}
 
-    /** 64 bits, unsigned, in decimal or in hex behind 0x; empty if it is no such number. */
+    /**
+     * Parses an unsigned 64-bit number in decimal, or in hex with the prefix 0x. Returns empty if the text is not such
+     * a number.
+     */
     public static OptionalLong read(String text) {
         String typed = text.strip();
         boolean isHex = typed.matches("0[xX]\\p{XDigit}+");

@@ -1,4 +1,4 @@
-/** How the program speaks: the strings of each feature in English and German, and figures as the locale writes them. */
+/** Localisation: the strings of each feature in English and German, and the formatting of numbers and times. */
 @NullMarked
 package io.ticketing.app.words;
 
