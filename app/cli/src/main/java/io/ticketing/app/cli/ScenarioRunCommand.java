@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
         name = "run",
         description = {
             "Run scenarios and report the steps that do not behave as expected.",
-            "They run on a simulated lock table, or with --server on a real server."
+            "They run on a simulated lock table, or with --server or --profile on a real server."
         },
         footer = {
             "  ticketing scenario run",
@@ -63,11 +63,11 @@ final class ScenarioRunCommand extends BaseCommand {
             problems.forEach(problem -> errors().line("ticketing: " + problem));
             return ExitCode.USAGE;
         }
-        boolean there = isGiven("--server");
+        boolean isOnServer = isGiven("--server") || isGiven("--profile");
         int broken = 0;
         for (ReadOutcome outcome : read) {
             Scenario scenario = ((ReadOutcome.Valid) outcome).scenario();
-            broken += (there ? passesThere(scenario) : passes(scenario)) ? 0 : 1;
+            broken += (isOnServer ? passesThere(scenario) : passes(scenario)) ? 0 : 1;
         }
         return broken == 0 ? ExitCode.OK : ExitCode.VIOLATED;
     }

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests commands that name a server only by its address, while the console has marked it as read-only or production.
@@ -94,8 +95,9 @@ class MarkedServersTest {
         assertThat(said.toString()).contains("marked as read-only");
     }
 
-    @Test
-    void anUnmarkedProfileIsNoWayPastTheMarkOfItsCluster() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"acquire k", "scenario run a1-new-key"})
+    void anUnmarkedProfileIsNoWayPastTheMarkOfItsCluster(String command) throws IOException {
         mark(false, true, Endpoint.at(new HostPort("db8", 5225)));
         Target node = Target.at(server.addresses().getFirst().address()).named("node");
         assertThat(settings.save(Settings.FIRST.with(
@@ -103,7 +105,7 @@ class MarkedServersTest {
                 .isEmpty();
         PrintWriter out = new PrintWriter(said, true);
 
-        assertThat(CommandLines.run(out, out, "acquire", "k", "--profile", "node"))
+        assertThat(CommandLines.run(out, out, (command + " --profile node").split(" ")))
                 .isEqualTo(ExitCode.USAGE.number());
         assertThat(said.toString()).contains("marked as read-only");
     }
