@@ -191,7 +191,7 @@
                   <name>ticketing</name>
                   <appVersion>${package.version}</appVersion>
                   <vendor>Ticketing</vendor>
-                  <description>Named locks, and a console to see inside</description>
+                  <description>Named locks, and a desktop console</description>
                   <input>${project.build.directory}/jars</input>
                   <destination>${project.build.directory}/dist</destination>
                   <removeDestination>true</removeDestination>

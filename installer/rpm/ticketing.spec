@@ -2,7 +2,7 @@
 Name: ticketing
 Version: %{package_version}
 Release: 1
-Summary: Named locks with fencing tokens, and a console to see inside
+Summary: Named locks with fencing tokens, and a desktop console
 License: Apache-2.0
 AutoReqProv: no
 Requires: glibc, zlib, ca-certificates

@@ -14,6 +14,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests, check by check, when a server reloads its certificate. */
@@ -91,6 +93,7 @@ class ServerTlsTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The test needs POSIX file permissions.")
     void aPairThatOnlyGetsOtherPermissionsIsLookedAtAgain() throws Exception {
         Files.setPosixFilePermissions(files.key(), PosixFilePermissions.fromString("r--------"));
         look(MANY);

@@ -31,6 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -197,12 +199,14 @@ class CommandLinesTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The test runs a POSIX command.")
     void aCommandRunsWhileTheLockIsHeldAndItIsReleasedAfter() {
         assertThat(onServer("acquire", "k", "--", "true")).isZero();
         assertThat(onServer("acquire", "k")).isZero();
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The test runs a POSIX command.")
     void aCommandThatFailsIsNineAndItsLockIsReleased() {
         assertThat(onServer("acquire", "k", "--", "false")).isEqualTo(ExitCode.COMMAND_FAILED.number());
         assertThat(err.toString()).contains("false exited with code 1");
@@ -211,6 +215,7 @@ class CommandLinesTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The test runs a POSIX command.")
     void aCommandThatOutlivesItsLeaseIsWarnedAboutAndEndsNotCurrentIfAnotherGotTheLock(@TempDir Path folder)
             throws IOException {
         Path busy = Files.createFile(folder.resolve("busy"));
@@ -228,6 +233,7 @@ class CommandLinesTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The test runs a POSIX command.")
     void whatACommandPrintsIsAllThatIsPrinted() {
         onServer("acquire", "k", "--", "true");
 

@@ -22,12 +22,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Tests commands that read their tokens from files, against a server that requires both tokens. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "The test needs POSIX file permissions.")
 class TokenFilesTest {
     private static final String CLIENT_SECRET = "the-secret-of-clients";
     private static final String OBSERVER_SECRET = "the-secret-of-observers";

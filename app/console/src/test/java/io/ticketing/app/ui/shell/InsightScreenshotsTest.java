@@ -21,7 +21,6 @@ import org.testfx.framework.junit5.Start;
 /** Takes screenshots of the diagnostic views: Blocking with its parts, the details of a key, and timelines. */
 @ExtendWith(UiRobot.class)
 @Tag("pictures")
-@SuppressWarnings("NullAway.Init") // Each test creates the console in its own size.
 class InsightScreenshotsTest {
     private final UiRobot robot = new UiRobot();
 

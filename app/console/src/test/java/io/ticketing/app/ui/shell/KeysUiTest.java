@@ -56,7 +56,6 @@ class KeysUiTest {
 
     private Stage stage;
 
-    @SuppressWarnings("NullAway.Init") // Each test opens its own console.
     private ConsoleFixture console;
 
     @Start

@@ -52,7 +52,6 @@ class OverviewUiTest {
 
     private Stage stage;
 
-    @SuppressWarnings("NullAway.Init") // Each test opens the console in its own size.
     private ConsoleFixture console;
 
     OverviewUiTest(@TempDir Path history) {

@@ -1,4 +1,0 @@
-@NullMarked
-package io.ticketing.app.interop;
-
-import org.jspecify.annotations.NullMarked;

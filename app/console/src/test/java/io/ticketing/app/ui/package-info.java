@@ -1,4 +1,0 @@
-@NullMarked
-package io.ticketing.app.ui;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.ticketing.app.drill;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.ticketing.app.localcluster;
-
-import org.jspecify.annotations.NullMarked;

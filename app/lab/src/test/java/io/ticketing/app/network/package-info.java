@@ -1,4 +1,0 @@
-@NullMarked
-package io.ticketing.app.network;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.ticketing.app.scenario;
-
-import org.jspecify.annotations.NullMarked;

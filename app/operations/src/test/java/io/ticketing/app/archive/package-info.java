@@ -1,4 +1,0 @@
-@NullMarked
-package io.ticketing.app.archive;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.ticketing.app.compare;
-
-import org.jspecify.annotations.NullMarked;

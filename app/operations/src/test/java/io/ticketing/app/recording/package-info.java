@@ -1,4 +1,0 @@
-@NullMarked
-package io.ticketing.app.recording;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.ticketing.app.replay;
-
-import org.jspecify.annotations.NullMarked;

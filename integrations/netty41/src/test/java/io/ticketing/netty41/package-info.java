@@ -1,4 +1,0 @@
-@NullMarked
-package io.ticketing.netty41;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.ticketing.testing;
-
-import org.jspecify.annotations.NullMarked;
