@@ -63,7 +63,7 @@ class HungNodeTest {
 
         assertThat(late)
                 .isCompletedWithValueMatching(outcome -> outcome instanceof AcquireOutcome.Refused refused
-                        && refused.refusal().sentence().startsWith("The leader is " + addresses.get(1) + " now"));
+                        && refused.refusal().sentence().startsWith("The leader is now " + addresses.get(1)));
     }
 
     @Test

@@ -91,7 +91,7 @@ class HistoryCommandTest {
 
         assertThat(check()).isEqualTo(11);
         assertThat(out.toString())
-                .contains("Two holders at once. Token 2 was granted on a\\u{202E}b\"é while the lease of token 1 ran")
+                .contains("Two holders at once. Token 2 was granted on a\\u{202E}b\"é while the lease of token 1 was")
                 .contains("0.000000 s .. 0.001000 s     c1: acquire a\\u{202E}b\"é (owner 18446744073709551615, wait")
                 .doesNotContain("busy");
     }
