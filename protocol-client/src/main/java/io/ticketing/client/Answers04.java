@@ -97,7 +97,7 @@ final class Answers04 {
                 () -> pending.decline(new Refusal(
                         Refusal.Reason.NO_LEADER, Problem.of("leader.place", ((Moved) answer).leaderSlot())));
             case ERROR -> completion(pending, ((ErrorReply) answer).code());
-            case LEADER_CHANGED -> throw new IllegalArgumentException(answer + " answers no request.");
+            case LEADER_CHANGED -> throw new IllegalArgumentException(answer + " is not an answer to a request.");
         };
     }
 

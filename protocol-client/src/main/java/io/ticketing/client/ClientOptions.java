@@ -49,11 +49,10 @@ public record ClientOptions(
     public ClientOptions {
         addresses = List.copyOf(addresses);
         if (addresses.isEmpty()) {
-            throw new IllegalArgumentException("A client needs an address.");
+            throw new IllegalArgumentException("A client needs at least one address.");
         }
         if (maxInFlight < 1) {
-            throw new IllegalArgumentException(
-                    "A client needs at least one request in flight, not " + maxInFlight + ".");
+            throw new IllegalArgumentException("maxInFlight must be at least 1, but is " + maxInFlight + ".");
         }
     }
 

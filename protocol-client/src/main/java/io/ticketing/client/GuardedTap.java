@@ -28,7 +28,7 @@ record GuardedTap(WireTap tap) implements WireTap {
         try {
             call.run();
         } catch (RuntimeException ofTap) {
-            LOG.warn("A wire tap failed.", ofTap);
+            LOG.warn("A WireTap threw an exception.", ofTap);
         }
     }
 }

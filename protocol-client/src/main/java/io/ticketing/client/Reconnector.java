@@ -271,7 +271,7 @@ final class Reconnector implements SessionEvents {
             options.onConnection().accept(next);
         } catch (RuntimeException ofListener) {
             // If the exception escaped, no reconnect would be scheduled and no request would complete.
-            LOG.warn("The listener for connection changes failed at {}.", next, ofListener);
+            LOG.warn("The connection listener threw an exception for the state {}.", next, ofListener);
         }
     }
 

@@ -128,7 +128,7 @@ final class Session03 extends Session {
         if (!hasSkipped) {
             hasSkipped = true;
             LOG.warn(
-                    "{}: replies that this client cannot read are skipped, the first being {}.",
+                    "{} sent a reply that this client cannot decode: {}. Such replies are skipped, and are not logged again.",
                     ServerName.of(channel),
                     skipped);
         }
@@ -195,7 +195,7 @@ final class Session03 extends Session {
     }
 
     private void error(ErrorReply error) {
-        LOG.info("{}: the server says {}.", ServerName.of(channel), KeyText.escaped(error.reason()));
+        LOG.info("{} reported the error {}.", ServerName.of(channel), KeyText.escaped(error.reason()));
         switch (error.reason()) {
             case ErrorReply.AUTH_FAILED -> endWith(new SessionEnd.Rejected(tokenRefused()));
             case ErrorReply.NOT_ACTIVE ->

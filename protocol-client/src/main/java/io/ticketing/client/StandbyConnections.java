@@ -60,12 +60,12 @@ final class StandbyConnections {
 
         @Override
         public void notServed(Pending pending, Refusal refusal) {
-            throw new IllegalStateException("Nothing is asked here.");
+            throw new IllegalStateException("A standby connection sends no requests.");
         }
 
         @Override
         public void moved(Pending pending, SessionEnd.Redirected redirected) {
-            throw new IllegalStateException("Nothing is asked here.");
+            throw new IllegalStateException("A standby connection sends no requests.");
         }
 
         @Override

@@ -28,11 +28,11 @@ public final class PathText {
             return Path.of(text);
         }
         if (home.group(1) != null && !home.group(1).isEmpty()) {
-            throw new InvalidPathException(text, "~NAME is not understood here, only ~/ or the whole path");
+            throw new InvalidPathException(text, "~NAME is not supported here; use ~/ or the full path");
         }
         return folders.home()
                 .orElseThrow(() -> new InvalidPathException(
-                        text, "this user has no home folder for ~, so the whole path is needed"))
+                        text, "this user has no home folder, so ~ cannot be expanded; use the full path"))
                 .resolve(text.substring(home.end()));
     }
 

@@ -67,8 +67,8 @@ final class Acquisition {
 
     static Duration checkedLease(Duration lease) {
         if (lease.isNegative() || lease.isZero() || lease.compareTo(LONGEST_LEASE) > 0) {
-            throw new IllegalArgumentException(
-                    "A lease is above 0 and at most " + LONGEST_LEASE.toSeconds() + " seconds, not " + lease + ".");
+            throw new IllegalArgumentException("A lease must be positive and at most " + LONGEST_LEASE.toSeconds()
+                    + " seconds, but is " + lease + ".");
         }
         return lease;
     }
@@ -268,17 +268,18 @@ final class Acquisition {
         } else {
             result.completeExceptionally(failure(
                     LockException.Reason.REFUSED,
-                    "Its grants arrived too late for a lease of " + leaseSeconds + " s. Ask for a longer lease."));
+                    "The grants arrived too late to use with a lease of " + leaseSeconds
+                            + " s. Ask for a longer lease."));
         }
     }
 
     private LockException failure(AcquireOutcome outcome) {
         return switch (outcome.type()) {
-            case BUSY -> failure(LockException.Reason.BUSY, "Its queue or the server is full. Try again later.");
+            case BUSY -> failure(LockException.Reason.BUSY, "The key's queue or the server is full. Try again later.");
             case UNKNOWN ->
                 failure(
                         LockException.Reason.UNKNOWN,
-                        ((AcquireOutcome.Unknown) outcome).what() + " It may stay taken for one lease.");
+                        ((AcquireOutcome.Unknown) outcome).what() + " The key may stay held until the lease ends.");
             case MOVED ->
                 failure(
                         LockException.Reason.REFUSED,
@@ -288,7 +289,7 @@ final class Acquisition {
                 failure(
                         LockException.Reason.REFUSED,
                         ((AcquireOutcome.Refused) outcome).refusal().sentence());
-            case GRANTED, TIMED_OUT -> throw new IllegalArgumentException(outcome + " is no failure.");
+            case GRANTED, TIMED_OUT -> throw new IllegalArgumentException(outcome + " is not a failure.");
         };
     }
 

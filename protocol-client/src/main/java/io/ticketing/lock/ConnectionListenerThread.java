@@ -42,7 +42,7 @@ final class ConnectionListenerThread implements Consumer<ConnectionState> {
         try {
             listener.accept(state);
         } catch (RuntimeException ofListener) {
-            LOG.warn("The listener for connection changes failed at {}.", state, ofListener);
+            LOG.warn("The connection listener threw an exception for the state {}.", state, ofListener);
         }
     }
 }

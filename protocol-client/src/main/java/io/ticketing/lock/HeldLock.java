@@ -196,7 +196,10 @@ public final class HeldLock implements AutoCloseable {
     }
 
     private void warnOfUnconfirmed(ReleaseOutcome outcome) {
-        LOG.warn("The release of {} is not confirmed; it is free when its lease ends: {}", this, outcome);
+        LOG.warn(
+                "The release of {} is not confirmed. The key is free at the latest when the lease ends. Outcome: {}",
+                this,
+                outcome);
     }
 
     private LockException lostException() {

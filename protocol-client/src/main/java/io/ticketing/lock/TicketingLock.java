@@ -101,7 +101,7 @@ public final class TicketingLock implements Lock {
     @Override
     public Condition newCondition() {
         throw new UnsupportedOperationException(
-                "The lock " + key + " has no conditions. Unlock, wait, and lock again.");
+                "The lock " + key + " does not support conditions. Unlock, wait, and lock again.");
     }
 
     private boolean enter(Optional<HeldLock> grant) {

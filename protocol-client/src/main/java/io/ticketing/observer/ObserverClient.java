@@ -206,7 +206,10 @@ public final class ObserverClient implements ObserverSession {
                     signals.accept(signal);
                 }
             } catch (RuntimeException ofListener) {
-                LOG.warn("The listener of the observer session with {} failed.", options.address(), ofListener);
+                LOG.warn(
+                        "The listener of the observer session with {} threw an exception.",
+                        options.address(),
+                        ofListener);
                 // The listener may have missed a change, so reconnect to give it a full snapshot.
                 if (channel != null && channel.isActive()) {
                     channel.pipeline().fireExceptionCaught(ofListener);

@@ -56,16 +56,17 @@ public final class DurationText {
         }
         String quoted = "\"" + KeyText.escaped(typed) + "\"";
         if (GROUPED.matcher(typed).find()) {
-            throw new IllegalArgumentException(quoted
-                    + " may have thousands or decimals; write it without the separator, such as 1500 or 1500ms.");
+            throw new IllegalArgumentException(
+                    quoted
+                            + " is ambiguous, because the separator could mark thousands or decimals; write it without the separator, such as 1500 or 1500ms.");
         }
         long nanos = read(typed, unit)
-                .orElseThrow(() -> new IllegalArgumentException(quoted + " is no duration; write a number of "
+                .orElseThrow(() -> new IllegalArgumentException(quoted + " is not a duration; write a number of "
                         + name(unit) + ", or one with a unit, such as 10s, 2min or 1h."))
                 .toNanos();
         long step = unit.getDuration().toNanos();
         if (nanos % step != 0) {
-            throw new IllegalArgumentException("This counts in whole " + name(unit) + ", and " + quoted
+            throw new IllegalArgumentException("The value must be in whole " + name(unit) + ", but " + quoted
                     + " lies between " + nanos / step + " and " + (nanos / step + 1) + "; write a whole number.");
         }
         return nanos / step;
@@ -123,7 +124,7 @@ public final class DurationText {
         return switch (unit) {
             case MILLIS -> "milliseconds";
             case SECONDS -> "seconds";
-            default -> throw new IllegalArgumentException("No setting counts in " + unit + ".");
+            default -> throw new IllegalArgumentException("The unit must be MILLIS or SECONDS, but is " + unit + ".");
         };
     }
 }

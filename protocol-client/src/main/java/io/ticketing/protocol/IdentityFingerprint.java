@@ -31,7 +31,7 @@ public final class IdentityFingerprint {
     public static IdentityFingerprint parse(String text) {
         if (!HEX.matcher(text).matches()) {
             throw new IllegalArgumentException(
-                    "An identity fingerprint is 64 hex digits in lower case, as the cluster's nodes have it, not \""
+                    "An identity fingerprint must be 64 hex digits in lower case, the same as on the cluster's nodes, but is \""
                             + KeyText.escaped(text) + "\".");
         }
         return new IdentityFingerprint(HexFormat.of().parseHex(text));

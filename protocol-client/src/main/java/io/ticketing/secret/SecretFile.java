@@ -37,7 +37,7 @@ public record SecretFile(String path, String source) {
         } catch (UnreadableText unreadable) {
             return refused(unreadable.sentence(path));
         } catch (IOException | InvalidPathException failure) {
-            return refused(path + " cannot be read (" + reason(failure) + "); name a file that holds the token.");
+            return refused(path + " cannot be read (" + reason(failure) + "); specify a file that contains the token.");
         }
     }
 
@@ -51,7 +51,7 @@ public record SecretFile(String path, String source) {
             return refused(path + " is empty; put the token into it.");
         }
         if (text.indexOf('\n') >= 0) {
-            return refused(path + " has more than one line; leave the token alone in it.");
+            return refused(path + " has more than one line; it must contain only the token.");
         }
         SecretNote warning =
                 new SecretNote(source, "Every user of this machine can read " + path + "; run chmod 600 " + path + ".");

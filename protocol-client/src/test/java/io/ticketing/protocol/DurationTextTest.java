@@ -46,7 +46,7 @@ class DurationTextTest {
                 "0,5s|between 0 and 1",
                 "1.000|thousands or decimals",
                 "1,000 s|thousands or decimals",
-                "soon|is no duration"
+                "soon|is not a duration"
             })
     void wholeSecondsAreNeitherRoundedNorGuessed(String typed, String cause) {
         assertThatIllegalArgumentException()

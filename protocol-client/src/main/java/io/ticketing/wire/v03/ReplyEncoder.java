@@ -44,7 +44,8 @@ public final class ReplyEncoder {
                     case ERROR -> text(((ErrorReply) reply).reason(), begin(reply, out));
                     case KEEP_ALIVE -> out;
                     case SKIPPED ->
-                        throw new IllegalArgumentException("A server cannot send what a client skipped: " + reply);
+                        throw new IllegalArgumentException(
+                                "A skipped reply exists only in a client and cannot be encoded: " + reply);
                 };
         line.writeByte('\n');
     }
