@@ -1,4 +1,7 @@
-/** The client: acquire and release as futures that end in sealed outcomes. */
+/**
+ * The low-level asynchronous client and the connection options. Acquire and release return futures of sealed outcome
+ * types. Most programs use {@code io.ticketing.lock} instead, and need only {@code ClientOptions} from this package.
+ */
 @NullMarked
 package io.ticketing.client;
 

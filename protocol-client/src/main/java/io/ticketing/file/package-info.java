@@ -1,4 +1,7 @@
-/** The user's folders, and text files as people save them; shared by the server, the command line and the console. */
+/**
+ * Locates the user's directories, and reads and writes files. This package is internal: it is shared by the server, the
+ * command line and the console.
+ */
 @NullMarked
 package io.ticketing.file;
 

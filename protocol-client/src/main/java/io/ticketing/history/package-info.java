@@ -1,6 +1,6 @@
 /**
- * Histories of client operations, and the check whether a correct lock service could have answered them so. Source: {@code
- * docs/history-checking.md}.
+ * Records the operations of clients, and checks whether a correct lock service could have given the same answers. See
+ * {@code docs/history-checking.md}.
  */
 @NullMarked
 package io.ticketing.history;

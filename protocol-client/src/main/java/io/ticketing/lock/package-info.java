@@ -1,4 +1,6 @@
-/** Locks as a Java program uses them, on top of the requests of {@code io.ticketing.client}. Start at {@code Locks}. */
+/**
+ * The locking API for Java programs, built on {@code io.ticketing.client}. Start with {@link io.ticketing.lock.Locks}.
+ */
 @NullMarked
 package io.ticketing.lock;
 

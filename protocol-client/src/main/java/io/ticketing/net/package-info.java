@@ -1,4 +1,4 @@
-/** What the TCP connections of clients and servers have in common. */
+/** TCP code that clients and servers share. This package is internal. */
 @NullMarked
 package io.ticketing.net;
 

@@ -1,4 +1,7 @@
-/** The observer's view of a server: keys, queues, events and node figures, in local time. */
+/**
+ * Watches a server through its observer port: its keys, queues, events and statistics. All instants are converted to
+ * the local monotonic clock. Start with {@link io.ticketing.observer.ObserverClient}.
+ */
 @NullMarked
 package io.ticketing.observer;
 

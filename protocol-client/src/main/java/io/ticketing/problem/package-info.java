@@ -1,4 +1,4 @@
-/** What went wrong as a value, and its words in English and German. */
+/** Represents errors as values with a code, and formats their messages in English or German. */
 @NullMarked
 package io.ticketing.problem;
 

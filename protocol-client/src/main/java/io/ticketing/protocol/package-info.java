@@ -1,4 +1,4 @@
-/** The nouns of the specification that every part of Ticketing shares: keys, addresses, matrix rows. */
+/** The value types that all parts of Ticketing share, such as keys, addresses and the rows of the specification. */
 @NullMarked
 package io.ticketing.protocol;
 

@@ -1,4 +1,7 @@
-/** The bytes of recordings, which servers and consoles share; no API for other programs. Source: {@code docs/going-back.md}. */
+/**
+ * The file formats of recordings, which the server and the console share. This package is internal. See
+ * {@code docs/recordings.md}.
+ */
 @NullMarked
 package io.ticketing.recording;
 

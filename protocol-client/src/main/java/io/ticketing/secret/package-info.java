@@ -1,4 +1,7 @@
-/** Where secrets may come from, and how they stay out of everything that is printed. Source: {@code docs/configuration.md}, tokens. */
+/**
+ * Reads secrets from environment variables and files, and keeps them out of all output. This package is internal. See
+ * {@code docs/configuration.md}.
+ */
 @NullMarked
 package io.ticketing.secret;
 

@@ -1,4 +1,7 @@
-/** TLS as a client has it: the client checks the server, never the reverse. Source: {@code docs/wire.md}, TLS. */
+/**
+ * TLS for clients. The client verifies the server's certificate, and the server does not ask for a client certificate.
+ * See {@code docs/tls.md}.
+ */
 @NullMarked
 package io.ticketing.tls;
 

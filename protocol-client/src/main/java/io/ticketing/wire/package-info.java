@@ -1,4 +1,4 @@
-/** What the two versions of the client wire share. Source: {@code docs/wire.md}. */
+/** The types that both versions of the client wire share. This package is internal. See {@code docs/wire.md}. */
 @NullMarked
 package io.ticketing.wire;
 

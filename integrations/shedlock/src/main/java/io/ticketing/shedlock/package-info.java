@@ -1,4 +1,7 @@
-/** Ticketing as the store of ShedLock. */
+/**
+ * A ShedLock provider that keeps its locks in Ticketing. Start with
+ * {@link io.ticketing.shedlock.TicketingLockProvider}.
+ */
 @NullMarked
 package io.ticketing.shedlock;
 

@@ -1,4 +1,4 @@
-/** Ticketing as a lock registry of Spring Integration. */
+/** A Spring Integration lock registry that keeps its locks in Ticketing. */
 @NullMarked
 package io.ticketing.spring;
 

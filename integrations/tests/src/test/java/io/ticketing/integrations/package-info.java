@@ -1,4 +1,4 @@
-/** The libraries as their users see them, against a real server. */
+/** Tests the libraries against a real server, through the API that applications use. */
 @NullMarked
 package io.ticketing.integrations;
 

@@ -1,4 +1,7 @@
-/** Wire 0.4: framing, codecs and handshake, for both ends. Source: {@code docs/wire.md}, wire 0.4. */
+/**
+ * The framing, the codecs and the handshake of wire 0.4, for clients and servers. This package is internal. See
+ * {@code docs/wire.md}.
+ */
 @NullMarked
 package io.ticketing.wire.v04;
 

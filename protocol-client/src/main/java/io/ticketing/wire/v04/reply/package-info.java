@@ -1,4 +1,4 @@
-/** What a server sends on wire 0.4. */
+/** The messages that a server sends on wire 0.4. This package is internal. */
 @NullMarked
 package io.ticketing.wire.v04.reply;
 
