@@ -22,7 +22,8 @@ public final class BadCertificate extends CertificateException {
         this.ofPeer = ofPeer;
     }
 
-    Problem problemOf(Object peer) {
+    /** Returns the problem, naming the peer or file that the certificate came from. */
+    public Problem problemOf(Object peer) {
         return ofPeer.apply(peer);
     }
 

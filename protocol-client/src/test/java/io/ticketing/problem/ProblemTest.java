@@ -25,11 +25,12 @@ class ProblemTest {
     }
 
     @Test
-    void aStoredSentenceIsShownAsStored() {
-        Refusal stored = new Refusal(Refusal.Reason.CLOSED, "The client was closed.");
+    void aRecordThatWasMadeFromASentenceEqualsOneThatWasMadeFromItsProblem() {
+        Problem closed = Problem.of("closed.client");
+        Refusal fromSentence = new Refusal(Refusal.Reason.CLOSED, closed.toString());
 
-        assertThat(stored.problem().in(Locale.GERMANY)).isEqualTo("The client was closed.");
-        assertThat(stored).isEqualTo(new Refusal(Refusal.Reason.CLOSED, Problem.of("closed.client")));
+        assertThat(fromSentence).isEqualTo(new Refusal(Refusal.Reason.CLOSED, closed));
+        assertThat(fromSentence.problem().code()).isEqualTo("closed.client");
     }
 
     @Test

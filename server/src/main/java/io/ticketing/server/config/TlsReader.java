@@ -84,7 +84,7 @@ final class TlsReader {
             return new PeerTls(authorities, own);
         } catch (BadCertificate refused) {
             throw new IllegalArgumentException(
-                    "The other nodes would refuse this node's certificate: " + own.certificate() + refused.words(),
+                    "The other nodes would refuse this node's certificate: " + refused.problemOf(own.certificate()),
                     refused);
         } catch (IOException | CertificateException unusable) {
             throw new IllegalArgumentException(unusable.getMessage(), unusable);

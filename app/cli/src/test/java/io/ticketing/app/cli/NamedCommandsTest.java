@@ -59,7 +59,7 @@ class NamedCommandsTest extends ShellWithServer {
         }
 
         assertThat(shell.run("ticketing replay --csv " + file))
-                .contains("missed,keysService,keysTeam", ",billing,Payments,");
+                .contains("missed,keysService,keysTeam", "addressHost,requestId", ",billing,Payments,");
     }
 
     @Test

@@ -16,8 +16,13 @@ public record Sheet<R>(List<Field<R>> fields, Rows<R> rows) implements TableSnap
      * A column of the table.
      *
      * @param name the column's name, which is the same in every format and language so that scripts can rely on it
+     * @param followsNames whether the column comes after the columns that a table of names adds
      */
-    public record Field<R>(String name, Function<R, Cell> value) {}
+    public record Field<R>(String name, Function<R, Cell> value, boolean followsNames) {
+        public Field(String name, Function<R, Cell> value) {
+            this(name, value, false);
+        }
+    }
 
     public Sheet {
         fields = List.copyOf(fields);

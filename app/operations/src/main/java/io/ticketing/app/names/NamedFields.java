@@ -10,6 +10,7 @@ import io.ticketing.protocol.Key;
 import java.net.URI;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -105,6 +106,7 @@ public final class NamedFields {
                         beside(field, "Host", value -> texts(value).findFirst().flatMap(names::hostName)));
             }
         }
+        fields.sort(Comparator.comparing(Sheet.Field::followsNames));
         return new Sheet<>(fields, sheet.rows());
     }
 

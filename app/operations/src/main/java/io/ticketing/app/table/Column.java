@@ -26,6 +26,7 @@ public final class Column<R> {
     private String group = "";
     private List<String> styles = List.of();
     private boolean isNeverCut;
+    private boolean followsNames;
     private Text<R> text;
     private Optional<Function<R, String>> hint = Optional.empty();
     private @Nullable Comparator<R> order;
@@ -79,6 +80,19 @@ public final class Column<R> {
     public Column<R> neverCut() {
         isNeverCut = true;
         return this;
+    }
+
+    /**
+     * Exports the column after the columns that a table of names adds. Use it for a column that is added to a released table, so that
+     * the other columns keep their positions in CSV files.
+     */
+    public Column<R> afterNames() {
+        followsNames = true;
+        return this;
+    }
+
+    boolean followsNames() {
+        return followsNames;
     }
 
     /** Groups the column with its neighbours under a shared heading, which is the string {@code column.GROUP}. */

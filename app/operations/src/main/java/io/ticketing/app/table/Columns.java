@@ -97,7 +97,7 @@ public abstract class Columns<R> {
     private Sheet<R> sheet(Rows<R> rows, Instants now) {
         List<Sheet.Field<R>> fields = all.stream()
                 .filter(column -> !column.name().isEmpty())
-                .map(column -> new Sheet.Field<R>(column.name(), row -> column.value(row, now)))
+                .map(column -> new Sheet.Field<R>(column.name(), row -> column.value(row, now), column.followsNames()))
                 .toList();
         return new Sheet<>(fields, rows);
     }

@@ -63,7 +63,7 @@ public final class EventColumns extends Columns<EventLine> {
         field("sequence", event(event -> new Cell.Whole(event.sequence())));
         field("node", EventColumns::node);
         field("missed", line -> line instanceof EventLine.Gap gap ? new Cell.Whole(gap.missed()) : Cell.NOTHING);
-        field("requestId", event(event -> Cell.unsigned(event.requestId())));
+        field("requestId", event(event -> Cell.unsigned(event.requestId()))).afterNames();
         if (isArchived) {
             shown("node", 110, (line, _) -> line instanceof EventLine.Happened happened ? happened.node() : "");
         }

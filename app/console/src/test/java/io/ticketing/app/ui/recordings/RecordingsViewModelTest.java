@@ -115,11 +115,11 @@ class RecordingsViewModelTest {
         model.open(folder);
         assertThat(words.opening(model.openingProperty().get())).contains("cannot be read");
         byte[] newer = Files.readAllBytes(record(folder.resolve("a.rec")));
-        newer[11] = 2;
+        newer[11] = 99;
         model.open(Files.write(folder.resolve("newer.rec"), newer));
         assertThat(model.openingProperty().get())
                 .isEqualTo(new OpeningStatus.Failed(
-                        AppProblem.of("recording.version", folder.resolve("newer.rec"), 2, 1)));
+                        AppProblem.of("recording.version", folder.resolve("newer.rec"), 99, 2)));
 
         assertThat(shown).isEmpty();
     }
