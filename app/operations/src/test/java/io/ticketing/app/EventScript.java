@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Writes what a server tells of requests, one event after the other, at the instants of a clock that the test moves. */
+/** Builds a sequence of server events for tests. The test sets the time of each event. */
 public final class EventScript {
     private static final long NANOS_PER_MILLI = 1_000_000L;
-    /** Longer than a test takes. */
+    /** Longer than any test runs, so that no wait times out by itself. */
     private static final int WAIT_SECONDS = 600;
 
     private static final long WALL_MILLIS = 1_764_590_400_000L;
@@ -23,14 +23,14 @@ public final class EventScript {
     private long sequence;
     private long setByMillis;
     private Optional<String> nextAddress = Optional.empty();
-    /** Local monotonic instant of the next event. */
+    /** The local monotonic instant of the next event. */
     public long now;
 
     public EventScript(long now) {
         this.now = now;
     }
 
-    /** What happened since the last call. */
+    /** Returns the events that were added since the last call. */
     public List<ReportedEvent> take() {
         List<ReportedEvent> taken = List.copyOf(pending);
         pending.clear();
@@ -42,13 +42,13 @@ public final class EventScript {
         return this;
     }
 
-    /** The server's wall clock is set by this much. */
+    /** Makes the server's wall clock jump by this much. */
     public EventScript setClock(long byMillis) {
         setByMillis += byMillis;
         return this;
     }
 
-    /** The next event comes from this address instead of its owner's. */
+    /** Gives the next event this address instead of its owner's default address. */
     public EventScript from(String address) {
         nextAddress = Optional.of(address);
         return this;
@@ -58,17 +58,17 @@ public final class EventScript {
         return add(Kind.QUEUED, MatrixRow.A4, null, who, 0, 0, 0, 0, keys);
     }
 
-    /** At once. */
+    /** Adds an immediate grant of a free key (row A1). */
     public EventScript granted(long who, long token, String... keys) {
         return add(Kind.GRANTED, MatrixRow.A1, null, who, token, 0, 0, 0, keys);
     }
 
-    /** An expired key, taken over in place. */
+    /** Adds a grant that takes over a key whose lease has expired (row A2). */
     public EventScript takenOver(long who, long token, long before, String... keys) {
         return add(Kind.GRANTED, MatrixRow.A2, null, who, token, before, 0, 0, keys);
     }
 
-    /** From the queue. */
+    /** Adds a grant to a waiter from the queue (row A4). */
     public EventScript handed(MatrixRow cause, long who, long token, long before, long waitedMillis, String... keys) {
         return add(Kind.GRANTED, MatrixRow.A4, cause, who, token, before, waitedMillis, 0, keys);
     }
@@ -77,12 +77,12 @@ public final class EventScript {
         return add(Kind.RELEASED, row, null, who, token, 0, 0, heldMillis, keys);
     }
 
-    /** Nobody asked for it: the event has no connection. */
+    /** Adds an expiry. No client requested it, so the event has no connection. */
     public EventScript expired(long who, long token, long heldMillis, String... keys) {
         return add(Kind.EXPIRED, MatrixRow.EXPIRY, null, who, token, 0, 0, heldMillis, keys);
     }
 
-    /** A release that is answered N. */
+    /** Adds a release whose token is not current (row R4). */
     public EventScript notCurrent(long who, long token, String... keys) {
         return add(Kind.NOT_CURRENT, MatrixRow.R4, null, who, token, 0, 0, 0, keys);
     }
@@ -137,7 +137,7 @@ public final class EventScript {
         return this;
     }
 
-    /** Owners 71 and 72 are of connection 7. */
+    /** Derives a connection number from an owner. For example, owners 71 and 72 share connection 7. */
     public static long connectionOf(long who) {
         return who < 10 ? who : who / 10;
     }

@@ -12,18 +12,18 @@ import io.ticketing.protocol.WireVersion;
 import java.util.Arrays;
 import java.util.List;
 
-/** Makes what a server might show. */
+/** Creates observed keys, waiters and events for tests. */
 public final class Observed {
     public static final long SECOND = 1_000_000_000L;
 
     private Observed() {}
 
-    /** A key held with this token until this instant. */
+    /** Returns a key that is held with this token until this instant. */
     public static ReportedKey held(String key, long token, long leaseEndsNanos) {
         return held(key, token, leaseEndsNanos, List.of());
     }
 
-    /** The same with waiters. */
+    /** Returns a held key with these waiters. */
     public static ReportedKey held(String key, long token, long leaseEndsNanos, List<ObservedWaiter> queue) {
         ObservedHolder holder = new ObservedHolder(
                 token,
@@ -46,7 +46,7 @@ public final class Observed {
                 List.of());
     }
 
-    /** A key that this client holds; connection 0 is one that has closed. */
+    /** Returns a key that this client holds. Connection 0 means that the client's connection has closed. */
     public static ReportedKey heldBy(
             String key, long token, String address, long owner, long connection, WireVersion wire) {
         long now = System.nanoTime();
@@ -56,7 +56,7 @@ public final class Observed {
                 Key.of(key), ObservedKey.Holding.HELD, holder, 0, 0, now, MatrixRow.A1, List.of(), List.of());
     }
 
-    /** The same key, of which the server says that its lease has ended. */
+    /** Returns a copy of the key whose lease the server reports as expired. */
     public static ReportedKey expired(ReportedKey key) {
         return new ReportedKey(
                 key.key(),
@@ -70,7 +70,7 @@ public final class Observed {
                 key.setKeys());
     }
 
-    /** The same key as part of a grant of these keys, in byte order. */
+    /** Returns a copy of the key that is part of a grant of these keys, which must be in byte order. */
     public static ReportedKey inSet(ReportedKey key, String... keys) {
         return new ReportedKey(
                 key.key(),
@@ -84,13 +84,13 @@ public final class Observed {
                 Arrays.stream(keys).map(Key::of).toList());
     }
 
-    /** A place in a queue. */
+    /** Returns a waiter that queued at this instant. */
     public static ObservedWaiter waiter(long owner, long queuedNanos) {
         return new ObservedWaiter(
                 owner, 9, "10.0.5.2:5000", queuedNanos, queuedNanos + 20 * SECOND, 10_000, List.of(), WireVersion.V0_3);
     }
 
-    /** A grant of a key. */
+    /** Returns the event for a grant of this key. */
     public static ReportedEvent granted(long sequence, String key, long token) {
         return new ReportedEvent(
                 sequence,

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** Holders and queues as a test arranges them, told both as events and as the state of the keys. */
+/** Simulates holders and queues for a test, and reports them both as events and as key states. */
 public final class ScriptedLocks {
     private static final long MILLI = 1_000_000L;
     private static final long LEASE_MILLIS = 600_000;
@@ -55,14 +55,14 @@ public final class ScriptedLocks {
         return this;
     }
 
-    /** The head of the queue gives up. */
+    /** Times out the first waiter in the key's queue. */
     public ScriptedLocks timeOut(String key) {
         ObservedWaiter head = queueOf(key).removeFirst();
         script.timedOut(head.owner(), millisSince(head.queuedNanos()), key);
         return this;
     }
 
-    /** The head of the queue, if there is one, gets the key. */
+    /** Releases the key, and grants it to the first waiter if there is one. */
     public ScriptedLocks release(String key) {
         ObservedHolder holder = Objects.requireNonNull(holders.remove(key));
         script.released(
@@ -85,13 +85,13 @@ public final class ScriptedLocks {
         return release(key);
     }
 
-    /** The connection of its holder closes. */
+    /** Closes the connection of the key's holder. */
     public ScriptedLocks disconnect(String key) {
         holders.computeIfPresent(key, (_, was) -> holder(was.fencingToken(), was.owner(), 0, was.grantedNanos()));
         return this;
     }
 
-    /** As a new leader shows its holders: without connection and address. */
+    /** Removes the connection and address from all holders, as a new leader would report them. */
     public ScriptedLocks inherit() {
         holders.replaceAll((_, was) -> new ObservedHolder(
                 was.fencingToken(),

@@ -19,7 +19,7 @@ final class EventRing implements LockWatcher {
     /** Creates a ring for this many events, which must be a power of two. */
     EventRing(int capacity) {
         if (Integer.bitCount(capacity) != 1) {
-            throw new IllegalArgumentException("The capacity is a power of two, not " + capacity + ".");
+            throw new IllegalArgumentException("The capacity must be a power of two, but is " + capacity + ".");
         }
         this.slots = new AtomicReferenceArray<>(capacity);
         this.mask = capacity - 1;

@@ -82,7 +82,7 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
         } else if (welcomed) {
             serve(context, request);
         } else {
-            malformed(context, "The first message to an observer port is Hello.");
+            malformed(context, "The first message to an observer port must be Hello.");
         }
     }
 
@@ -91,13 +91,15 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
             case PING -> pong(context, request.getPing().getId());
             case SUBSCRIBE -> hub.live().subscribe(context.channel(), request.getSubscribe());
             case WATCH_QUEUES -> hub.live().watchQueues(context.channel(), request.getWatchQueues());
-            case HELLO, KIND_NOT_SET -> malformed(context, "This observer port does not know that request.");
+            case HELLO, KIND_NOT_SET -> malformed(context, "This server does not support that observer request.");
         }
     }
 
     private void readPast(ChannelHandlerContext context, ReadHistory wanted) {
         if (hasReadHistory || hub.history().isEmpty()) {
-            malformed(context, "The history is read once for each connection, and only where Welcome offers it.");
+            malformed(
+                    context,
+                    "ReadHistory may be sent only once per connection, and only if the server keeps a history.");
         } else {
             hasReadHistory = true;
             hub.history().orElseThrow().send(context.channel(), wanted);
@@ -107,14 +109,14 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
     private void hello(ChannelHandlerContext context, Hello hello) {
         stopHelloLimit();
         if (welcomed) {
-            malformed(context, "Hello is said once.");
+            malformed(context, "Hello may be sent only once.");
         } else if (hello.getProtocolVersion() != PROTOCOL_VERSION) {
             refuse(
                     context,
                     RefusalReason.REFUSAL_REASON_VERSION,
-                    "This server speaks version " + PROTOCOL_VERSION + " of the observer protocol, not "
+                    "This server supports version " + PROTOCOL_VERSION + " of the observer protocol, not "
                             + Integer.toUnsignedString(hello.getProtocolVersion())
-                            + ". Use a console of the server's age.");
+                            + ". Use a console of the same release as the server.");
         } else if (!token.matches(hello.getObserverToken().toByteArray())) {
             refuse(
                     context,

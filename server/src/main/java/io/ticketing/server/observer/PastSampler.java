@@ -76,7 +76,7 @@ final class PastSampler {
         if (batch.keysInAll() > limits.mostKeys() && !hasWarned) {
             hasWarned = true;
             LOG.warn(
-                    "While there are more than {} keys, the history keeps events, figures and only the keys that somebody waits for. Raise --history-memory to keep all.",
+                    "The server has more than {} keys, so the history now keeps only events, statistics and the keys that have waiters. Raise --history-memory to keep all keys.",
                     limits.mostKeys());
         }
         if (batch.complete()) {

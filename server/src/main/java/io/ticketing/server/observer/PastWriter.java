@@ -80,7 +80,7 @@ final class PastWriter {
             try {
                 store(sample);
             } catch (IOException | OutOfMemoryError failed) {
-                LOG.warn("Half a second is missing in the history.", failed);
+                LOG.warn("A sample could not be stored, so half a second is missing from the history.", failed);
                 wishForWhole();
             } finally {
                 waiting.decrementAndGet();

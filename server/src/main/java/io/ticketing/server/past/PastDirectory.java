@@ -86,7 +86,7 @@ public final class PastDirectory {
             nearest = nearest.getParent();
         }
         if (!Files.isDirectory(nearest) || !Files.isWritable(nearest)) {
-            return Optional.of(nearest + " is no directory that this user can write; name another with --history");
+            return Optional.of(nearest + " is not a writable directory; choose another one with --history");
         }
         try {
             if (Files.exists(path.resolve(LOCK))) {
@@ -116,13 +116,13 @@ public final class PastDirectory {
                 trim(nowNanos);
             }
             if (isFailing) {
-                LOG.info("The history is written to {} again.", path);
+                LOG.info("Writing the history to {} works again.", path);
             }
             isFailing = false;
         } catch (IOException | UncheckedIOException failed) {
             if (!isFailing) {
                 LOG.warn(
-                        "The history cannot be written to {}: {}. It is kept in memory and tried again; locks are not affected.",
+                        "The history cannot be written to {}: {}. The server keeps the history in memory and will retry. Locks are not affected.",
                         path,
                         Problem.from(failed));
             }
@@ -168,13 +168,13 @@ public final class PastDirectory {
 
     private static void checkRoom(long freeBytes) throws IOException {
         if (freeBytes < RESERVE_BYTES) {
-            throw new IOException("less than 512 MiB are free there; make room");
+            throw new IOException("the disk has less than 512 MiB free; free some space");
         }
     }
 
     private static void lock(FileChannel channel) throws IOException {
         if (!tryLock(channel)) {
-            throw new IOException("another server uses it; give each its own --history");
+            throw new IOException("another server uses it; give each server its own --history directory");
         }
     }
 
@@ -204,7 +204,7 @@ public final class PastDirectory {
         makeRoom(rest.size());
         if (segment.bytes().size() > limits.diskBytes()) {
             writingStartNanos++;
-            throw new IOException("one file would exceed --history-size; raise it");
+            throw new IOException("a single file would exceed --history-size; raise that limit");
         }
         Path file =
                 path.resolve(NAME.format(Instant.ofEpochMilli(segment.header().startWallMillis())));
@@ -297,7 +297,7 @@ public final class PastDirectory {
             in.skipNBytes(offset);
             return ByteString.copyFrom(in.readNBytes(length));
         } catch (IOException unreadable) {
-            LOG.debug("{} is left out of the history.", file.path(), unreadable);
+            LOG.debug("{} cannot be read and is left out of the history.", file.path(), unreadable);
             return ByteString.EMPTY;
         }
     }
@@ -306,7 +306,7 @@ public final class PastDirectory {
         try (FileChannel _ = lock) {
             lock = null;
         } catch (IOException failed) {
-            LOG.debug("The lock of {} ends with the process.", path, failed);
+            LOG.debug("The lock on {} could not be released, and stays until the process exits.", path, failed);
         }
     }
 }

@@ -84,7 +84,7 @@ public final class ServerPast implements AutoCloseable {
         fullAtBytes = bytes + Math.max(bytes, limits.segmentBytes());
         if (fullAtBytes > limits.memoryBytes()) {
             LOG.warn(
-                    "No history is kept for now: the keys alone take {} KiB. Raise --history-memory to sixteen times that.",
+                    "The history is paused, because the keys alone take {} KiB. Raise --history-memory to 16 times that size.",
                     bytes / 1024);
             memory.clear();
             nextSegmentNanos = header.startNanos() + RETRY_NANOS;

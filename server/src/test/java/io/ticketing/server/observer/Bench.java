@@ -27,7 +27,10 @@ import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.LoggerFactory;
 
-/** A lock loop and an observer hub in virtual time on the test's own thread; observers connect without sockets. */
+/**
+ * A test fixture that runs a lock loop and an observer hub in virtual time on the test's thread. Observers connect
+ * without sockets.
+ */
 final class Bench implements AutoCloseable {
     static final long SECOND = 1_000_000_000L;
     static final int MAX_OBSERVERS = 3;
@@ -75,7 +78,7 @@ final class Bench implements AutoCloseable {
         }
     }
 
-    /** The lock loop and the hub do what there is to do now. */
+    /** Runs one tick of the hub, and all tasks that are due. */
     void tick() {
         hub.tick();
         time.runTasks();
@@ -92,31 +95,31 @@ final class Bench implements AutoCloseable {
         }
     }
 
-    /** From now on, what the lock loop has read stays under way to the observers' loop. */
+    /** Holds back the lock loop's answers to the observers' loop from now on. */
     void holdAnswers() {
         answersWait = true;
     }
 
-    /** The observers' loop takes nothing any more. */
+    /** Makes the observers' loop reject all further tasks. */
     void closePort() {
         portClosed = true;
     }
 
-    /** What was under way arrives, and what is read after it stays under way. */
+    /** Delivers the answers that were held back, and continues to hold back later answers. */
     void letOneAnswerArrive() {
         letAnswersArrive();
         holdAnswers();
         time.runTasks();
     }
 
-    /** What was under way arrives. */
+    /** Delivers the answers that were held back, and stops holding back answers. */
     void letAnswersArrive() {
         answersWait = false;
         underWay.forEach(Runnable::run);
         underWay.clear();
     }
 
-    /** Time goes by, with a tick at the hub's pace. */
+    /** Advances the time, and ticks at the hub's normal interval. */
     void pass(double seconds) {
         double step = ObserverHub.TICK_MILLIS / 1_000.0;
         for (double left = seconds; left > 0; left -= step) {
@@ -125,21 +128,21 @@ final class Bench implements AutoCloseable {
         }
     }
 
-    /** A connection that has not said Hello. */
+    /** Returns an observer that has connected but has not sent Hello. */
     Observer beforeHandshake() {
         Observer observer = new Observer(new ObserverConnection(hub, token, MAX_OBSERVERS, Welcome::newBuilder, log));
         observers.add(observer);
         return observer;
     }
 
-    /** A welcomed observer. */
+    /** Returns an observer that has been welcomed. */
     Observer observer() {
         Observer observer = beforeHandshake();
         observer.hello(token);
         return observer;
     }
 
-    /** Lets go of what no observer has read. */
+    /** Releases the buffers that no observer has read. */
     @Override
     public void close() {
         observers.forEach(observer -> observer.channel.finishAndReleaseAll());
@@ -158,7 +161,7 @@ final class Bench implements AutoCloseable {
                 leaseSeconds * SECOND));
     }
 
-    /** Acquires and returns the token; the keys are free. */
+    /** Acquires keys that must be free, and returns the fencing token. */
     long hold(long owner, long leaseSeconds, String... keys) {
         acquire(1, owner, 0, leaseSeconds, keys);
         return grants.getLast().fencingToken();
@@ -168,7 +171,10 @@ final class Bench implements AutoCloseable {
         apply(new Command.Release(new Requester(client(1).number(), ++requests), keySet(keys), token));
     }
 
-    /** Releases what was granted so many grants ago, which may be released or expired already. */
+    /**
+     * Releases the grant that was made {@code ago} grants before the last one. It may already have been released or
+     * have expired.
+     */
     void releaseGrant(int ago) {
         if (ago < grants.size()) {
             Effect.Granted granted = grants.get(grants.size() - 1 - ago);
@@ -177,7 +183,7 @@ final class Bench implements AutoCloseable {
         }
     }
 
-    /** The client goes and comes back as another connection. */
+    /** Disconnects the client, and reconnects it with a new connection. */
     void reconnect(int client) {
         ConnectionInfo old = client(client);
         loop.disconnect(old);
@@ -194,7 +200,7 @@ final class Bench implements AutoCloseable {
         return KeySet.sorted(List.of(keys).stream().map(Key::of).toList());
     }
 
-    /** Keeps the grants. */
+    /** Collects the grants. */
     private final class Sink implements ReplySink {
         @Override
         public void notServed(Requester requester, boolean isAcquire, NotServed why) {}

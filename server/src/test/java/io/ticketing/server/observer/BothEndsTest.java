@@ -47,7 +47,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A server and an observer session over a real connection, and a crowd that acquires and releases at random. */
+/**
+ * Tests a server and an observer session over a real connection, while simulated clients acquire and release at random.
+ */
 class BothEndsTest {
     private static final ObserverToken TOKEN = ObserverToken.of("look");
     private static final long SECOND = 1_000_000_000L;
@@ -105,8 +107,8 @@ class BothEndsTest {
     void aRunThatTheRingCannotHoldLeavesAGapOfExactlyTheRest() {
         try (Sight sight = new Sight(observerAddress(), TOKEN)) {
             await().until(sight::isConnected);
-            // In one go, so that the ring is overwritten. Only a round of reading that was due already gets early
-            // events.
+            // Run everything in one task, so that the ring is overwritten. The observer gets early events only if a
+            // reading was already due.
             long grants = onLoop(loop -> new Crowd(loop, 1).acquireAndRelease(Key.of("busy"), 30_000));
             await().untilAsserted(() -> assertThat(sight.lastSequence()).isEqualTo(4 * grants));
 
@@ -168,7 +170,7 @@ class BothEndsTest {
         return "%s token %d owner %d waiters %d".formatted(holding, token, owner, waiters);
     }
 
-    /** Clients on the lock loop, without sockets of their own. Used on the loop only. */
+    /** Simulates clients directly on the lock loop, without sockets. Use it only on that loop. */
     private static final class Crowd implements ReplySink {
         @Override
         public void notServed(Requester requester, boolean isAcquire, NotServed why) {}
@@ -247,7 +249,7 @@ class BothEndsTest {
         public void flush() {}
     }
 
-    /** What an observer session was told, as a console would keep it. */
+    /** Collects an observer session's signals, as a console would. */
     private static final class Sight implements AutoCloseable {
         private final ObserverClient session;
         private final Map<Key, ReportedKey> keys = new HashMap<>();
@@ -279,7 +281,7 @@ class BothEndsTest {
                     keys.clear();
                     snapshot.keys().forEach(key -> keys.put(key.key(), key));
                     snapshots++;
-                    // Only now is it known that the server has the subscription.
+                    // Only the snapshot proves that the server has received the subscription.
                     connected = true;
                 }
                 case Signal.Delta delta -> {

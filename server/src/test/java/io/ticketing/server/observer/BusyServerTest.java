@@ -11,10 +11,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** How often observers are served while more happens than they can be told. */
+/** Tests how often observers are served while the server produces more events than it can send them. */
 class BusyServerTest {
     private static final int RING = 1 << 15;
-    /** More than one observer gets in a tick. */
+    /** More events than one observer can be sent in a tick. */
     private static final int BURST = 20_000;
 
     private static final int FLOOD = RING + 2;
@@ -63,7 +63,7 @@ class BusyServerTest {
         assertThat(IntStream.of(FLOOD, FLOOD).mapToObj(this::isServedAfter)).containsOnly(true);
     }
 
-    /** So many events and a new key, and then one tick. */
+    /** Produces this many events and a new key, runs one tick, and returns whether the observer was served. */
     private boolean isServedAfter(int events) {
         for (int i = 0; i < events / 2; i++) {
             bench.release(999, "nobody-has-it");

@@ -199,7 +199,7 @@ class EventStreamTest {
         read();
     }
 
-    /** So many refused requests: two events each. */
+    /** Sends this many requests that are refused. Each request produces two events. */
     private void happen(int requests) {
         for (int i = 0; i < requests; i++) {
             bench.release(999, "nobody-has-it");

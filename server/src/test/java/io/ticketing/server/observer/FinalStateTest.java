@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What observers are told by a single server that stops. */
+/** Tests what observers receive from a single server that is stopping. */
 final class FinalStateTest {
     @AutoClose
     private final Bench bench = new Bench();

@@ -25,15 +25,21 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Whatever happens, and however slowly an observer reads: once it is quiet, it sees what is. */
+/**
+ * Checks that an observer's keys equal the lock table once activity stops, whatever happened before and however slowly
+ * the observer reads.
+ */
 class MirrorEqualsTableTest {
     private static final List<String> KEYS = List.of("a1", "a2", "b1", "b2", "c");
-    /** Waits and leases are whole seconds, so whatever happens by itself happens at a multiple of this. */
+    /** Waits and leases last whole seconds, so every timeout and expiry happens at a multiple of this interval. */
     private static final double STEP_SECONDS = 0.5;
-    /** Ends longer after the last such instant than an observer of the first few keys waits for its next delta. */
+    /**
+     * The quiet period must extend past the last timeout or expiry by more than the delta interval of an observer with
+     * a window.
+     */
     private static final double QUIET_SECONDS = 0.9;
 
-    /** What happens next; its figures mean something else for each kind. */
+    /** One random action. The meaning of its numbers depends on the kind. */
     record Step(Kind kind, int client, int key, int seconds) {
         enum Kind {
             ACQUIRE,

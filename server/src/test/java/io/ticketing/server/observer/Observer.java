@@ -31,7 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** An observer at the other end of a connection, which reads bytes and believes only them. */
+/** A test observer that builds its state only from the bytes that the server sends it. */
 final class Observer {
     final EmbeddedChannel channel;
     final Map<Key, KeyState> keys = new TreeMap<>();
@@ -110,12 +110,12 @@ final class Observer {
         }
     }
 
-    /** Whether the observer takes what is sent. While it does not, its channel is not writable. */
+    /** Sets whether the observer reads. While it does not read, its channel is not writable. */
     void reads(boolean reads) {
         channel.unsafe().outboundBuffer().setUserDefinedWritability(1, reads);
     }
 
-    /** Takes in all that came; returns only that. */
+    /** Processes the replies that have arrived since the last call, and returns them. */
     List<ObserverReply> read() {
         List<ObserverReply> news = parse(outbound());
         news.forEach(this::see);
@@ -183,7 +183,7 @@ final class Observer {
         nextSequence = batch.getNextSequence();
     }
 
-    /** Begins anew, as an observer does when it subscribes again. */
+    /** Discards the observed state, as an observer does when it subscribes again. */
     void forget() {
         keys.clear();
         snapshots = 0;

@@ -172,7 +172,7 @@ class ObserverEndToEndTest {
                 .isEqualTo(new ReleaseOutcome.Released());
     }
 
-    /** Keeps what an observer was shown. */
+    /** Collects the keys and events that an observer session reports. */
     private static final class Eye implements AutoCloseable {
         final Map<Key, ReportedKey> keys = new ConcurrentHashMap<>();
         final List<ReportedEvent> events = new CopyOnWriteArrayList<>();
@@ -200,7 +200,7 @@ class ObserverEndToEndTest {
             return grantCount;
         }
 
-        @SuppressWarnings("NonAtomicVolatileUpdate") // one writer: the session's thread
+        @SuppressWarnings("NonAtomicVolatileUpdate") // only the session's thread writes
         private void see(Signal signal) {
             switch (signal) {
                 case Signal.Snapshot snapshot -> {

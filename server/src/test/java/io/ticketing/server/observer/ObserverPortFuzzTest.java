@@ -15,7 +15,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Whatever one observer asks, it gets sound frames, and another one sees the table as it is. */
+/**
+ * Checks that an observer gets valid frames whatever it sends, and that a second observer still sees the correct table.
+ */
 class ObserverPortFuzzTest extends FuzzTarget {
     @Override
     protected List<byte[]> examples() throws IOException {

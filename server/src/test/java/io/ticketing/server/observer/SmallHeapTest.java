@@ -12,9 +12,9 @@ import io.ticketing.observer.proto.Subscribe;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** To look at a server must not end it. */
+/** Checks that observers cannot make a server run out of memory. */
 class SmallHeapTest {
-    /** Room to show 100 keys to one observer, and not to two. */
+    /** Enough heap to show 100 keys to one observer, but not to two. */
     private static final long HEAP_BYTES = 60_000;
 
     @AutoClose

@@ -28,7 +28,7 @@ class StateFeedTest {
         IntStream.range(from, to).forEach(i -> bench.hold(i, 60, "k" + i));
     }
 
-    /** Returns the most keys that were read in one go. */
+    /** Reads batches until the feed has caught up, and returns the number of keys in the largest batch. */
     private int catchUp(StateFeed feed) {
         int most = 0;
         RowBatch batch;

@@ -36,7 +36,7 @@ class ServerPastTest {
     private final List<ServerPast> opened = new ArrayList<>();
     private long now;
     private long wallMillis = 1_764_590_400_000L;
-    /** Before the history has taken any. */
+    /** The free disk space before the history has written anything. */
     private long freeBytes = Long.MAX_VALUE;
 
     private boolean isFreeSpaceStuck;
@@ -53,7 +53,7 @@ class ServerPastTest {
         return opened.getLast();
     }
 
-    /** Some 70 bytes a second. */
+    /** Adds about 70 bytes of history for each second. */
     private ServerPast run(ServerPast history, int seconds) throws IOException {
         for (int i = 0; i < seconds; i++) {
             now += SECOND;

@@ -170,7 +170,7 @@ class ServeCheckTest {
         Files.createFile(above);
         assertThat(check(flags)).isZero();
         assertThat(lines("warn"))
-                .anyMatch(line -> line.contains(
-                        above + " is no directory that this user can write; name another with --history."));
+                .anyMatch(line ->
+                        line.contains(above + " is not a writable directory; choose another one with --history."));
     }
 }

@@ -137,7 +137,7 @@ public final class BackgroundRecorder implements Recorders, AutoCloseable {
         try {
             work.run();
         } catch (RuntimeException | Error bug) {
-            LOG.error("The recording ended.", bug);
+            LOG.error("The recording was stopped by an unexpected error.", bug);
             fail(Problem.verbatim(bug.toString()));
         }
     }
@@ -161,7 +161,7 @@ public final class BackgroundRecorder implements Recorders, AutoCloseable {
         try {
             broken.close();
         } catch (IOException | RuntimeException again) {
-            LOG.debug("What was left could not be written either.", again);
+            LOG.debug("The remaining signals could not be written after the error.", again);
         }
     }
 

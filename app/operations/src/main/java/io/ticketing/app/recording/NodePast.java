@@ -52,7 +52,7 @@ public final class NodePast implements AutoCloseable {
         return ready.getFirst().atNanos();
     }
 
-    /** After damage the keys are not certain, so the rest of that segment is left out. */
+    /** Returns whether another block can be used. The blocks after damage cannot, because their keys are unreliable. */
     private boolean hasSoundBlock(Recording segment) {
         return nextBlock < segment.blocks()
                 && segment.isWhole(0)

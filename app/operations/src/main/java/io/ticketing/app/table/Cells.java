@@ -22,7 +22,8 @@ final class Cells {
             case Cell.Fraction(double number) -> Formats.decimal(number);
             case Cell.Unsigned(long number) -> Formats.unsigned(number);
             case Cell.Flag(boolean isSet) -> isSet ? "✓" : "";
-            case Cell.Time _ -> throw new IllegalStateException("A column of times needs a text of its own.");
+            case Cell.Time _ ->
+                throw new IllegalStateException("A column with time values must define its own cell text.");
         };
     }
 

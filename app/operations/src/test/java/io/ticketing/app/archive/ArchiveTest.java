@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Keeping events in files and finding them there, in virtual time. */
+/** Tests writing events to the archive and searching them, in virtual time. */
 class ArchiveTest {
     private static final HostPort NODE = new HostPort("10.0.0.1", 5325);
     private static final HostPort OTHER = new HostPort("10.0.0.2", 5325);
@@ -64,7 +64,7 @@ class ArchiveTest {
         return Recorder.create(path, limitBytes, () -> nowNanos, this::wall);
     }
 
-    /** Reports them a second after what was before, which is on the disk by then. */
+    /** Reports events with these sequence numbers one second after the previous report, which is on disk by then. */
     private void report(ArchiveWriter files, HostPort node, long... sequences) {
         List<ReportedEvent> events = LongStream.of(sequences)
                 .mapToObj(sequence -> Observed.granted(sequence, "k" + sequence % 3, sequence))
@@ -90,7 +90,10 @@ class ArchiveTest {
         return lines;
     }
 
-    /** Sequences of events, and what stands between them. */
+    /**
+     * Returns the archive's lines as short strings: sequence numbers for events, and labels for the markers between
+     * them.
+     */
     private List<String> told() {
         return find(_ -> true, 1_000).lines().stream()
                 .map(line -> switch (line) {
@@ -202,7 +205,7 @@ class ArchiveTest {
         for (int start = 0; start < 3; start++) {
             ArchiveWriter files = files(LIMIT);
             for (long i = 0; i < 300; i++) {
-                // These events bear the time of their number, in milliseconds.
+                // Each event's time in milliseconds equals its sequence number.
                 report(files, NODE, 1_000 * (300L * start + i));
             }
             files.end();

@@ -4,11 +4,11 @@ import io.ticketing.app.audit.AuditTrail;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/** Trails of tests. */
+/** Creates audit trails for tests. */
 final class AuditTrails {
     private AuditTrails() {}
 
-    /** One that nothing is kept of. */
+    /** Returns a trail that discards its lines. */
     static AuditTrail inMemory() {
         return new AuditTrail(_ -> Optional.empty(), InstantSource.system(), "operator", "run", _ -> {});
     }

@@ -73,7 +73,7 @@ class BackgroundRecorderTest {
         assertThat(events()).extracting(ReportedEvent::sequence).containsExactly(1L, 2L, 3L, 4L, 5L, 6L, 7L);
     }
 
-    /** A thread that died would leave a recording that seems to go on. */
+    /** If the recorder's thread died silently, the recording would appear to continue. */
     @Test
     void whatNobodyExpectedEndsTheRecordingAndIsTold() throws IOException {
         look(SERVER);

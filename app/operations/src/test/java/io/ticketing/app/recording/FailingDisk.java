@@ -6,7 +6,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** A real folder whose disk is full whenever a test says so. */
+/** Writes real files, but fails as if the disk were full whenever the test sets {@code isFull}. */
 final class FailingDisk implements Appender.Opener {
     boolean isFull;
     final Set<Appender> open = new HashSet<>();

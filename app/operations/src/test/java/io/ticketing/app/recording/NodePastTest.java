@@ -54,7 +54,7 @@ class NodePastTest {
         return new Signal.Lost(NODE, Link.NO_PAST, atNanos);
     }
 
-    /** All keys at its start, and a delta at each of the two instants after it. */
+    /** Writes a segment with a snapshot at its start, and a delta at each of the next two instants. */
     private PastDownload.Segment segment(long start, boolean isDamaged) throws IOException {
         Path file = Files.write(
                 folder.resolve(start + ".rec"), RecordingFormat.CURRENT.encode(new RecordingHeader(start, 0)));

@@ -186,7 +186,7 @@ class RecordingTest {
         }
     }
 
-    /** With names that hardly compress. */
+    /** Returns a snapshot of keys with random names, which compress poorly. */
     private static Signal keys(int count) {
         Random random = new Random(1);
         List<ReportedKey> keys = IntStream.range(0, count)
@@ -235,7 +235,9 @@ class RecordingTest {
         assertThat(signals()).containsExactly(snapshot("a"), snapshot("b"));
     }
 
-    /** The worst place for it: the old file is closed and the new one cannot hold even its header. */
+    /**
+     * This is the worst moment for a full disk: the old file is closed, and the new file cannot even hold its header.
+     */
     @Test
     void aDiskThatIsFullBetweenTwoFilesLosesNeither() throws IOException {
         FailingDisk disk = new FailingDisk();
@@ -276,7 +278,7 @@ class RecordingTest {
         }
     }
 
-    /** What is missing may have changed any key. */
+    /** The damaged blocks may have changed any key. */
     @Test
     void afterDamageTheKeysAreCertainAgainFromTheNextBlockThatRepeatsAll() throws IOException {
         List<Long> ends = recordSeconds(40);
@@ -304,7 +306,7 @@ class RecordingTest {
         }
     }
 
-    /** The machine was busy, or the disk full. */
+    /** A block is written late if the machine was busy or the disk was full. */
     @Test
     void whatIsWrittenLateIsNoClockThatWasSet() throws IOException {
         try (Recorder recorder = recorder(LIMIT)) {
@@ -326,7 +328,7 @@ class RecordingTest {
                 .keysAt(nanos).values().stream().map(key -> key.key().text()).toList();
     }
 
-    /** One block a second; returns where each ends. */
+    /** Records one block per second, and returns the offset at which each block ends. */
     private List<Long> recordSeconds(int seconds) throws IOException {
         List<Long> ends = new ArrayList<>();
         try (Recorder recorder = recorder(LIMIT)) {

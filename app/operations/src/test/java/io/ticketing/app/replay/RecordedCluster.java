@@ -33,10 +33,10 @@ import java.util.Random;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
-/** A console that looks at a cluster which behaves at random, while all of it is recorded. */
+/** Simulates a console that observes and records a cluster with random behaviour. */
 final class RecordedCluster implements AutoCloseable {
     private static final long STEP_NANOS = 37_000_000L;
-    /** From then on the state of the last node is not that of the others. */
+    /** From this instant on, the last node's state differs from that of the other nodes. */
     private static final long DAMAGED_NANOS = 12 * Observed.SECOND;
 
     private final Random random;
@@ -56,7 +56,7 @@ final class RecordedCluster implements AutoCloseable {
     private int leader;
     private long nowNanos = 5 * Observed.SECOND;
 
-    /** What somebody sees who looks at a store. */
+    /** Collects what the views would show for a store. */
     static final class Watched {
         private final Store store;
         private final ReplayQueries queries = new ReplayQueries();
@@ -64,7 +64,7 @@ final class RecordedCluster implements AutoCloseable {
         private final KeyMirror keys = new KeyMirror();
         private final List<ReportedEvent> events = new ArrayList<>();
 
-        /** Looks from now on, and at the time line of one key. */
+        /** Starts listening to the store, with the timeline focused on one key. */
         Watched(Store store, LongSupplier nanoTime) {
             this.store = store;
             queries.query(query -> query.at(new Subject.OfKey(Key.of("k1"))));
@@ -87,7 +87,7 @@ final class RecordedCluster implements AutoCloseable {
         }
     }
 
-    /** All of it at an instant. */
+    /** Everything that the views show at one instant. */
     record Seen(
             long atNanos,
             Nodes nodes,
@@ -95,7 +95,7 @@ final class RecordedCluster implements AutoCloseable {
             List<ReportedEvent> events,
             InsightSnapshot insight) {}
 
-    /** Records into this new file. */
+    /** Creates a cluster that is recorded to this new file. */
     RecordedCluster(long seed, Path file) throws IOException {
         this.random = new Random(seed);
         this.recorder =
@@ -107,7 +107,7 @@ final class RecordedCluster implements AutoCloseable {
         store.dispatch(new Action.ClientChanged(target, new ConnectionState.Closed()));
     }
 
-    /** Every node answers, and the first one leads. */
+    /** Connects to all nodes, with the first node as leader. */
     void begin() throws IOException {
         for (int slot = 0; slot < 3; slot++) {
             hear(slot, ClusterObservations.connected(slot));
@@ -122,7 +122,7 @@ final class RecordedCluster implements AutoCloseable {
         hear(slot, new Signal.Snapshot(List.copyOf(held.values()), held.size(), nowNanos));
     }
 
-    /** Something happens. */
+    /** Advances the time and simulates a random change. */
     void step() throws IOException {
         nowNanos += STEP_NANOS;
         script.now = nowNanos;

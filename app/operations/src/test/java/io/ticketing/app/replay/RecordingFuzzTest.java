@@ -39,9 +39,10 @@ import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
 /**
- * A recording is played, counted and read as a server's history, or refused with a problem. An input is a file as it is if it begins
- * like one. Otherwise it is the plain bodies of blocks with {@link #BETWEEN} between them, which are compressed and get their checksums here.
- * The blocks are in format 1, unless the input begins with {@link #FORMAT_2}.
+ * Checks that any input is either refused with a problem, or can be replayed, counted and read as a server's history.
+ * An input that begins like a recording is used as the file unchanged. Any other input is split at {@link #BETWEEN}
+ * into block bodies, to which this test adds compression and checksums. These blocks use format 1, unless the input
+ * begins with {@link #FORMAT_2}.
  */
 class RecordingFuzzTest extends FuzzTarget {
     private static final String BETWEEN = "<block>";

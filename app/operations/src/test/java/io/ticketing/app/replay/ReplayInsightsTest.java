@@ -36,7 +36,7 @@ class ReplayInsightsTest {
         store.dispatch(new Action.TargetChosen(SERVER, false));
     }
 
-    /** As the console said when it was live: what ended meanwhile is told once the server is heard again. */
+    /** As in a live console, a hold that ended during the outage is reported only after the connection is back. */
     @Test
     void whileTheServerWasNotHeardNothingIsSaidToHaveEnded() {
         hear(new Signal.Events(new EventScript(now).granted(1, 5, "k").take(), 0));

@@ -36,7 +36,7 @@ class ReplayTest {
     private final KeyMirror keys = new KeyMirror();
     private Replay replay;
 
-    /** Each second another key is granted, and told of half a second after its event. */
+    /** Records a grant of another key every second. The key's state arrives half a second after its event. */
     @BeforeEach
     void record() throws IOException {
         long[] now = {0};
@@ -102,7 +102,7 @@ class ReplayTest {
         awaitKey("k6", 6 * SECOND + SECOND / 10);
     }
 
-    /** The 70th second is shown from the last block that repeats all, which is ten seconds old. */
+    /** Second 70 is first shown from the last full-state block, which is ten seconds older. */
     @Test
     void whatTakesLongToReadFollowsInTheBackground() throws IOException {
         try (Replay quick = new Replay(Recording.open(folder.resolve("a.rec")), real::get, 0)) {
@@ -122,7 +122,7 @@ class ReplayTest {
         }
     }
 
-    /** Figures are worked out a few times a second while it plays: here that time never comes. */
+    /** During playback, statistics are recomputed a few times a second. In this test, that interval never elapses. */
     @Test
     void whatFollowsInTheBackgroundNeverLeavesTheViewsWithoutFigures() throws IOException {
         try (Replay quick = new Replay(Recording.open(folder.resolve("a.rec")), real::get, 0)) {

@@ -39,8 +39,8 @@ class StoreSeekerTest {
                 assertThat(shown.insight().rows())
                         .hasSameElementsAs(seen.insight().rows());
                 assertThat(shown.insight().timeLine()).isEqualTo(seen.insight().timeLine());
-                // What was seen live has learnt since whether it can be certain, and more about its client. Clients are
-                // numbered as they are met.
+                // Ignore the fields that the live view has updated since: the certainty, and the details of clients.
+                // Client numbers depend on the order in which clients were first seen.
                 assertThat(shown.insight().graph())
                         .usingRecursiveComparison()
                         .ignoringFieldsMatchingRegexes(".*\\.(certain|client|number)")
@@ -54,7 +54,7 @@ class StoreSeekerTest {
         }
     }
 
-    /** After a beginning in the middle, only events that go further back are not known. */
+    /** A replay that starts in the middle of a recording lacks only the earlier events. */
     @ParameterizedTest
     @ValueSource(longs = {4, 5})
     void fromABlockThatRepeatsAllKeysAndNodesAreTheSame(long seed) throws IOException {
@@ -85,7 +85,7 @@ class StoreSeekerTest {
         }
     }
 
-    /** Some minutes, and what was seen at some instants of them. */
+    /** Records a few minutes, and returns what the live views showed at several instants. */
     private List<Seen> record(long seed) throws IOException {
         List<Seen> seen = new ArrayList<>();
         try (RecordedCluster live = new RecordedCluster(seed, folder.resolve("a.rec"))) {

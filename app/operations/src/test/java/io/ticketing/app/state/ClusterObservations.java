@@ -16,9 +16,9 @@ import io.ticketing.protocol.HostPort;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** What the nodes of a cluster of three may report, for tests. */
+/** Creates the observer messages of a three-node cluster for tests. */
 public final class ClusterObservations {
-    /** Where it is noon, so that times of day read the same in pictures. */
+    /** A fixed time at noon UTC, so that screenshots always show the same times of day. */
     public static final long NOON_MILLIS = 1_764_590_400_000L;
 
     private ClusterObservations() {}
@@ -47,7 +47,9 @@ public final class ClusterObservations {
                 Tokens.NONE);
     }
 
-    /** The node at this slot of a cluster whose nodes are all as {@link #observer} has them. */
+    /**
+     * Returns the welcome message of the node in this slot. It lists all nodes with their {@link #observer} addresses.
+     */
     public static Welcome welcome(int slot) {
         return welcome(slot, "start-" + slot);
     }
@@ -86,7 +88,7 @@ public final class ClusterObservations {
         return new Signal.Lost(observer(slot), Problem.of("nobody.listens", observer(slot)), nowNanos + 400_000_000L);
     }
 
-    /** Figures of a node that has applied everything. */
+    /** Returns the statistics of a node that has applied its whole log. */
     public static NodeFigures.Builder figures(Role role, int leaderSlot, long term, long index) {
         return NodeFigures.newBuilder()
                 .setRole(role)
@@ -113,7 +115,7 @@ public final class ClusterObservations {
         return figures(Role.ROLE_FOLLOWER, leaderSlot, term, index);
     }
 
-    /** The same with so many operations and changes, at this instant of the server. */
+    /** Sets the counts of operations and changes in these statistics, and the server's instant. */
     public static NodeFigures.Builder counting(NodeFigures.Builder figures, long operations, long serverNanos) {
         return figures.setChanges(operations)
                 .addAllRowCounts(List.of(RowCount.newBuilder()

@@ -34,7 +34,7 @@ class ClusterReducerTest {
     private ConsoleState state = ConsoleState.EMPTY;
     private Changes changes = Changes.NONE;
 
-    // ---- whose keys are shown
+    // ---- which node supplies the keys
 
     @Test
     void keysComeFromTheNodeThatLeads() {
@@ -143,7 +143,7 @@ class ClusterReducerTest {
         assertThat(changes.events()).hasSize(1);
     }
 
-    // ---- which nodes there are
+    // ---- node discovery
 
     @Test
     void fromOneAddressTheOthersAreLearnt() {
@@ -273,7 +273,7 @@ class ClusterReducerTest {
         assertThat(state.nodes().all()).extracting(NodeState::id).containsExactly(observer(0), observer(1), name);
     }
 
-    // ---- who leads
+    // ---- leadership
 
     @Test
     void aChangeOfLeaderIsKeptWithHowLongNobodyLed() {
@@ -306,7 +306,7 @@ class ClusterReducerTest {
         assertThat(state.nodes().leadership().changes()).hasSize(ObservedLeadership.KEPT);
     }
 
-    // ---- requests over a change of leader
+    // ---- requests during a change of leader
 
     @Test
     void aLostReplyHasTheStateReadAgainAndItTellsThatTheLockIsOurs() {
@@ -366,7 +366,7 @@ class ClusterReducerTest {
         assertThat(status()).isEqualTo(new RequestStatus.Granted(9, true));
     }
 
-    // ---- states that differ
+    // ---- diverging states
 
     @Test
     void unequalChecksumsAtAnEqualIndexStayAnAlarmUntilAcknowledged() {

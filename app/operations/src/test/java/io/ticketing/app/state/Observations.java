@@ -13,7 +13,7 @@ import io.ticketing.protocol.WireVersion;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What an observer may report, for tests. */
+/** Creates observer signals for tests. */
 public final class Observations {
     private Observations() {}
 

@@ -23,7 +23,10 @@ import io.ticketing.protocol.MatrixRow;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the console says of its own requests, whatever comes first: the reply, the state, the events, or no reply. */
+/**
+ * Tests the status that the console shows for its own requests, for each order in which the reply, the key state and
+ * the events can arrive, and for lost replies.
+ */
 class RequestOutcomesTest {
     private static final Key KEY = Key.of("order:2026-1042");
     private static final Key OTHER = Key.of("stock:A");

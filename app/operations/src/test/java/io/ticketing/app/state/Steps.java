@@ -2,7 +2,7 @@ package io.ticketing.app.state;
 
 import java.util.function.LongSupplier;
 
-/** The reducer without its thread, for tests of what is shown of the state. */
+/** Runs the reducer on the caller's thread, for tests of what the state displays. */
 public final class Steps {
     private final Reducer reducer;
     private ConsoleState state = ConsoleState.EMPTY;
@@ -16,7 +16,7 @@ public final class Steps {
         return state;
     }
 
-    /** What the last step changed in keys and events. */
+    /** Returns the last step's changes to keys and events. */
     public Changes changes() {
         return changes;
     }

@@ -25,7 +25,7 @@ class WaitContinuityTest {
     private static final long FIRST_ASKED = 110 * SECOND;
     private static final String KEY = "invoice:7";
 
-    /** {@link Observed#waiter} has this address. */
+    /** The address that {@link Observed#waiter} uses. */
     private static final String ADDRESS = "10.0.5.2:5000";
 
     private long now = 100 * SECOND;
