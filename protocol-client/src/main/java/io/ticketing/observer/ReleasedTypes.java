@@ -65,7 +65,8 @@ public final class ReleasedTypes {
         };
     }
 
-    static ObservedKey toReleased(ReportedKey key) {
+    /** Returns the key as version 0.1.0 had it, without its other fields. */
+    public static ObservedKey toReleased(ReportedKey key) {
         return new ObservedKey(
                 key.key(),
                 key.holding(),

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 public final class SentenceParser {
     private static final int MAX_CHARACTERS = 4_000;
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\d+)}");
+    private static final Pattern WRAPPER = Pattern.compile("[^{].*[.:] \\{\\d+}");
     private static final Pattern PLURAL = Pattern.compile("\\{\\d+\\|([^|{}]*)\\|([^|{}]*)}");
 
     /** A template without two words of its own, such as "{0}: {1}", would match any text. */
@@ -33,10 +34,13 @@ public final class SentenceParser {
      * @param factory makes a problem from a code of the table and its parts
      */
     public SentenceParser(ResourceBundle table, BiFunction<String, Object[], Problem> factory) {
-        // The longest template is tried first, because one sentence can be the beginning of another.
+        // Wrappers are tried first, because a nested message that begins with a placeholder would match the whole
+        // sentence.
+        // Then longer templates are tried first, because one sentence can be the beginning of another.
         this.templates = table.keySet().stream()
                 .flatMap(code -> SplitTemplate.singularAndPlural(code, table.getString(code)))
-                .sorted(Comparator.comparingInt(SplitTemplate::literalLength)
+                .sorted(Comparator.comparing(SplitTemplate::isWrapper)
+                        .thenComparingInt(SplitTemplate::literalLength)
                         .reversed()
                         .thenComparing(SplitTemplate::code))
                 .toList();
@@ -80,6 +84,11 @@ public final class SentenceParser {
                                     .results()
                                     .map(found -> Integer.valueOf(found.group(1)))
                                     .toList()));
+        }
+
+        /** Returns whether the template has a sentence of its own, followed by another message. */
+        boolean isWrapper() {
+            return WRAPPER.matcher(template).matches();
         }
 
         int literalLength() {

@@ -31,9 +31,9 @@ final class EntryReader {
     private final CodedInputStream in;
     private final ProblemDecoder problems;
 
-    private EntryReader(BlockFrame frame, CodedInputStream in, ProblemDecoder problems) {
+    EntryReader(BlockFrame frame, InputStream inflated, ProblemDecoder problems) {
         this.frame = frame;
-        this.in = in;
+        this.in = CodedInputStream.newInstance(inflated);
         this.problems = problems;
     }
 
@@ -41,7 +41,7 @@ final class EntryReader {
         BlockFrame frame = BlockFrame.read(body, shiftNanos);
         List<SignalEntry> entries = new ArrayList<>();
         try (InputStream stream = BlockFrame.entries(body)) {
-            EntryReader reader = new EntryReader(frame, CodedInputStream.newInstance(stream), problems);
+            EntryReader reader = new EntryReader(frame, stream, problems);
             for (int i = 0; i < frame.entryCount(); i++) {
                 reader.readEntry().ifPresent(entries::add);
             }
@@ -52,22 +52,35 @@ final class EntryReader {
     }
 
     private Optional<SignalEntry> readEntry() throws IOException {
-        Entry entry = next(Entry.parser());
-        long atNanos = frame.firstNanos() + entry.getSinceBlockStartNanos();
-        List<ReportedKey> keys = readKeys(entry.getKeyCount(), atNanos);
+        Entry entry = nextEntry();
+        List<ReportedKey> keys = new ArrayList<>();
+        for (int i = 0; i < entry.getKeyCount(); i++) {
+            keys.add(nextKey(entry));
+        }
+        return complete(entry, List.copyOf(keys));
+    }
+
+    Entry nextEntry() throws IOException {
+        return next(Entry.parser());
+    }
+
+    /** Reads the next of the keys that follow this entry. */
+    ReportedKey nextKey(Entry entry) throws IOException {
+        RecordedKey key = next(RecordedKey.parser());
+        return new MessageDecoder(Clock.getDefaultInstance(), atNanos(entry) + key.getAsOfOffsetNanos())
+                .key(key.getState());
+    }
+
+    /** Reads the events that follow this entry, if it has any, and returns the entry with these keys. */
+    Optional<SignalEntry> complete(Entry entry, List<ReportedKey> keys) throws IOException {
+        long atNanos = atNanos(entry);
         List<ReportedEvent> events = readEvents(entry.getEventCount(), atNanos);
         return signal(entry, atNanos, keys, events)
                 .map(signal -> new SignalEntry(atNanos, address(entry.getNode()), signal));
     }
 
-    private List<ReportedKey> readKeys(int count, long atNanos) throws IOException {
-        List<ReportedKey> keys = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            RecordedKey key = next(RecordedKey.parser());
-            keys.add(new MessageDecoder(Clock.getDefaultInstance(), atNanos + key.getAsOfOffsetNanos())
-                    .key(key.getState()));
-        }
-        return List.copyOf(keys);
+    private long atNanos(Entry entry) {
+        return frame.firstNanos() + entry.getSinceBlockStartNanos();
     }
 
     private List<ReportedEvent> readEvents(int count, long atNanos) throws IOException {

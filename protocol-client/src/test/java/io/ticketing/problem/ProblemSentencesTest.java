@@ -29,6 +29,34 @@ class ProblemSentencesTest {
         assertThat(found.in(Locale.GERMAN)).isEqualTo(problem.in(Locale.GERMAN));
     }
 
+    @ParameterizedTest
+    @MethodSource("codes")
+    void everyProblemIsFoundInsideTheMessagesThatWrapOthers(String code) {
+        Problem inner = Problem.of(code, "db7:5225", "1", "orders", "42");
+        Problem middle = Problem.of("noconnection", "db7:5225", Problem.of("of", "db7:5225", inner));
+
+        Problem found =
+                ProblemSentences.problemOf(Problem.of("lost.reply", middle).toString());
+
+        assertThat(nestedCodes(found)).startsWith("lost.reply", "noconnection", "of", code);
+    }
+
+    private static Stream<String> nestedCodes(Problem problem) {
+        return Stream.concat(
+                Stream.of(problem.code()),
+                problem.parts().stream()
+                        .filter(Problem.class::isInstance)
+                        .flatMap(part -> nestedCodes((Problem) part)));
+    }
+
+    @Test
+    void aProblemThatBeginsWithAnotherIsFound() {
+        Problem missing = Problem.of("text.missing", Problem.of("text.named", "ca.pem"));
+
+        assertThat(nestedCodes(ProblemSentences.problemOf(missing.toString())))
+                .containsExactly("text.missing", "text.named");
+    }
+
     @Test
     void anOutcomeThatIsRebuiltFromItsComponentStillKnowsItsCodeAndNestedProblem() {
         Problem nested = Problem.of("network", "reset");

@@ -66,37 +66,18 @@ class RecordingFormatTest {
     @ParameterizedTest
     @EnumSource(RecordingFormat.class)
     void everyKindOfSignalIsReadAsItWasWritten(RecordingFormat format) throws IOException {
-        ReportedKey key = DECODER.key(KeyState.newBuilder()
-                .setKey(ByteString.copyFromUtf8("주문:1"))
-                .setHolder(Holder.newBuilder()
-                        .setFencingToken(-2)
-                        .setHeldMillis(90)
-                        .setLeaseRemainingMillis(7))
-                .setWaiters(1)
-                .setLongestWaitMillis(40)
-                .setSinceChangeMillis(30)
-                .addQueue(Waiter.newBuilder().setWaitedMillis(40).setWaitRemainingMillis(5))
-                .build());
-        ReportedEvent event = DECODER.event(Event.newBuilder()
-                .setKind(EventKind.EVENT_KIND_BUSY)
-                .setMonotonicNanos(17)
-                .build());
-        Signal[] signals = {
-            new Signal.Connecting(NODE, 3),
-            new Signal.Connected(NODE, Welcome.newBuilder().setServerId("a").build()),
-            new Signal.Refused(NODE, Problem.of("token.observer")),
-            new Signal.Silent(NOW - 9),
-            new Signal.Heard(),
-            new Signal.Lost(NODE, Problem.of("closed.server"), NOW + 11),
-            new Signal.Snapshot(List.of(key), 5, NOW - 1),
-            new Signal.Delta(List.of(key), List.of(Key.of("gone")), 4, -1, NOW - 2),
-            new Signal.Events(List.of(event), 6),
-            new Signal.Figures(NodeFigures.newBuilder().setTerm(2).build(), NOW - 3),
-            new Signal.RoundTrip(800, -25)
-        };
+        Signal[] signals = everyKindOfSignal();
 
         assertThat(signals).extracting(Signal::kind).containsExactly(SignalKind.values());
         assertThat(recorded(format, signals)).containsExactly(signals);
+    }
+
+    @Test
+    void aConvertedBlockIsTheSameAsOneThatWasWrittenInFormat1() throws IOException {
+        SignalBlock block = blockOf(everyKindOfSignal());
+
+        assertThat(Format1Converter.convert(bodyOf(RecordingFormat.V2.encode(block))))
+                .isEqualTo(RecordingFormat.V1.encode(block));
     }
 
     @Test
@@ -183,19 +164,60 @@ class RecordingFormatTest {
                         + " EXPIRED WAITER_DROPPED GRANT_RETURNED");
     }
 
+    private static Signal[] everyKindOfSignal() {
+        ReportedKey key = DECODER.key(KeyState.newBuilder()
+                .setKey(ByteString.copyFromUtf8("주문:1"))
+                .setHolder(Holder.newBuilder()
+                        .setFencingToken(-2)
+                        .setHeldMillis(90)
+                        .setLeaseRemainingMillis(7))
+                .setWaiters(1)
+                .setLongestWaitMillis(40)
+                .setSinceChangeMillis(30)
+                .addQueue(Waiter.newBuilder().setWaitedMillis(40).setWaitRemainingMillis(5))
+                .build());
+        ReportedEvent event = DECODER.event(Event.newBuilder()
+                .setKind(EventKind.EVENT_KIND_BUSY)
+                .setMonotonicNanos(17)
+                .build());
+        return new Signal[] {
+            new Signal.Connecting(NODE, 3),
+            new Signal.Connected(NODE, Welcome.newBuilder().setServerId("a").build()),
+            new Signal.Refused(NODE, Problem.of("token.observer")),
+            new Signal.Silent(NOW - 9),
+            new Signal.Heard(),
+            new Signal.Lost(NODE, Problem.of("closed.server"), NOW + 11),
+            new Signal.Snapshot(List.of(key), 5, NOW - 1),
+            new Signal.Delta(List.of(key), List.of(Key.of("gone")), 4, -1, NOW - 2),
+            new Signal.Events(List.of(event), 6),
+            new Signal.Figures(NodeFigures.newBuilder().setTerm(2).build(), NOW - 3),
+            new Signal.RoundTrip(800, -25)
+        };
+    }
+
     private static String names(Enum<?>[] constants) {
         return String.join(" ", Arrays.stream(constants).map(Enum::name).toList());
     }
 
     private static List<Signal> recorded(RecordingFormat format, Signal... signals) throws IOException {
-        List<SignalEntry> entries = Stream.of(signals)
-                .map(signal -> new SignalEntry(NOW + 50, NODE, signal))
-                .toList();
-        return decode(format, format.encode(SignalBlock.of(false, 1_700_000_000_500L, entries)));
+        return decode(format, format.encode(blockOf(signals)));
+    }
+
+    private static SignalBlock blockOf(Signal... signals) {
+        return SignalBlock.of(
+                false,
+                1_700_000_000_500L,
+                Stream.of(signals)
+                        .map(signal -> new SignalEntry(NOW + 50, NODE, signal))
+                        .toList());
+    }
+
+    private static byte[] bodyOf(byte[] block) {
+        return Arrays.copyOfRange(block, Block.HEAD_BYTES, block.length);
     }
 
     private static List<Signal> decode(RecordingFormat format, byte[] block) throws IOException {
-        return format.decode(Arrays.copyOfRange(block, Block.HEAD_BYTES, block.length), 0, BY_CODE).entries().stream()
+        return format.decode(bodyOf(block), 0, BY_CODE).entries().stream()
                 .map(SignalEntry::signal)
                 .toList();
     }

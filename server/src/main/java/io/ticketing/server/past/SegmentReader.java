@@ -1,13 +1,12 @@
 package io.ticketing.server.past;
 
 import com.google.protobuf.ByteString;
-import io.ticketing.problem.ProblemDecoder;
 import io.ticketing.recording.Block;
+import io.ticketing.recording.Format1Converter;
 import io.ticketing.recording.RecordingFormat;
 import io.ticketing.recording.RecordingHeader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,11 +20,9 @@ public final class SegmentReader {
     private final ServerPast past;
     private final long startNanos;
     private final long size;
-    private Optional<Conversion> conversion = Optional.empty();
+    private boolean isConverted;
     private ByteString converted = ByteString.EMPTY;
     private int offset;
-
-    private record Conversion(RecordingFormat from, RecordingFormat to) {}
 
     /**
      * Opens a segment that {@link ServerPast#select} has chosen.
@@ -37,35 +34,34 @@ public final class SegmentReader {
         this.past = past;
         this.startNanos = startNanos;
         this.size = size;
-        RecordingFormat.of(newestFormat == 0 ? 1 : newestFormat).ifPresent(this::convertIfNewerThan);
+        if (newestFormat == 0 || newestFormat == RecordingFormat.V1.version()) {
+            convertHeader();
+        }
     }
 
-    /** Leaves a segment with an unknown or damaged header as it is, so that the observer reports it as a gap. */
-    private void convertIfNewerThan(RecordingFormat wanted) {
+    /** Leaves a segment as it is unless it has an intact header of format 2. The observer shows what it cannot read as a gap. */
+    private void convertHeader() {
         ByteString stored = read(RecordingHeader.BYTES);
         offset = 0;
         if (stored.size() < RecordingHeader.BYTES) {
             return;
         }
-        ByteBuffer fields = stored.asReadOnlyByteBuffer().slice().position(Long.BYTES);
-        Optional<RecordingFormat> format = RecordingFormat.of(fields.getInt());
+        ByteBuffer fields = stored.asReadOnlyByteBuffer().slice().position(Long.BYTES + Integer.BYTES);
         RecordingHeader header = new RecordingHeader(fields.getLong(), fields.getLong());
-        conversion = format.filter(from -> from.version() > wanted.version())
-                .filter(from -> stored.equals(ByteString.copyFrom(from.encode(header))))
-                .map(from -> new Conversion(from, wanted));
-        if (conversion.isPresent()) {
-            converted = ByteString.copyFrom(wanted.encode(header));
+        isConverted = stored.equals(ByteString.copyFrom(RecordingFormat.V2.encode(header)));
+        if (isConverted) {
+            converted = ByteString.copyFrom(RecordingFormat.V1.encode(header));
             offset = RecordingHeader.BYTES;
         }
     }
 
     /** Returns the next bytes, or none at the segment's end or if the segment has been deleted meanwhile. */
     public ByteString next(int maxBytes) {
-        if (conversion.isEmpty()) {
+        if (!isConverted) {
             return read(maxBytes);
         }
         if (converted.isEmpty()) {
-            converted = convertNextBlock(conversion.get());
+            converted = convertNextBlock();
         }
         ByteString piece = converted.substring(0, Math.min(maxBytes, converted.size()));
         converted = converted.substring(piece.size());
@@ -73,7 +69,7 @@ public final class SegmentReader {
     }
 
     /** Returns nothing at a damaged block. That ends the segment early, which the observer shows as a gap. */
-    private ByteString convertNextBlock(Conversion formats) {
+    private ByteString convertNextBlock() {
         ByteBuffer head = read(Block.HEAD_BYTES).asReadOnlyByteBuffer();
         if (head.remaining() < Block.HEAD_BYTES || head.getLong() != Block.MARK) {
             return ByteString.EMPTY;
@@ -83,7 +79,7 @@ public final class SegmentReader {
                     read(Math.clamp(head.getInt(), 0, Block.MAX_BODY_BYTES)).toByteArray();
             return Block.checksum(ByteBuffer.wrap(body)) != head.getInt()
                     ? ByteString.EMPTY
-                    : ByteString.copyFrom(formats.to().encode(formats.from().decode(body, 0, ProblemDecoder.VERBATIM)));
+                    : ByteString.copyFrom(Format1Converter.convert(body));
         } catch (IOException | OutOfMemoryError failed) {
             LOG.warn("A part of the history could not be converted for an older observer, and is left out.", failed);
             return ByteString.EMPTY;

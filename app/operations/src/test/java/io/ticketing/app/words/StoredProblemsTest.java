@@ -12,6 +12,7 @@ import io.ticketing.recording.Block;
 import io.ticketing.recording.RecordedSignal;
 import io.ticketing.recording.RecordingHeader;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.ResourceBundle;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +52,17 @@ class StoredProblemsTest {
     @ValueSource(strings = {"", "Connection reset: by peer", "The client was closed. The client was closed."})
     void anUnknownSentenceStaysAsItIs(String text) {
         assertThat(StoredProblems.DECODER.fromSentence(text).in(Locale.GERMAN)).isEqualTo(text);
+    }
+
+    /** Released files contain these very sentences. If this test fails, undo the change to the table. */
+    @Test
+    void theTableOfOldSentencesNeverChanges() {
+        CRC32 checksum = new CRC32();
+        frozenCodes()
+                .forEach(code ->
+                        checksum.update((code + "=" + FROZEN.getString(code) + "\n").getBytes(StandardCharsets.UTF_8)));
+
+        assertThat(checksum.getValue()).isEqualTo(110_644_155L);
     }
 
     @Test
