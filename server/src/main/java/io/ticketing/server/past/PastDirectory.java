@@ -261,7 +261,10 @@ public final class PastDirectory {
         return finished().stream().mapToLong(file -> file.getValue().bytes()).sum();
     }
 
-    /** In the order in which they give way: those that nobody can read, then the oldest. */
+    /**
+     * Returns the finished files in the order of deletion: first the files that are not offered to observers, then the
+     * oldest.
+     */
     private List<Map.Entry<Long, SegmentFile>> finished() {
         return files.entrySet().stream()
                 .filter(file -> file.getKey() != writingStartNanos)

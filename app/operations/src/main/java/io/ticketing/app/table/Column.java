@@ -83,8 +83,8 @@ public final class Column<R> {
     }
 
     /**
-     * Exports the column after the columns that a table of names adds. Use it for a column that is added to a released table, so that
-     * the other columns keep their positions in CSV files.
+     * Exports the column after the columns that a table of names adds. Use it for a column that is added to a
+     * released table, so that the other columns keep their positions in CSV files.
      */
     public Column<R> afterNames() {
         followsNames = true;
