@@ -246,7 +246,7 @@ public final class PastDirectory {
         }
     }
 
-    /** At least so many bytes, as far as there are. */
+    /** Deletes finished files until this many bytes have been freed or no finished file is left. */
     private void deleteFinished(long bytes) throws IOException {
         long leftBytes = bytes;
         for (var file : finished()) {
