@@ -14,7 +14,7 @@ final class Answers04 {
     private Answers04() {}
 
     /** Returns whether the answer is valid for this kind of request. */
-    static boolean isFor(Pending pending, Answer answer) {
+    static boolean isValidFor(PendingRequest pending, Answer answer) {
         boolean isAcquire = pending instanceof PendingAcquire;
         boolean isSingle = pending.keys().isSingle();
         return switch (answer.type()) {
@@ -25,12 +25,12 @@ final class Answers04 {
             case NOT_CURRENT -> !isAcquire;
             case TIMED_OUT, BUSY -> isAcquire;
             case INDETERMINATE, MOVED -> true;
-            case ERROR -> isFor(isAcquire, isSingle, ((ErrorReply) answer).code());
+            case ERROR -> isValidFor(isAcquire, isSingle, ((ErrorReply) answer).code());
             case LEADER_CHANGED -> false;
         };
     }
 
-    private static boolean isFor(boolean isAcquire, boolean isSingle, ErrorCode code) {
+    private static boolean isValidFor(boolean isAcquire, boolean isSingle, ErrorCode code) {
         return switch (code) {
             case BAD_KEY, NOT_ACTIVE, NO_LEADER -> true;
             case BAD_LEASE -> isAcquire;
@@ -52,11 +52,11 @@ final class Answers04 {
      * Returns a refusal if the node is inactive or knows no leader, in which case a retry may succeed. Returns empty
      * for any other answer.
      */
-    static Optional<Refusal> notServed(Answer answer) {
+    static Optional<Refusal> retryableRefusal(Answer answer) {
         return switch (answer.type()) {
             case MOVED ->
                 ((Moved) answer).leaderSlot() == WireLimits.NO_SLOT ? Optional.of(noLeader()) : Optional.empty();
-            case ERROR -> notServed(((ErrorReply) answer).code());
+            case ERROR -> retryableRefusal(((ErrorReply) answer).code());
             case GRANTED,
                     SET_GRANTED,
                     RELEASED,
@@ -69,7 +69,7 @@ final class Answers04 {
         };
     }
 
-    private static Optional<Refusal> notServed(ErrorCode code) {
+    private static Optional<Refusal> retryableRefusal(ErrorCode code) {
         return switch (code) {
             case NO_LEADER -> Optional.of(noLeader());
             case NOT_ACTIVE -> Optional.of(new Refusal(Refusal.Reason.NOT_ACTIVE, Problem.of("node.off")));
@@ -82,17 +82,17 @@ final class Answers04 {
     }
 
     /**
-     * Returns the action that completes the request. The answer must pass {@link #isFor}, and {@link #notServed} must
+     * Returns the action that completes the request. The answer must pass {@link #isValidFor}, and {@link #retryableRefusal} must
      * be empty for it.
      */
-    static Runnable completion(Pending pending, Answer answer) {
+    static Runnable completion(PendingRequest pending, Answer answer) {
         return switch (answer.type()) {
             case GRANTED, SET_GRANTED -> () -> ((PendingAcquire) pending).grant(ReplyType.valueIn(answer));
-            case TIMED_OUT -> ((PendingAcquire) pending)::timeOut;
-            case BUSY -> ((PendingAcquire) pending)::beBusy;
+            case TIMED_OUT -> ((PendingAcquire) pending)::completeTimedOut;
+            case BUSY -> ((PendingAcquire) pending)::completeBusy;
             case RELEASED, SET_RELEASED -> ((PendingRelease) pending)::released;
             case NOT_CURRENT -> ((PendingRelease) pending)::notCurrent;
-            case INDETERMINATE -> () -> pending.loseTrack(Problem.of("lost.leadership"));
+            case INDETERMINATE -> () -> pending.completeUnknown(Problem.of("lost.leadership"));
             case MOVED ->
                 () -> pending.decline(new Refusal(
                         Refusal.Reason.NO_LEADER, Problem.of("leader.place", ((Moved) answer).leaderSlot())));
@@ -101,7 +101,7 @@ final class Answers04 {
         };
     }
 
-    private static Runnable completion(Pending pending, ErrorCode code) {
+    private static Runnable completion(PendingRequest pending, ErrorCode code) {
         return switch (code) {
             case GROUP_MISMATCH -> () -> ((PendingRelease) pending).complete(new ReleaseOutcome.OtherKeySet());
             case BAD_KEY, BAD_LEASE, BAD_KEY_SET, BAD_TOKEN, NOT_ACTIVE, NO_LEADER ->

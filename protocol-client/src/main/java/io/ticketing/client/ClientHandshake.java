@@ -40,7 +40,7 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
     private boolean isAnswered;
     private boolean isSecured;
     private @Nullable ScheduledFuture<?> timer;
-    private String heard = "";
+    private String greeting = "";
     private String peer = "The server";
     private @Nullable SessionEnd end;
 
@@ -62,13 +62,13 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
     }
 
     private void giveUp(ChannelHandlerContext context) {
-        String seconds = ConnectTimeout.text(timeout);
+        String seconds = ConnectTimeout.formatSeconds(timeout);
         if (isAnswered) {
             endWith(context, new SessionEnd.Lost(Problem.of("handshake.slow", peer, seconds)));
-        } else if (heard.isEmpty()) {
+        } else if (greeting.isEmpty()) {
             endWith(context, new SessionEnd.Lost(silence(seconds)));
         } else {
-            endWith(context, notTicketing(Problem.of("greeted.silent", peer, heard, seconds)));
+            endWith(context, notTicketing(Problem.of("greeted.silent", peer, greeting, seconds)));
         }
     }
 
@@ -85,8 +85,8 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (event instanceof FirstBytes.Heard first) {
-            heard = first.start();
+        if (event instanceof WireDetector.Greeting first) {
+            greeting = first.start();
         } else {
             isSecured |= TlsFailure.isSuccess(event);
             TlsFailure.problem(peer, event)
@@ -123,7 +123,7 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
     private void answer03(ChannelHandlerContext context, HandshakeLine line) {
         Optional<byte[]> nonce = io.ticketing.wire.v03.Handshake.nonceOf(line.bytes());
         if (nonce.isEmpty()) {
-            endWith(context, notTicketing(Problem.of("greeted", peer, heard)));
+            endWith(context, notTicketing(Problem.of("greeted", peer, greeting)));
             return;
         }
         String answer =
@@ -139,7 +139,7 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
     private void answer04(ChannelHandlerContext context, ServerHello hello) {
         byte[] token = options.clientToken().bytes();
         if (hello.isCluster() != options.identity().isPresent()) {
-            endWith(context, rejected(Refusal.Reason.BAD_REQUEST, otherIdentity(hello.isCluster())));
+            endWith(context, rejected(Refusal.Reason.BAD_REQUEST, identityMismatch(hello.isCluster())));
         } else if (isTooWeak(context, token)) {
             endWith(context, rejected(Refusal.Reason.AUTH_FAILED, Problem.of("token.weak", peer)));
         } else {
@@ -152,7 +152,7 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
      * Describes a mismatch between single mode and cluster mode. The client refuses it, because a client that is meant
      * for a cluster would otherwise take locks on a single server that the cluster knows nothing about.
      */
-    private Problem otherIdentity(boolean isCluster) {
+    private Problem identityMismatch(boolean isCluster) {
         return isCluster
                 ? Problem.of("identity.missing", peer, IdentityFingerprint.VARIABLE)
                 : Problem.of("identity.surplus", peer, IdentityFingerprint.VARIABLE);
@@ -240,10 +240,10 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
                     isSecured
                             ? new SessionEnd.Lost(Problem.of("of", peer, what))
                             : rejected(Refusal.Reason.TLS, tls.get()));
-        } else if (cause instanceof FirstBytes.NotTicketing) {
+        } else if (cause instanceof WireDetector.NotTicketing) {
             endWith(context, notTicketing(what));
         } else if (cause instanceof ProtocolException) {
-            endWith(context, notTicketing(Problem.of("greeted.broken", peer, heard, what)));
+            endWith(context, notTicketing(Problem.of("greeted.broken", peer, greeting, what)));
         } else {
             endWith(context, new SessionEnd.Lost(Problem.of("of", peer, what)));
         }

@@ -81,7 +81,7 @@ public record ClientOptions(
      * Returns whether the text spells one of the configured addresses, ignoring case. Host names are not resolved. See
      * {@code docs/wire.md}.
      */
-    boolean lists(String address) {
+    boolean hasAddress(String address) {
         return addresses.stream().anyMatch(known -> known.isWrittenAs(address));
     }
 

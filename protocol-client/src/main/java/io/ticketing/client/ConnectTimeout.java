@@ -30,7 +30,7 @@ final class ConnectTimeout {
     }
 
     /** Formats the timeout as a number of seconds, for messages. */
-    static String text(Duration timeout) {
+    static String formatSeconds(Duration timeout) {
         return BigDecimal.valueOf(timeout.toMillis(), 3).stripTrailingZeros().toPlainString();
     }
 }

@@ -25,12 +25,12 @@ final class Dispatcher implements SessionEvents {
     private final ClientOptions options;
     private final Reconnector reconnector;
     private final StandbyConnections standbys;
-    private final Set<Pending> parked = new LinkedHashSet<>();
+    private final Set<PendingRequest> parked = new LinkedHashSet<>();
     /**
      * The requests that are waiting to be resent. Closing must complete them, because their timers stop with the event
      * loop.
      */
-    private final Set<Pending> pausing = new LinkedHashSet<>();
+    private final Set<PendingRequest> pausing = new LinkedHashSet<>();
 
     private @Nullable Refusal rejection;
     private @Nullable Refusal lastEnd;
@@ -66,7 +66,7 @@ final class Dispatcher implements SessionEvents {
     }
 
     /** Sends the request, or parks it until there is a connection. */
-    void dispatch(Pending pending) {
+    void dispatch(PendingRequest pending) {
         Session session = reconnector.session();
         if (rejection != null) {
             pending.decline(rejection);
@@ -79,15 +79,15 @@ final class Dispatcher implements SessionEvents {
         }
     }
 
-    private void park(Pending pending) {
+    private void park(PendingRequest pending) {
         parked.add(pending);
         after(pending.deadlineNanos() - runtime.now(), pending, () -> giveUpOn(pending));
     }
 
-    private void giveUpOn(Pending pending) {
+    private void giveUpOn(PendingRequest pending) {
         if (parked.remove(pending)) {
             // Report a node's rejection first, because that node may be the leader or the only node that is up.
-            pending.decline(reconnector.passedOver().orElseGet(this::noConnection));
+            pending.decline(reconnector.nodeRejection().orElseGet(this::noConnection));
         }
     }
 
@@ -103,7 +103,7 @@ final class Dispatcher implements SessionEvents {
     }
 
     private Problem whileConnecting() {
-        if (!reconnector.isTaken()) {
+        if (!reconnector.isTcpConnected()) {
             return Problem.of("noconnection.untaken");
         }
         return options.tls() instanceof ClientTls.Off
@@ -111,7 +111,7 @@ final class Dispatcher implements SessionEvents {
                 : Problem.of("noconnection.handshake");
     }
 
-    private void send(Session session, Pending pending) {
+    private void send(Session session, PendingRequest pending) {
         long now = runtime.now();
         pending.sendOn(session, now).ifPresentOrElse(pending::decline, () -> expectReply(session, pending, now));
     }
@@ -120,9 +120,9 @@ final class Dispatcher implements SessionEvents {
      * Starts the timer for the reply. A release gets a second grace period, because its connection may have failed just
      * after other data arrived on it.
      */
-    private void expectReply(Session session, Pending pending, long now) {
+    private void expectReply(Session session, PendingRequest pending, long now) {
         Runnable giveUp = () -> {
-            pending.loseTrack(Problem.of("lost.late"));
+            pending.completeUnknown(Problem.of("lost.late"));
             session.forget(pending);
         };
         long waitNanos = pending.replyWaitNanos(now);
@@ -139,7 +139,7 @@ final class Dispatcher implements SessionEvents {
      * Waits one grace period for a reply that is due. If the server sends nothing at all in that time, the connection
      * is closed: the server may be unreachable, and TCP would report that only much later.
      */
-    private void allowGrace(Session session, Pending pending, Runnable ifServerSpoke) {
+    private void allowGrace(Session session, PendingRequest pending, Runnable ifServerSpoke) {
         long nanos = options.replyGrace().toNanos();
         long readsBefore = reconnector.reads();
         after(nanos, pending, () -> {
@@ -147,27 +147,27 @@ final class Dispatcher implements SessionEvents {
                 return;
             }
             if (reconnector.reads() == readsBefore) {
-                reconnector.leaveSilent(nanos);
+                reconnector.closeSilentConnection(nanos);
             } else {
                 ifServerSpoke.run();
             }
         });
     }
 
-    private void after(long nanos, Pending pending, Runnable next) {
+    private void after(long nanos, PendingRequest pending, Runnable next) {
         pending.setTimer(runtime.loop().schedule(next, Math.max(0, nanos), TimeUnit.NANOSECONDS));
     }
 
     @Override
     public void ready(Session session, WireVersion wire) {
-        List<Pending> waiting = List.copyOf(parked);
+        List<PendingRequest> waiting = List.copyOf(parked);
         parked.clear();
         waiting.forEach(pending -> send(session, pending));
     }
 
     /** Retries the request until its deadline, which is safe because the node did not execute it. */
     @Override
-    public void notServed(Pending pending, Refusal refusal) {
+    public void notServed(PendingRequest pending, Refusal refusal) {
         if (options.retry() && !reconnector.isClosed() && pending.deadlineNanos() - runtime.now() > 0) {
             pausing.add(pending);
             after(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS), pending, () -> resume(pending));
@@ -176,24 +176,24 @@ final class Dispatcher implements SessionEvents {
         }
     }
 
-    private void resume(Pending pending) {
+    private void resume(PendingRequest pending) {
         if (pausing.remove(pending)) {
             dispatch(pending);
         }
     }
 
     @Override
-    public void moved(Pending pending, SessionEnd.Redirected redirected) {
+    public void moved(PendingRequest pending, SessionEnd.Redirected redirected) {
         redirect(pending, redirected);
     }
 
     @Override
-    public void leaderIs(String address) {
+    public void leaderChanged(String address) {
         // Only the reconnector needs the leader's address.
     }
 
     @Override
-    public void ended(SessionEnd end, List<Pending> unanswered) {
+    public void ended(SessionEnd end, List<PendingRequest> unanswered) {
         lastEnd = refusalAfter(end);
         if (end instanceof SessionEnd.Rejected) {
             rejection = end.refusal();
@@ -208,34 +208,34 @@ final class Dispatcher implements SessionEvents {
      * is reported as a missing leader, because the list of addresses is not at fault.
      */
     private Refusal refusalAfter(SessionEnd end) {
-        return end instanceof SessionEnd.Redirected redirected && options.lists(redirected.leader())
+        return end instanceof SessionEnd.Redirected redirected && options.hasAddress(redirected.leader())
                 ? new Refusal(Refusal.Reason.NO_LEADER, Problem.of("leader.late", redirected.leader()))
                 : end.refusal();
     }
 
-    private void unanswered(Pending pending, SessionEnd end) {
-        if (end.mayHaveActed()) {
-            pending.loseReply(runtime.now());
+    private void unanswered(PendingRequest pending, SessionEnd end) {
+        if (end.mayHaveExecuted()) {
+            pending.markReplyLost(runtime.now());
         }
         Runnable next =
                 switch (end.type()) {
                     case REJECTED -> () -> pending.decline(end.refusal());
                     case REDIRECTED -> () -> redirect(pending, (SessionEnd.Redirected) end);
-                    case LOST, DECLINED -> () -> retryIf(pending.isWorthAnotherTry(runtime.now()), pending, end);
+                    case LOST, DECLINED -> () -> retryIf(pending.canRetry(runtime.now()), pending, end);
                     case PASSED_OVER -> () -> retryIf(true, pending, end);
                 };
         next.run();
     }
 
-    private void redirect(Pending pending, SessionEnd.Redirected redirected) {
-        if (options.retry() && !reconnector.isClosed() && options.lists(redirected.leader())) {
+    private void redirect(PendingRequest pending, SessionEnd.Redirected redirected) {
+        if (options.retry() && !reconnector.isClosed() && options.hasAddress(redirected.leader())) {
             park(pending);
         } else {
             redirected.address().ifPresentOrElse(pending::decline, () -> pending.decline(redirected.refusal()));
         }
     }
 
-    private void retryIf(boolean isWorthIt, Pending pending, SessionEnd end) {
+    private void retryIf(boolean isWorthIt, PendingRequest pending, SessionEnd end) {
         if (isWorthIt && options.retry() && !reconnector.isClosed()) {
             park(pending);
         } else {
@@ -244,7 +244,7 @@ final class Dispatcher implements SessionEvents {
     }
 
     private void declineParked(Refusal refusal) {
-        List<Pending> all = List.copyOf(parked);
+        List<PendingRequest> all = List.copyOf(parked);
         parked.clear();
         all.forEach(pending -> pending.decline(refusal));
     }

@@ -47,7 +47,7 @@ final class InFlight03 {
         return oldest;
     }
 
-    void remove(Pending pending) {
+    void remove(PendingRequest pending) {
         if (pending instanceof PendingAcquire acquire) {
             takeAcquire(acquire.request.owner(), acquire.key());
         } else {
@@ -68,8 +68,8 @@ final class InFlight03 {
     }
 
     /** Removes and returns all requests. */
-    List<Pending> drain() {
-        List<Pending> all = new ArrayList<>(acquires.values());
+    List<PendingRequest> drain() {
+        List<PendingRequest> all = new ArrayList<>(acquires.values());
         releases.values().forEach(all::addAll);
         acquires.clear();
         releases.clear();

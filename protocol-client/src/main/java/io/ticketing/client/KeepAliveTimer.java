@@ -45,19 +45,19 @@ final class KeepAliveTimer {
         var unused = channel.closeFuture().addListener(closed -> ticks.cancel(false));
     }
 
-    void wrote() {
+    void recordWrite() {
         secondsSinceWrite = 0;
     }
 
-    void heard() {
+    void recordRead() {
         silentSeconds = 0;
     }
 
     private void tick() {
         secondsSinceWrite++;
-        silentSeconds = session.expectsSignsOfLife() ? silentSeconds + 1 : 0;
+        silentSeconds = session.shouldProbeWhenSilent() ? silentSeconds + 1 : 0;
         if (silentSeconds >= giveUpAfterSeconds) {
-            session.leaveSilent(ServerName.of(session.channel), silentSeconds);
+            session.closeSilentConnection(ServerName.of(session.channel), silentSeconds);
         } else if (silentSeconds == PROBE_AFTER_SECONDS) {
             session.sendProbe();
         } else if (secondsSinceWrite >= intervalSeconds) {

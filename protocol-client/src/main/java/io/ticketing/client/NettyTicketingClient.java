@@ -76,7 +76,7 @@ public final class NettyTicketingClient implements TicketingClient {
     private final ClientRuntime runtime;
     private final Runnable shutdown;
     private final Dispatcher dispatcher;
-    private final AtomicInteger withoutOutcome = new AtomicInteger();
+    private final AtomicInteger acquiresInFlight = new AtomicInteger();
     private final AtomicBoolean closed = new AtomicBoolean();
 
     private NettyTicketingClient(ClientOptions options, ClientRuntime runtime, Runnable shutdown) {
@@ -126,23 +126,23 @@ public final class NettyTicketingClient implements TicketingClient {
         long waitNanos = request.waitSeconds() * NANOS_PER_SECOND;
         long timeoutNanos = Math.max(waitNanos, options.connectPatience().toNanos());
         PendingAcquire acquire = new PendingAcquire(request, tap, now + waitNanos, now + timeoutNanos);
-        Optional<Refusal> problem = RequestRules.problemOf(request).or(this::takePlaceInFlight);
+        Optional<Refusal> problem = RequestRules.validate(request).or(this::reserveInFlightSlot);
         if (problem.isPresent()) {
             acquire.refuse(problem.get());
             return acquire.future.copy();
         }
         // Decrement before the caller sees the outcome, so that the caller's next acquire is within the limit.
         CompletableFuture<AcquireOutcome> outcome =
-                acquire.future.whenComplete((ended, failure) -> withoutOutcome.decrementAndGet());
+                acquire.future.whenComplete((ended, failure) -> acquiresInFlight.decrementAndGet());
         submit(acquire);
         return outcome.copy();
     }
 
-    private Optional<Refusal> takePlaceInFlight() {
-        if (withoutOutcome.incrementAndGet() <= options.maxInFlight()) {
+    private Optional<Refusal> reserveInFlightSlot() {
+        if (acquiresInFlight.incrementAndGet() <= options.maxInFlight()) {
             return Optional.empty();
         }
-        withoutOutcome.decrementAndGet();
+        acquiresInFlight.decrementAndGet();
         return Optional.of(
                 new Refusal(Refusal.Reason.TOO_MANY_IN_FLIGHT, Problem.of("inflight", options.maxInFlight())));
     }
@@ -157,7 +157,7 @@ public final class NettyTicketingClient implements TicketingClient {
         return release.future.copy();
     }
 
-    private void submit(Pending pending) {
+    private void submit(PendingRequest pending) {
         try {
             runtime.loop().execute(() -> dispatcher.dispatch(pending));
         } catch (RejectedExecutionException loopHasEnded) {

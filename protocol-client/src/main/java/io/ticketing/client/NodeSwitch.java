@@ -55,7 +55,7 @@ final class NodeSwitch {
     }
 
     /** Completes a switch that has begun. Call it when no answer is outstanding. */
-    void nothingOwed() {
+    void onAllAnswered() {
         if (leaving && end != null) {
             leave.accept(end);
         }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** An acquire that has no outcome yet. */
-final class PendingAcquire extends Pending {
+final class PendingAcquire extends PendingRequest {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
     final AcquireRequest request;
@@ -44,7 +44,7 @@ final class PendingAcquire extends Pending {
     }
 
     @Override
-    boolean isWorthAnotherTry(long nowNanos) {
+    boolean canRetry(long nowNanos) {
         return waitEndNanos - nowNanos > 0;
     }
 
@@ -61,9 +61,9 @@ final class PendingAcquire extends Pending {
      * Completes the acquire as timed out. After a lost reply the outcome is unknown, because the earlier attempt may
      * hold the key.
      */
-    void timeOut() {
+    void completeTimedOut() {
         if (hasLostReply()) {
-            loseTrack(Problem.of("lost.acquire", key()));
+            completeUnknown(Problem.of("lost.acquire", key()));
         } else {
             complete(new AcquireOutcome.TimedOut());
         }
@@ -73,9 +73,9 @@ final class PendingAcquire extends Pending {
      * Completes the acquire as busy. After a lost reply the outcome is unknown, because the earlier attempt may hold
      * the key.
      */
-    void beBusy() {
+    void completeBusy() {
         if (hasLostReply()) {
-            loseTrack(Problem.of("lost.busy", key()));
+            completeUnknown(Problem.of("lost.busy", key()));
         } else {
             complete(new AcquireOutcome.Busy());
         }
@@ -86,7 +86,7 @@ final class PendingAcquire extends Pending {
     }
 
     @Override
-    void move(HostPort leader) {
+    void completeMoved(HostPort leader) {
         complete(new AcquireOutcome.Moved(leader));
     }
 
@@ -96,7 +96,7 @@ final class PendingAcquire extends Pending {
     }
 
     @Override
-    void loseTrack(Problem what) {
+    void completeUnknown(Problem what) {
         complete(new AcquireOutcome.Unknown(what));
     }
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** A release that has no outcome yet. */
-final class PendingRelease extends Pending {
+final class PendingRelease extends PendingRequest {
     final ReleaseRequest request;
     final CompletableFuture<ReleaseOutcome> future = new CompletableFuture<>();
     private final Duration patience;
@@ -30,11 +30,11 @@ final class PendingRelease extends Pending {
      * Restarts the deadline at the first lost reply, because detecting a dead connection can use up all of the time.
      */
     @Override
-    void loseReply(long nowNanos) {
+    void markReplyLost(long nowNanos) {
         if (!hasLostReply()) {
             deadlineNanos = nowNanos + patience.toNanos();
         }
-        super.loseReply(nowNanos);
+        super.markReplyLost(nowNanos);
     }
 
     @Override
@@ -48,7 +48,7 @@ final class PendingRelease extends Pending {
     }
 
     @Override
-    boolean isWorthAnotherTry(long nowNanos) {
+    boolean canRetry(long nowNanos) {
         return deadlineNanos - nowNanos > 0;
     }
 
@@ -67,7 +67,7 @@ final class PendingRelease extends Pending {
      */
     void notCurrent() {
         if (hasLostReply()) {
-            loseTrack(Problem.of("lost.release", key()));
+            completeUnknown(Problem.of("lost.release", key()));
         } else {
             complete(new ReleaseOutcome.NotCurrent());
         }
@@ -78,7 +78,7 @@ final class PendingRelease extends Pending {
     }
 
     @Override
-    void move(HostPort leader) {
+    void completeMoved(HostPort leader) {
         complete(new ReleaseOutcome.Moved(leader));
     }
 
@@ -88,7 +88,7 @@ final class PendingRelease extends Pending {
     }
 
     @Override
-    void loseTrack(Problem what) {
+    void completeUnknown(Problem what) {
         complete(new ReleaseOutcome.Unknown(what));
     }
 

@@ -28,8 +28,8 @@ final class Reconnector implements SessionEvents {
     private final ClientRuntime runtime;
     private final ClientOptions options;
     private final TlsSetup tls;
-    private final Targets targets;
-    private final Rejections rejections;
+    private final AddressRotation rotation;
+    private final RejectionTracker tracker;
     private final SessionEvents listener;
     private Backoff backoff = Backoff.NONE;
     private HostPort target;
@@ -58,10 +58,10 @@ final class Reconnector implements SessionEvents {
         this.runtime = runtime;
         this.options = options;
         this.tls = tls;
-        this.targets = new Targets(addresses);
-        this.rejections = new Rejections(options.addresses());
+        this.rotation = new AddressRotation(addresses);
+        this.tracker = new RejectionTracker(options.addresses());
         this.listener = listener;
-        this.target = targets.current();
+        this.target = rotation.current();
         this.state = new ConnectionState.Connecting(target, 1);
     }
 
@@ -79,17 +79,17 @@ final class Reconnector implements SessionEvents {
     }
 
     /** Returns the refusal of a node that has rejected the client since the last stable session, if there is one. */
-    Optional<Refusal> passedOver() {
-        return rejections.any();
+    Optional<Refusal> nodeRejection() {
+        return tracker.any();
     }
 
     void connect() {
         if (isClosed()) {
             return;
         }
-        target = targets.current();
+        target = rotation.current();
         attempt++;
-        become(new ConnectionState.Connecting(target, attempt));
+        changeState(new ConnectionState.Connecting(target, attempt));
         if (tls instanceof TlsSetup.Broken broken) {
             ended(new SessionEnd.Rejected(new Refusal(Refusal.Reason.TLS, broken.problem())), List.of());
         } else {
@@ -98,7 +98,7 @@ final class Reconnector implements SessionEvents {
     }
 
     private void dial() {
-        Duration timeout = ConnectTimeout.of(attempt, targets.size(), options.handshakeTimeout());
+        Duration timeout = ConnectTimeout.of(attempt, rotation.size(), options.handshakeTimeout());
         long startNanos = runtime.now();
         Future<?> dialled =
                 runtime.dialer().dial(runtime.loop(), target, failedRounds(), timeout, new Initializer(timeout));
@@ -111,7 +111,7 @@ final class Reconnector implements SessionEvents {
      * first. A stable session does not reset it, so the address that worked stays first.
      */
     private int failedRounds() {
-        return earlierFailedRounds + (attempt - 1) / targets.size();
+        return earlierFailedRounds + (attempt - 1) / rotation.size();
     }
 
     /**
@@ -119,7 +119,7 @@ final class Reconnector implements SessionEvents {
      * after a short delay. A running backoff is cancelled, because it was caused by nodes that were not the leader.
      */
     void follow(String leader) {
-        if (!targets.prefer(leader)) {
+        if (!rotation.prefer(leader)) {
             return;
         }
         if (session != null && !target.isWrittenAs(leader)) {
@@ -150,31 +150,31 @@ final class Reconnector implements SessionEvents {
     public void ready(Session ready, WireVersion wire) {
         session = ready;
         readyNanos = runtime.now();
-        become(new ConnectionState.Connected(target, wire, readyNanos));
+        changeState(new ConnectionState.Connected(target, wire, readyNanos));
         listener.ready(ready, wire);
     }
 
     @Override
-    public void notServed(Pending pending, Refusal refusal) {
+    public void notServed(PendingRequest pending, Refusal refusal) {
         listener.notServed(pending, refusal);
     }
 
     @Override
-    public void moved(Pending pending, SessionEnd.Redirected redirected) {
-        targets.prefer(redirected.leader());
+    public void moved(PendingRequest pending, SessionEnd.Redirected redirected) {
+        rotation.prefer(redirected.leader());
         listener.moved(pending, redirected);
     }
 
     @Override
-    public void leaderIs(String address) {
-        targets.prefer(address);
-        listener.leaderIs(address);
+    public void leaderChanged(String address) {
+        rotation.prefer(address);
+        listener.leaderChanged(address);
     }
 
     @Override
-    public void ended(SessionEnd ofNode, List<Pending> unanswered) {
-        noteLength();
-        SessionEnd end = rejections.note(target, ofNode);
+    public void ended(SessionEnd ofNode, List<PendingRequest> unanswered) {
+        resetIfSessionWasStable();
+        SessionEnd end = tracker.record(target, ofNode);
         if (!isClosed()) {
             planNext(end);
         }
@@ -186,7 +186,7 @@ final class Reconnector implements SessionEvents {
     private void planNext(SessionEnd end) {
         Runnable next =
                 switch (end.type()) {
-                    case REJECTED -> () -> become(new ConnectionState.Rejected(target, end.refusal()));
+                    case REJECTED -> () -> changeState(new ConnectionState.Rejected(target, end.refusal()));
                     case REDIRECTED -> () -> planRedirect((SessionEnd.Redirected) end);
                     case LOST, DECLINED, PASSED_OVER -> () -> waitAndConnect(end.problem());
                 };
@@ -194,22 +194,22 @@ final class Reconnector implements SessionEvents {
     }
 
     private void planRedirect(SessionEnd.Redirected redirected) {
-        if (!options.lists(redirected.leader())) {
+        if (!options.hasAddress(redirected.leader())) {
             waitAndConnect(redirected.problem());
         } else if (follows(redirected.leader())) {
             runtime.loop().execute(this::connect);
         } else {
-            waitAndConnect(rejections.any().map(Refusal::problem).orElse(CIRCLE));
+            waitAndConnect(tracker.any().map(Refusal::problem).orElse(CIRCLE));
         }
     }
 
     /** Resets the failure counts if the session lasted a second or more. */
-    private void noteLength() {
+    private void resetIfSessionWasStable() {
         if (session != null && Backoff.isLong(sessionLength())) {
             earlierFailedRounds = failedRounds();
             attempt = 0;
             redirectsInARow = 0;
-            rejections.forget();
+            tracker.reset();
         }
     }
 
@@ -222,20 +222,20 @@ final class Reconnector implements SessionEvents {
      * round.
      */
     private boolean follows(String leader) {
-        return targets.prefer(leader)
+        return rotation.prefer(leader)
                 && ++redirectsInARow <= options.addresses().size();
     }
 
     private void waitAndConnect(Problem why) {
         backoff = session == null ? backoff.afterFailure() : backoff.afterSession(sessionLength());
-        targets.skip(target);
+        rotation.skip(target);
         Duration delay = backoff.delay();
-        become(new ConnectionState.Waiting(target, why, runtime.now() + delay.toNanos()));
+        changeState(new ConnectionState.Waiting(target, why, runtime.now() + delay.toNanos()));
         nextTry = runtime.loop().schedule(this::connect, delay.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     void close() {
-        become(new ConnectionState.Closed());
+        changeState(new ConnectionState.Closed());
         if (nextTry != null) {
             nextTry.cancel(false);
         }
@@ -249,7 +249,7 @@ final class Reconnector implements SessionEvents {
     }
 
     /** Returns whether the server has accepted the TCP connection, even if the handshake has not finished. */
-    boolean isTaken() {
+    boolean isTcpConnected() {
         return channel != null && channel.isActive();
     }
 
@@ -259,13 +259,13 @@ final class Reconnector implements SessionEvents {
     }
 
     /** Closes a connection that has been silent for this long, which causes a reconnect. */
-    void leaveSilent(long silentNanos) {
+    void closeSilentConnection(long silentNanos) {
         if (session != null) {
-            session.leaveSilent(target.toString(), TimeUnit.NANOSECONDS.toSeconds(silentNanos));
+            session.closeSilentConnection(target.toString(), TimeUnit.NANOSECONDS.toSeconds(silentNanos));
         }
     }
 
-    private void become(ConnectionState next) {
+    private void changeState(ConnectionState next) {
         state = next;
         try {
             options.onConnection().accept(next);
@@ -286,7 +286,7 @@ final class Reconnector implements SessionEvents {
         @Override
         protected void initChannel(Channel opened) {
             channel = opened;
-            opened.pipeline().addLast(new FirstBytes(), new ClientHandshake(options, timeout, Reconnector.this));
+            opened.pipeline().addLast(new WireDetector(), new ClientHandshake(options, timeout, Reconnector.this));
             // TLS is added after these handlers, because it starts its handshake at once and they must see if that
             // fails.
             if (tls instanceof TlsSetup.Ready ready) {

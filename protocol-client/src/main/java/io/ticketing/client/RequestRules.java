@@ -16,15 +16,15 @@ final class RequestRules {
      * Checks the request against the limits of wire 0.3, which are the wider ones. This check works before the wire is
      * known.
      */
-    static Optional<Refusal> problemOf(AcquireRequest request) {
-        return problemOf(request, WireLimits.MAX_SECONDS, WireLimits.MAX_SECONDS);
+    static Optional<Refusal> validate(AcquireRequest request) {
+        return validate(request, WireLimits.MAX_SECONDS, WireLimits.MAX_SECONDS);
     }
 
-    static Optional<Refusal> problemOn04(AcquireRequest request) {
-        return problemOf(request, MAX_WAIT_SECONDS_04, MAX_LEASE_SECONDS_04);
+    static Optional<Refusal> validateFor04(AcquireRequest request) {
+        return validate(request, MAX_WAIT_SECONDS_04, MAX_LEASE_SECONDS_04);
     }
 
-    private static Optional<Refusal> problemOf(AcquireRequest request, int maxWaitSeconds, int maxLeaseSeconds) {
+    private static Optional<Refusal> validate(AcquireRequest request, int maxWaitSeconds, int maxLeaseSeconds) {
         if (request.waitSeconds() < 0 || request.waitSeconds() > maxWaitSeconds) {
             return bad(Problem.of("rule.wait", maxWaitSeconds, request.waitSeconds()));
         }
@@ -34,11 +34,11 @@ final class RequestRules {
         return Optional.empty();
     }
 
-    static Optional<Refusal> problemOn04(ReleaseRequest request) {
+    static Optional<Refusal> validateFor04(ReleaseRequest request) {
         return request.fencingToken() == 0 ? bad(Problem.of("rule.token")) : Optional.empty();
     }
 
-    static Optional<Refusal> problemOn03(KeySet keys) {
+    static Optional<Refusal> validateFor03(KeySet keys) {
         return keys.isSingle() ? Optional.empty() : bad(Problem.of("rule.set"));
     }
 

@@ -32,7 +32,7 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
         this.channel = channel;
         this.events = events;
         this.keepAlive = new KeepAliveTimer(this, keepAliveSeconds, options.replyGrace());
-        this.writer = new FrameWriter(channel, keepAlive::wrote);
+        this.writer = new FrameWriter(channel, keepAlive::recordWrite);
         this.nodeSwitch = new NodeSwitch(channel.eventLoop(), this::endWith);
     }
 
@@ -55,16 +55,16 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
     abstract void sendProbe();
 
     /** Returns whether the server should be probed after a long silence. */
-    abstract boolean expectsSignsOfLife();
+    abstract boolean shouldProbeWhenSilent();
 
     /** Stops waiting for the request's reply. A grant that arrives later is released. */
-    abstract void forget(Pending pending);
+    abstract void forget(PendingRequest pending);
 
     /** Returns whether any request is waiting for a reply on this connection. */
     abstract boolean awaitsReply();
 
     /** Removes and returns the requests that are waiting for a reply. */
-    abstract List<Pending> drain();
+    abstract List<PendingRequest> drain();
 
     /** Returns whether the session accepts no more requests because the client is switching to another node. */
     boolean isLeaving() {
@@ -77,12 +77,12 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
      */
     void leaveFor(String leader) {
         nodeSwitch.leaveSoon(new SessionEnd.Redirected(leader, true));
-        leaveIfNothingIsOwed();
+        leaveIfAllAnswered();
     }
 
-    void leaveIfNothingIsOwed() {
+    void leaveIfAllAnswered() {
         if (isLeaving() && !awaitsReply()) {
-            nodeSwitch.nothingOwed();
+            nodeSwitch.onAllAnswered();
         }
     }
 
@@ -101,7 +101,7 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
      * Closes a connection that has been silent for too long. It sends a TCP reset, so that a server that was only slow
      * fails to deliver its late grants and releases them.
      */
-    void leaveSilent(String server, long silentSeconds) {
+    void closeSilentConnection(String server, long silentSeconds) {
         channel.config().setOption(ChannelOption.SO_LINGER, 0);
         endWith(new SessionEnd.Lost(Problem.of("silent.again", server, silentSeconds)));
     }
@@ -110,7 +110,7 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
      * Passes a reply's bytes to the request's tap. Encoding the reply again gives the same bytes that were received, so
      * the decoder does not have to keep them.
      */
-    static void showReply(Pending pending, Consumer<ByteBuf> encoder) {
+    static void tapReply(PendingRequest pending, Consumer<ByteBuf> encoder) {
         if (!pending.tap.equals(WireTap.NONE)) {
             ByteBuf frame = Unpooled.buffer();
             encoder.accept(frame);
@@ -126,7 +126,7 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-        keepAlive.heard();
+        keepAlive.recordRead();
         receive(message);
     }
 

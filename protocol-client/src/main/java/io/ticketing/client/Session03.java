@@ -46,7 +46,7 @@ final class Session03 extends Session {
 
     @Override
     Optional<Refusal> send(PendingAcquire acquire, long nowNanos) {
-        Optional<Refusal> problem = RequestRules.problemOn03(acquire.request.keys());
+        Optional<Refusal> problem = RequestRules.validateFor03(acquire.request.keys());
         if (problem.isEmpty()) {
             return inFlight.add(acquire) ? write(acquire, nowNanos) : RequestRules.ownerInUse(acquire);
         }
@@ -63,7 +63,7 @@ final class Session03 extends Session {
 
     @Override
     Optional<Refusal> send(PendingRelease release) {
-        Optional<Refusal> problem = RequestRules.problemOn03(release.request.keys());
+        Optional<Refusal> problem = RequestRules.validateFor03(release.request.keys());
         if (problem.isEmpty()) {
             inFlight.add(release);
             writer.write(
@@ -79,7 +79,7 @@ final class Session03 extends Session {
     }
 
     @Override
-    void forget(Pending pending) {
+    void forget(PendingRequest pending) {
         inFlight.remove(pending);
     }
 
@@ -99,7 +99,7 @@ final class Session03 extends Session {
      * probes would only fill the server's event log.
      */
     @Override
-    boolean expectsSignsOfLife() {
+    boolean shouldProbeWhenSilent() {
         return serverSendsKeepAlives || awaitsReply();
     }
 
@@ -117,7 +117,7 @@ final class Session03 extends Session {
             case NOT_CURRENT -> () -> notCurrent((NotCurrent) reply);
             case SKIPPED -> () -> skipped((Skipped) reply);
             case MOVED -> () -> endWith(new SessionEnd.Redirected(((Moved) reply).leader(), hasServed));
-            case LEADER_CHANGED -> () -> events.leaderIs(((LeaderChanged) reply).leader());
+            case LEADER_CHANGED -> () -> events.leaderChanged(((LeaderChanged) reply).leader());
             case ERROR -> () -> error((ErrorReply) reply);
             case KEEP_ALIVE -> () -> serverSendsKeepAlives = true;
         };
@@ -152,14 +152,14 @@ final class Session03 extends Session {
     private void timedOut(TimedOut timedOut) {
         PendingAcquire acquire = takeAcquire(timedOut.owner(), timedOut.key(), timedOut);
         if (acquire != null) {
-            acquire.timeOut();
+            acquire.completeTimedOut();
         }
     }
 
     private void busy(Busy busy) {
         PendingAcquire acquire = takeAcquire(busy.owner(), busy.key(), busy);
         if (acquire != null) {
-            acquire.beBusy();
+            acquire.completeBusy();
         }
     }
 
@@ -185,12 +185,12 @@ final class Session03 extends Session {
         return answered(inFlight.takeRelease(fencingToken, key), reply);
     }
 
-    private <P extends Pending> @Nullable P answered(@Nullable P pending, Reply reply) {
+    private <P extends PendingRequest> @Nullable P answered(@Nullable P pending, Reply reply) {
         hasServed = true;
         if (pending != null) {
-            showReply(pending, frame -> ReplyEncoder.encode(reply, frame));
+            tapReply(pending, frame -> ReplyEncoder.encode(reply, frame));
         }
-        leaveIfNothingIsOwed();
+        leaveIfAllAnswered();
         return pending;
     }
 
@@ -221,7 +221,7 @@ final class Session03 extends Session {
     }
 
     @Override
-    List<Pending> drain() {
+    List<PendingRequest> drain() {
         return inFlight.drain();
     }
 }

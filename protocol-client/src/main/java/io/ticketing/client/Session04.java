@@ -31,7 +31,7 @@ final class Session04 extends Session {
     private static final long NO_PROBE = 0;
 
     private final ClientOptions options;
-    private final Map<Long, Pending> inFlight = new LinkedHashMap<>();
+    private final Map<Long, PendingRequest> inFlight = new LinkedHashMap<>();
     private long lastRequestId;
     private long probeId = NO_PROBE;
 
@@ -43,7 +43,7 @@ final class Session04 extends Session {
     @Override
     Optional<Refusal> send(PendingAcquire acquire, long nowNanos) {
         AcquireRequest request = acquire.request;
-        Optional<Refusal> problem = RequestRules.problemOn04(request);
+        Optional<Refusal> problem = RequestRules.validateFor04(request);
         if (problem.isEmpty()) {
             Acquire message = new Acquire(
                     take(acquire), acquire.remainingWaitSeconds(nowNanos), request.leaseSeconds(), request.keys());
@@ -55,7 +55,7 @@ final class Session04 extends Session {
     @Override
     Optional<Refusal> send(PendingRelease release) {
         ReleaseRequest request = release.request;
-        Optional<Refusal> problem = RequestRules.problemOn04(request);
+        Optional<Refusal> problem = RequestRules.validateFor04(request);
         if (problem.isEmpty()) {
             Release message = new Release(take(release), request.fencingToken(), request.keys());
             writer.write(release.tap, frame -> RequestEncoder.encode(message, frame));
@@ -63,7 +63,7 @@ final class Session04 extends Session {
         return problem;
     }
 
-    private long take(Pending pending) {
+    private long take(PendingRequest pending) {
         lastRequestId++;
         inFlight.put(lastRequestId, pending);
         return lastRequestId;
@@ -79,7 +79,7 @@ final class Session04 extends Session {
      * outstanding.
      */
     @Override
-    void forget(Pending pending) {
+    void forget(PendingRequest pending) {
         if (inFlight.size() > 2 * options.maxInFlight()) {
             endWith(new SessionEnd.Lost(Problem.of("owed", inFlight.size())));
         }
@@ -106,7 +106,7 @@ final class Session04 extends Session {
     }
 
     @Override
-    boolean expectsSignsOfLife() {
+    boolean shouldProbeWhenSilent() {
         return awaitsReply();
     }
 
@@ -115,7 +115,7 @@ final class Session04 extends Session {
         if (message instanceof Answer answer) {
             answer(answer);
         } else {
-            addressOf(((LeaderChanged) message).leaderSlot()).ifPresent(events::leaderIs);
+            addressOf(((LeaderChanged) message).leaderSlot()).ifPresent(events::leaderChanged);
         }
     }
 
@@ -132,35 +132,35 @@ final class Session04 extends Session {
             probeId = NO_PROBE;
             return;
         }
-        Pending pending = inFlight.get(answer.requestId());
-        if (pending == null || !Answers04.isFor(pending, answer)) {
+        PendingRequest pending = inFlight.get(answer.requestId());
+        if (pending == null || !Answers04.isValidFor(pending, answer)) {
             endWith(new SessionEnd.Lost(Problem.of("wire04", answer)));
             return;
         }
-        showReply(pending, frame -> ReplyEncoder.encode(answer, frame));
+        tapReply(pending, frame -> ReplyEncoder.encode(answer, frame));
         inFlight.remove(answer.requestId());
         Optional<String> leader = answer instanceof Moved moved ? addressOf(moved.leaderSlot()) : Optional.empty();
         leader.ifPresentOrElse(address -> moved(pending, address), () -> servedOrNot(pending, answer));
-        leaveIfNothingIsOwed();
+        leaveIfAllAnswered();
     }
 
     /**
      * Handles a redirect. The session stays open briefly, so that the answers to the other requests in flight are not
      * lost.
      */
-    private void moved(Pending pending, String leader) {
+    private void moved(PendingRequest pending, String leader) {
         nodeSwitch.leaveSoon(new SessionEnd.Redirected(leader, true));
         if (!pending.future().isDone()) {
             events.moved(pending, new SessionEnd.Redirected(leader, false));
         }
     }
 
-    private void servedOrNot(Pending pending, Answer answer) {
-        Answers04.notServed(answer)
+    private void servedOrNot(PendingRequest pending, Answer answer) {
+        Answers04.retryableRefusal(answer)
                 .ifPresentOrElse(refusal -> notServed(pending, refusal), () -> served(pending, answer));
     }
 
-    private void notServed(Pending pending, Refusal refusal) {
+    private void notServed(PendingRequest pending, Refusal refusal) {
         if (options.addresses().size() > 1) {
             nodeSwitch.leaveUnlessServed(new SessionEnd.Declined(refusal, true));
         }
@@ -169,17 +169,17 @@ final class Session04 extends Session {
         }
     }
 
-    private void served(Pending pending, Answer answer) {
+    private void served(PendingRequest pending, Answer answer) {
         nodeSwitch.stay();
         if (pending.future().isDone()) {
-            Answers04.tokenOf(answer).ifPresent(token -> giveBack((PendingAcquire) pending, token));
+            Answers04.tokenOf(answer).ifPresent(token -> releaseUnwanted((PendingAcquire) pending, token));
         } else {
             Answers04.completion(pending, answer).run();
         }
     }
 
     /** Releases a grant that nobody is waiting for any more. Otherwise the key would stay held until the lease ends. */
-    private void giveBack(PendingAcquire acquire, long fencingToken) {
+    private void releaseUnwanted(PendingAcquire acquire, long fencingToken) {
         ReleaseRequest request = new ReleaseRequest(acquire.request.keys(), fencingToken);
         PendingRelease release = new PendingRelease(request, WireTap.NONE, 0, Duration.ZERO);
         release.future.cancel(false);
@@ -187,8 +187,8 @@ final class Session04 extends Session {
     }
 
     @Override
-    List<Pending> drain() {
-        List<Pending> unanswered = new ArrayList<>(inFlight.values());
+    List<PendingRequest> drain() {
+        List<PendingRequest> unanswered = new ArrayList<>(inFlight.values());
         unanswered.removeIf(pending -> pending.future().isDone());
         inFlight.clear();
         return unanswered;

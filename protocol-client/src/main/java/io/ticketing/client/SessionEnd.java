@@ -18,7 +18,7 @@ sealed interface SessionEnd {
     Type type();
 
     /** Returns whether the server may have executed a request that was sent on this connection and not answered. */
-    boolean mayHaveActed();
+    boolean mayHaveExecuted();
 
     /** Returns the refusal for a request that was not executed and is not retried. */
     Refusal refusal();
@@ -30,7 +30,7 @@ sealed interface SessionEnd {
     /** The connection broke or could not be opened. */
     record Lost(Problem problem) implements SessionEnd {
         @Override
-        public boolean mayHaveActed() {
+        public boolean mayHaveExecuted() {
             return true;
         }
 
@@ -46,7 +46,7 @@ sealed interface SessionEnd {
     }
 
     /** The node reported that it is not serving at the moment. */
-    record Declined(Refusal refusal, boolean mayHaveActed) implements SessionEnd {
+    record Declined(Refusal refusal, boolean mayHaveExecuted) implements SessionEnd {
         @Override
         public Type type() {
             return Type.DECLINED;
@@ -54,7 +54,7 @@ sealed interface SessionEnd {
     }
 
     /** The node reported that another node is the leader. Following the redirect does not count as a failure. */
-    record Redirected(String leader, boolean mayHaveActed) implements SessionEnd {
+    record Redirected(String leader, boolean mayHaveExecuted) implements SessionEnd {
         @Override
         public Refusal refusal() {
             return new Refusal(
@@ -82,7 +82,7 @@ sealed interface SessionEnd {
     /** The node rejected the client, but other nodes may still accept it. */
     record PassedOver(Refusal refusal) implements SessionEnd {
         @Override
-        public boolean mayHaveActed() {
+        public boolean mayHaveExecuted() {
             return false;
         }
 
@@ -95,7 +95,7 @@ sealed interface SessionEnd {
     /** The client was rejected permanently, so another attempt would fail too. */
     record Rejected(Refusal refusal) implements SessionEnd {
         @Override
-        public boolean mayHaveActed() {
+        public boolean mayHaveExecuted() {
             return false;
         }
 

@@ -12,18 +12,18 @@ interface SessionEvents {
      * Called when the node did not execute the request because it is not serving at the moment. The request can be
      * retried.
      */
-    void notServed(Pending pending, Refusal refusal);
+    void notServed(PendingRequest pending, Refusal refusal);
 
     /** Called when the node did not execute the request and named the leader instead. */
-    void moved(Pending pending, SessionEnd.Redirected redirected);
+    void moved(PendingRequest pending, SessionEnd.Redirected redirected);
 
     /** Called when the node announces a new leader. The session stays open. */
-    void leaderIs(String address);
+    void leaderChanged(String address);
 
     /**
      * Called when the connection has ended or could not be established.
      *
      * @param unanswered the requests that were sent and got no reply
      */
-    void ended(SessionEnd end, List<Pending> unanswered);
+    void ended(SessionEnd end, List<PendingRequest> unanswered);
 }

@@ -51,7 +51,7 @@ final class StandbyConnections {
         }
 
         @Override
-        public void leaderIs(String address) {
+        public void leaderChanged(String address) {
             if (hasSpoken) {
                 changed.accept(address);
             }
@@ -59,17 +59,17 @@ final class StandbyConnections {
         }
 
         @Override
-        public void notServed(Pending pending, Refusal refusal) {
+        public void notServed(PendingRequest pending, Refusal refusal) {
             throw new IllegalStateException("A standby connection sends no requests.");
         }
 
         @Override
-        public void moved(Pending pending, SessionEnd.Redirected redirected) {
+        public void moved(PendingRequest pending, SessionEnd.Redirected redirected) {
             throw new IllegalStateException("A standby connection sends no requests.");
         }
 
         @Override
-        public void ended(SessionEnd end, List<Pending> unanswered) {
+        public void ended(SessionEnd end, List<PendingRequest> unanswered) {
             // The reconnector reconnects by itself.
         }
     }

@@ -25,7 +25,7 @@ import java.util.UUID;
  */
 public final class WholeFile {
     private static final String PARTIAL = ".partial";
-    private static final Set<PosixFilePermission> AS_USUAL = Set.of();
+    private static final Set<PosixFilePermission> DEFAULT_PERMISSIONS = Set.of();
 
     private WholeFile() {}
 
@@ -56,7 +56,7 @@ public final class WholeFile {
      * the file at a time.
      */
     public static void write(Path file, Contents contents) throws IOException {
-        replace(file, beside(file, PARTIAL), AS_USUAL, contents);
+        replace(file, withSuffix(file, PARTIAL), DEFAULT_PERMISSIONS, contents);
         flushDirectory(file.toAbsolutePath().resolveSibling("."));
     }
 
@@ -72,8 +72,8 @@ public final class WholeFile {
     public static void writeWithBackup(Path file, byte[] bytes, Readers readers) throws IOException {
         Files.createDirectories(file.toAbsolutePath().getParent());
         Set<PosixFilePermission> permissions =
-                readers == Readers.OWNER ? PosixFilePermissions.fromString("rw-------") : AS_USUAL;
-        replace(file, beside(file, PARTIAL), permissions, out -> {
+                readers == Readers.OWNER ? PosixFilePermissions.fromString("rw-------") : DEFAULT_PERMISSIONS;
+        replace(file, withSuffix(file, PARTIAL), permissions, out -> {
             out.write(bytes);
             // Flush first, so that a full disk is detected before the old backup is overwritten.
             out.flush();
@@ -86,7 +86,7 @@ public final class WholeFile {
 
     /** Returns the path at which the previous version of the file is kept. */
     public static Path backupOf(Path file) {
-        return beside(file, ".backup");
+        return withSuffix(file, ".backup");
     }
 
     /**
@@ -113,7 +113,7 @@ public final class WholeFile {
         replace(
                 file,
                 partial,
-                exists && hasPermissions(file) ? Files.getPosixFilePermissions(file) : AS_USUAL,
+                exists && hasPermissions(file) ? Files.getPosixFilePermissions(file) : DEFAULT_PERMISSIONS,
                 contents);
     }
 
@@ -163,7 +163,7 @@ public final class WholeFile {
         return Files.getFileAttributeView(file, PosixFileAttributeView.class) != null;
     }
 
-    private static Path beside(Path file, String ending) {
+    private static Path withSuffix(Path file, String ending) {
         return file.resolveSibling(file.getFileName() + ending);
     }
 

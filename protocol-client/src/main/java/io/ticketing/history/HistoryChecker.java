@@ -42,10 +42,10 @@ public record HistoryChecker(long slackNanos, long maxSteps) {
     }
 
     private List<Violation> simple(List<Operation> operations) {
-        Index index = new Index(operations);
+        OperationIndex index = new OperationIndex(operations);
         List<Violation> violations = new ArrayList<>(new TokenRules(index).violations());
         violations.addAll(new HolderRules(index, slackNanos).violations());
-        violations.addAll(new Presence(index).violations());
+        violations.addAll(new TimeoutRules(index).violations());
         return violations;
     }
 
@@ -53,7 +53,7 @@ public record HistoryChecker(long slackNanos, long maxSteps) {
     private void searchOthers(List<Operation> operations, List<Violation> violations, List<String> unsearched) {
         Set<Operation> explained = new HashSet<>();
         violations.forEach(violation -> explained.addAll(violation.evidence()));
-        for (List<Operation> part : Components.of(operations)) {
+        for (List<Operation> part : KeyGroups.of(operations)) {
             if (part.stream().noneMatch(explained::contains)) {
                 search(part, violations, unsearched);
             }
@@ -64,13 +64,13 @@ public record HistoryChecker(long slackNanos, long maxSteps) {
         switch (OrderSearch.search(part, slackNanos, maxSteps)) {
             case ORDER -> {}
             case GAVE_UP ->
-                unsearched.add(OperationText.words(part.get(0).request().keys()));
+                unsearched.add(OperationText.describe(part.get(0).request().keys()));
             case NONE -> violations.add(noOrder(part));
         }
     }
 
     private Violation noOrder(Collection<Operation> part) {
         Shrinker shrinker = new Shrinker(rest -> OrderSearch.search(rest, slackNanos, maxSteps) == Found.NONE);
-        return new Violation(Rule.NO_ORDER, Problem.of("check.noorder"), shrinker.shrunk(part));
+        return new Violation(Rule.NO_ORDER, Problem.of("check.noorder"), shrinker.shrink(part));
     }
 }

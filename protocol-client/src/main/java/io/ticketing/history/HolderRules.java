@@ -17,11 +17,11 @@ import java.util.Set;
  * token must not be reported as not current.
  */
 final class HolderRules {
-    private final Index index;
+    private final OperationIndex index;
     private final long slackNanos;
     private final List<Violation> found = new ArrayList<>();
 
-    HolderRules(Index index, long slackNanos) {
+    HolderRules(OperationIndex index, long slackNanos) {
         this.index = index;
         this.slackNanos = slackNanos;
     }
@@ -60,7 +60,7 @@ final class HolderRules {
         if (holder.token() != next.token() && next.acquire().returnNanos() < holder.endsNotBefore(slackNanos)) {
             found.add(new Violation(
                     Rule.TWO_HOLDERS,
-                    Problem.of("check.holders", words(next), key, words(holder)),
+                    Problem.of("check.holders", tokenText(next), key, tokenText(holder)),
                     List.of(holder.acquire(), next.acquire())));
         }
     }
@@ -71,12 +71,14 @@ final class HolderRules {
                 .filter(refused -> refused.returnNanos() < grant.endsNotBefore(slackNanos))
                 .findFirst()
                 .ifPresent(refused -> found.add(new Violation(
-                        Rule.GRANT_LOST, Problem.of("check.lost", words(grant)), List.of(grant.acquire(), refused))));
+                        Rule.GRANT_LOST,
+                        Problem.of("check.lost", tokenText(grant)),
+                        List.of(grant.acquire(), refused))));
     }
 
     private void releasedOnce() {
         index.releasesByToken().forEach((token, releases) -> {
-            List<Operation> carriedOut = carriedOut(releases);
+            List<Operation> carriedOut = successful(releases);
             if (carriedOut.size() > 1) {
                 found.add(new Violation(
                         Rule.RELEASED_TWICE,
@@ -91,7 +93,7 @@ final class HolderRules {
         index.grants().forEach(grant -> granted.add(grant.token()));
         index.releasesByToken().forEach((token, releases) -> {
             if (!granted.contains(token)) {
-                carriedOut(releases).forEach(this::grantedToSomebodyUnknown);
+                successful(releases).forEach(this::grantedToSomebodyUnknown);
             }
         });
     }
@@ -106,13 +108,13 @@ final class HolderRules {
         }
     }
 
-    private static List<Operation> carriedOut(List<Operation> releases) {
+    private static List<Operation> successful(List<Operation> releases) {
         return releases.stream()
                 .filter(release -> release.outcome() instanceof Outcome.Released)
                 .toList();
     }
 
-    private static String words(RecordedGrant grant) {
+    private static String tokenText(RecordedGrant grant) {
         return OperationText.token(grant.token());
     }
 }

@@ -19,7 +19,7 @@ final class Moves {
     private Moves() {}
 
     static List<Move> of(Collection<Operation> operations) {
-        Index index = new Index(operations);
+        OperationIndex index = new OperationIndex(operations);
         Map<Long, Integer> ranks = ranks(index);
         List<Move> moves = new ArrayList<>();
         for (RecordedGrant grant : index.grants()) {
@@ -44,7 +44,7 @@ final class Moves {
         };
     }
 
-    private static Map<Long, Integer> ranks(Index index) {
+    private static Map<Long, Integer> ranks(OperationIndex index) {
         Map<Long, Integer> ranks = new HashMap<>();
         index.grants().stream()
                 .map(RecordedGrant::token)

@@ -27,24 +27,24 @@ public final class OperationText {
                 seconds(operation.callNanos() - originNanos).in(language),
                 returned.in(language),
                 KeyText.escaped(operation.client()),
-                words(operation.request()).in(language),
-                words(operation.outcome()).in(language));
+                describe(operation.request()).in(language),
+                describe(operation.outcome()).in(language));
     }
 
-    private static Problem words(Request request) {
+    private static Problem describe(Request request) {
         if (request instanceof Request.Acquire acquire) {
             return Problem.of(
                     "operation.acquire",
-                    words(acquire.keys()),
+                    describe(acquire.keys()),
                     Long.toUnsignedString(acquire.owner()),
                     seconds(acquire.waitNanos()),
                     seconds(acquire.leaseNanos()));
         }
         Request.Release release = (Request.Release) request;
-        return Problem.of("operation.release", words(release.keys()), token(release.fencingToken()));
+        return Problem.of("operation.release", describe(release.keys()), token(release.fencingToken()));
     }
 
-    private static Problem words(Outcome outcome) {
+    private static Problem describe(Outcome outcome) {
         return switch (outcome.type()) {
             case GRANTED -> Problem.of("operation.granted", token(((Outcome.Granted) outcome).fencingToken()));
             case TIMED_OUT -> Problem.of("operation.timedout");
@@ -56,7 +56,7 @@ public final class OperationText {
         };
     }
 
-    static String words(KeySet keys) {
+    static String describe(KeySet keys) {
         return keys.keys().stream().map(Key::toString).collect(Collectors.joining(" + "));
     }
 

@@ -18,8 +18,8 @@ import java.util.Set;
 final class OrderSearch {
     private final List<Move> moves;
     private final long slackNanos;
-    private final Set<Point> seen = new HashSet<>();
-    private final Deque<Point> open = new ArrayDeque<>();
+    private final Set<SearchState> seen = new HashSet<>();
+    private final Deque<SearchState> open = new ArrayDeque<>();
     private long stepsLeft;
 
     enum Found {
@@ -39,17 +39,17 @@ final class OrderSearch {
     }
 
     private Found run() {
-        open.push(Point.START);
+        open.push(SearchState.START);
         while (!open.isEmpty()) {
-            Point point = open.pop();
-            if (point.base() == moves.size()) {
+            SearchState state = open.pop();
+            if (state.base() == moves.size()) {
                 return Found.ORDER;
             }
             if (stepsLeft-- <= 0) {
                 return Found.GAVE_UP;
             }
-            if (seen.add(point)) {
-                List<Point> next = next(point);
+            if (seen.add(state)) {
+                List<SearchState> next = next(state);
                 for (int i = next.size() - 1; i >= 0; i--) {
                     open.push(next.get(i));
                 }
@@ -58,12 +58,12 @@ final class OrderSearch {
         return Found.NONE;
     }
 
-    private List<Point> next(Point point) {
-        List<Point> next = new ArrayList<>();
-        for (int candidate : candidates(point)) {
+    private List<SearchState> next(SearchState state) {
+        List<SearchState> next = new ArrayList<>();
+        for (int candidate : candidates(state)) {
             Move move = moves.get(candidate);
-            Point after = point.after(move, candidate, slackNanos);
-            if (after != null && point.isFree(move)) {
+            SearchState after = state.after(move, candidate, slackNanos);
+            if (after != null && state.isFree(move)) {
                 return List.of(after);
             }
             if (after != null) {
@@ -74,11 +74,11 @@ final class OrderSearch {
     }
 
     /** Returns the moves that may come next, which are those called before any remaining move returned. */
-    private List<Integer> candidates(Point point) {
+    private List<Integer> candidates(SearchState state) {
         List<Integer> candidates = new ArrayList<>();
         long firstReturn = Long.MAX_VALUE;
-        for (int i = point.base(); i < moves.size() && moves.get(i).callNanos() <= firstReturn; i++) {
-            if (!point.has(i)) {
+        for (int i = state.base(); i < moves.size() && moves.get(i).callNanos() <= firstReturn; i++) {
+            if (!state.has(i)) {
                 candidates.add(i);
                 firstReturn = Math.min(firstReturn, moves.get(i).returnNanos());
             }

@@ -20,10 +20,10 @@ final class Shrinker {
     }
 
     /** Returns a minimal impossible subset of the operations, which must be impossible as a whole. */
-    List<Operation> shrunk(Collection<Operation> operations) {
+    List<Operation> shrink(Collection<Operation> operations) {
         List<List<Operation>> units = new ArrayList<>(units(operations));
         for (int size = units.size() / 2; size >= 1; size = size / 2) {
-            while (dropped(units, size)) {}
+            while (removeRuns(units, size)) {}
         }
         return flat(units);
     }
@@ -47,7 +47,7 @@ final class Shrinker {
      * Removes runs of {@code size} units wherever the rest stays impossible. Returns whether another pass may remove
      * more.
      */
-    private boolean dropped(List<List<Operation>> units, int size) {
+    private boolean removeRuns(List<List<Operation>> units, int size) {
         boolean any = false;
         for (int from = 0; from < units.size(); ) {
             List<List<Operation>> rest = new ArrayList<>(units);

@@ -18,7 +18,7 @@ final class TokenRules {
     private final List<RecordedGrant> grants;
     private final List<Violation> found = new ArrayList<>();
 
-    TokenRules(Index index) {
+    TokenRules(OperationIndex index) {
         this.grants = index.grants();
     }
 
@@ -42,7 +42,7 @@ final class TokenRules {
         for (RecordedGrant grant : grants) {
             RecordedGrant first = byToken.putIfAbsent(grant.token(), grant);
             if (first != null) {
-                found.add(pair(Rule.TOKEN_TWICE, Problem.of("check.twice", words(grant)), first, grant));
+                found.add(pair(Rule.TOKEN_TWICE, Problem.of("check.twice", tokenText(grant)), first, grant));
             }
         }
     }
@@ -58,7 +58,10 @@ final class TokenRules {
             }
             if (highest != null && Long.compareUnsigned(called.token(), highest.token()) < 0) {
                 found.add(pair(
-                        Rule.TOKEN_FELL, Problem.of("check.fell", words(called), words(highest)), highest, called));
+                        Rule.TOKEN_FELL,
+                        Problem.of("check.fell", tokenText(called), tokenText(highest)),
+                        highest,
+                        called));
             }
         }
     }
@@ -75,7 +78,7 @@ final class TokenRules {
         return new Violation(rule, problem, List.of(one.acquire(), other.acquire()));
     }
 
-    private static String words(RecordedGrant grant) {
+    private static String tokenText(RecordedGrant grant) {
         return OperationText.token(grant.token());
     }
 }

@@ -27,14 +27,14 @@ final class Acquisition {
     private static final Logger LOG = LoggerFactory.getLogger(Locks.class);
     private static final Set<Refusal.Reason> OUTAGES =
             EnumSet.of(Refusal.Reason.NO_CONNECTION, Refusal.Reason.NOT_ACTIVE, Refusal.Reason.NO_LEADER);
-    private static final long LONGEST_REQUEST_NANOS = WireLimits.MAX_WAIT_SECONDS * SECOND_NANOS;
+    private static final long MAX_REQUEST_NANOS = WireLimits.MAX_WAIT_SECONDS * SECOND_NANOS;
     /**
      * The minimum time that a caller without a wait stays in the local queue during an outage. It equals the client's
      * default {@code connectPatience}.
      */
     private static final long MIN_OUTAGE_NANOS = 2 * SECOND_NANOS;
 
-    private static final Duration LONGEST_LEASE = Duration.ofSeconds(io.ticketing.wire.v03.WireLimits.MAX_SECONDS);
+    private static final Duration MAX_LEASE = Duration.ofSeconds(io.ticketing.wire.v03.WireLimits.MAX_SECONDS);
 
     /**
      * The lock, or empty if the wait ended. It fails with a {@link LockException}, and completes on a thread that must
@@ -66,8 +66,8 @@ final class Acquisition {
     }
 
     static Duration checkedLease(Duration lease) {
-        if (lease.isNegative() || lease.isZero() || lease.compareTo(LONGEST_LEASE) > 0) {
-            throw new IllegalArgumentException("A lease must be positive and at most " + LONGEST_LEASE.toSeconds()
+        if (lease.isNegative() || lease.isZero() || lease.compareTo(MAX_LEASE) > 0) {
+            throw new IllegalArgumentException("A lease must be positive and at most " + MAX_LEASE.toSeconds()
                     + " seconds, but is " + lease + ".");
         }
         return lease;
@@ -94,7 +94,7 @@ final class Acquisition {
     /** Ends the wait because the caller has given up, and releases the lock if it has just been granted. */
     void abandon() {
         result.complete(Optional.empty());
-        var unused = result.thenAccept(held -> held.ifPresent(HeldLock::giveBack));
+        var unused = result.thenAccept(held -> held.ifPresent(HeldLock::releaseUnused));
     }
 
     private long leftNanos() {
@@ -165,7 +165,7 @@ final class Acquisition {
     }
 
     private LockRequest.Terms termsFor(long leftNanos) {
-        return new LockRequest.Terms(key, secondsRoundedUp(Math.min(leftNanos, LONGEST_REQUEST_NANOS)), leaseSeconds);
+        return new LockRequest.Terms(key, secondsRoundedUp(Math.min(leftNanos, MAX_REQUEST_NANOS)), leaseSeconds);
     }
 
     private void sendWaiting(long leftNanos, CompletableFuture<AcquireOutcome> outcome) {
@@ -174,7 +174,7 @@ final class Acquisition {
 
     private void followWaiting(
             LockRequest request, CompletableFuture<AcquireOutcome> outcome, long leftNanos, boolean isTakenOver) {
-        boolean isLast = leftNanos <= LONGEST_REQUEST_NANOS;
+        boolean isLast = leftNanos <= MAX_REQUEST_NANOS;
         follow(request, outcome, isLast, isTakenOver);
         if (isLast && leftNanos % SECOND_NANOS != 0) {
             Future<?> timer = connection.scheduler.after(leftNanos, () -> endWait(request));
@@ -200,7 +200,7 @@ final class Acquisition {
             LockRequest request, CompletableFuture<AcquireOutcome> outcome, boolean isLast, boolean isTakenOver) {
         var unusedLeaving = result.whenComplete((held, failure) -> connection.abandoned.add(request));
         var unused = outcome.thenAccept(
-                        answer -> answered(request, answer, isTakenOver || isWorthAnother(request, answer, isLast)))
+                        answer -> answered(request, answer, isTakenOver || shouldRetry(request, answer, isLast)))
                 .exceptionally(this::failWith);
     }
 
@@ -213,7 +213,7 @@ final class Acquisition {
      * Returns whether to send another request. A refusal before the end of the request's wait is final, because it
      * means that the client's options forbid retries.
      */
-    private static boolean isWorthAnother(LockRequest request, AcquireOutcome outcome, boolean isLast) {
+    private static boolean shouldRetry(LockRequest request, AcquireOutcome outcome, boolean isLast) {
         if (outcome instanceof AcquireOutcome.Refused refused) {
             return !isLast && OUTAGES.contains(refused.refusal().reason()) && request.isWaitOver();
         }
@@ -236,13 +236,13 @@ final class Acquisition {
     private void granted(long fencingToken, LeaseEstimate estimate) {
         HeldLock held = new HeldLock(connection, key, fencingToken, Duration.ofSeconds(leaseSeconds), estimate);
         if (!estimate.isUsable()) {
-            held.giveBack();
+            held.releaseUnused();
             replaceStale(held);
             return;
         }
         connection.holders.add(held, caller);
         if (!result.complete(Optional.of(held))) {
-            held.giveBack();
+            held.releaseUnused();
         }
     }
 

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ConnectionListenerThread implements Consumer<ConnectionState> {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionListenerThread.class);
-    private static final int MOST_KEPT = 64;
+    private static final int MAX_KEPT = 64;
 
     private final Consumer<ConnectionState> listener;
     /** With no core thread, every task goes through the queue, which keeps the tasks in order. */
@@ -25,7 +25,7 @@ final class ConnectionListenerThread implements Consumer<ConnectionState> {
             1,
             1,
             TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(MOST_KEPT),
+            new ArrayBlockingQueue<>(MAX_KEPT),
             new DefaultThreadFactory("ticketing-lock-connection", true),
             new ThreadPoolExecutor.DiscardOldestPolicy());
 
@@ -35,10 +35,10 @@ final class ConnectionListenerThread implements Consumer<ConnectionState> {
 
     @Override
     public void accept(ConnectionState state) {
-        thread.execute(() -> tell(state));
+        thread.execute(() -> notifyListener(state));
     }
 
-    private void tell(ConnectionState state) {
+    private void notifyListener(ConnectionState state) {
         try {
             listener.accept(state);
         } catch (RuntimeException ofListener) {

@@ -146,7 +146,7 @@ public final class HeldLock implements AutoCloseable {
     }
 
     /** Releases a grant that no caller has received. */
-    void giveBack() {
+    void releaseUnused() {
         var unused = release().thenAccept(ending -> ending.unconfirmed()
                 .ifPresent(outcome -> connection.log.write(() -> warnOfUnconfirmed(outcome))));
     }

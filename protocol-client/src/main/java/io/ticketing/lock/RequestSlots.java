@@ -31,7 +31,7 @@ final class RequestSlots {
     }
 
     /** The waiting requests of one key. */
-    private static final class Line {
+    private static final class KeyWaiters {
         final Set<Turn> queued = new LinkedHashSet<>();
         int inFlight;
     }
@@ -41,9 +41,9 @@ final class RequestSlots {
     private final int limitForFurtherOfKey;
 
     private final Set<Turn> queuedWithoutWait = new LinkedHashSet<>();
-    private final Map<Key, Line> lines = new HashMap<>();
-    private final Set<Line> needFirst = new LinkedHashSet<>();
-    private final Set<Line> needFurther = new LinkedHashSet<>();
+    private final Map<Key, KeyWaiters> lines = new HashMap<>();
+    private final Set<KeyWaiters> needFirst = new LinkedHashSet<>();
+    private final Set<KeyWaiters> needFurther = new LinkedHashSet<>();
     private int taken;
 
     RequestSlots(int limit) {
@@ -88,9 +88,9 @@ final class RequestSlots {
 
     private synchronized List<Turn> enqueue(Turn turn) {
         if (turn.waits) {
-            Line line = lines.computeIfAbsent(turn.key, key -> new Line());
-            line.queued.add(turn);
-            file(turn.key, line);
+            KeyWaiters waiters = lines.computeIfAbsent(turn.key, key -> new KeyWaiters());
+            waiters.queued.add(turn);
+            updateSets(turn.key, waiters);
         } else {
             queuedWithoutWait.add(turn);
         }
@@ -99,18 +99,18 @@ final class RequestSlots {
 
     private synchronized void leave(Turn turn) {
         queuedWithoutWait.remove(turn);
-        Line line = lines.get(turn.key);
-        if (line != null && line.queued.remove(turn)) {
-            file(turn.key, line);
+        KeyWaiters waiters = lines.get(turn.key);
+        if (waiters != null && waiters.queued.remove(turn)) {
+            updateSets(turn.key, waiters);
         }
     }
 
     private synchronized List<Turn> giveBack(Key key, boolean waits) {
         taken--;
-        Line line = lines.get(key);
-        if (waits && line != null) {
-            line.inFlight--;
-            file(key, line);
+        KeyWaiters waiters = lines.get(key);
+        if (waits && waiters != null) {
+            waiters.inFlight--;
+            updateSets(key, waiters);
         }
         return admit();
     }
@@ -134,10 +134,10 @@ final class RequestSlots {
         return taken < limitForFurtherOfKey && !needFurther.isEmpty() ? nextOf(removeFirst(needFurther)) : null;
     }
 
-    private Turn nextOf(Line line) {
-        Turn turn = removeFirst(line.queued);
-        line.inFlight++;
-        file(turn.key, line);
+    private Turn nextOf(KeyWaiters waiters) {
+        Turn turn = removeFirst(waiters.queued);
+        waiters.inFlight++;
+        updateSets(turn.key, waiters);
         return turn;
     }
 
@@ -145,16 +145,16 @@ final class RequestSlots {
      * Updates which of the two sets contains a line that has changed. A line that stays in its set keeps its position
      * there.
      */
-    private void file(Key key, Line line) {
-        setMember(needFirst, line, !line.queued.isEmpty() && line.inFlight == 0);
-        setMember(needFurther, line, !line.queued.isEmpty() && line.inFlight > 0);
-        if (line.queued.isEmpty() && line.inFlight == 0) {
+    private void updateSets(Key key, KeyWaiters waiters) {
+        setMember(needFirst, waiters, !waiters.queued.isEmpty() && waiters.inFlight == 0);
+        setMember(needFurther, waiters, !waiters.queued.isEmpty() && waiters.inFlight > 0);
+        if (waiters.queued.isEmpty() && waiters.inFlight == 0) {
             lines.remove(key);
         }
     }
 
-    private static void setMember(Set<Line> set, Line line, boolean isMember) {
-        var unused = isMember ? set.add(line) : set.remove(line);
+    private static void setMember(Set<KeyWaiters> set, KeyWaiters waiters, boolean isMember) {
+        var unused = isMember ? set.add(waiters) : set.remove(waiters);
     }
 
     private static <T> T removeFirst(Set<T> set) {

@@ -92,7 +92,7 @@ final class AddressRace {
             return;
         }
         connecting.remove(channel);
-        failure = ConnectFailure.moreTelling(failure, cause);
+        failure = ConnectFailure.moreInformative(failure, cause);
         if (!untried.isEmpty()) {
             tryNext();
         } else if (connecting.isEmpty()) {

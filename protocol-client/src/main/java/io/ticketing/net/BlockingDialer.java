@@ -40,7 +40,7 @@ public final class BlockingDialer {
                 if (Thread.currentThread().isInterrupted()) {
                     throw failed;
                 }
-                failure = ConnectFailure.moreTelling(failure, failed);
+                failure = ConnectFailure.moreInformative(failure, failed);
             }
         }
         throw Objects.requireNonNull(failure);

@@ -14,7 +14,7 @@ public final class ConnectFailure {
      * Separates refusals from timeouts. A refusal takes one round trip, or three on Windows, and no operating system
      * times out sooner than this.
      */
-    private static final Duration LONGEST_REFUSAL = Duration.ofSeconds(15);
+    private static final Duration MAX_REFUSAL_TIME = Duration.ofSeconds(15);
 
     private ConnectFailure() {}
 
@@ -27,11 +27,11 @@ public final class ConnectFailure {
     public static boolean isRefusal(Throwable failure, long elapsedNanos) {
         return failure instanceof ConnectException
                 && !(failure instanceof ConnectTimeoutException)
-                && elapsedNanos < LONGEST_REFUSAL.toNanos();
+                && elapsedNanos < MAX_REFUSAL_TIME.toNanos();
     }
 
     /** Chooses which of two errors to report. A refusal is preferred, because it shows that the host is reachable. */
-    static <T extends Throwable> T moreTelling(@Nullable T earlier, T later) {
+    static <T extends Throwable> T moreInformative(@Nullable T earlier, T later) {
         return earlier == null || (isRefusal(later, 0) && !isRefusal(earlier, 0)) ? later : earlier;
     }
 }

@@ -14,7 +14,7 @@ final class EventSequence {
      * Records the server's id. A changed id means that the server has restarted, so its events are requested from
      * number 1.
      */
-    void serverIs(String id) {
+    void setServerId(String id) {
         if (!serverId.equals(id)) {
             next = serverId.isEmpty() ? 0 : 1;
             serverId = id;

@@ -15,15 +15,15 @@ public final class FirstFew {
     /**
      * Returns the first rows, sorted. Most rows of a large table need only one comparison.
      *
-     * @param most the maximum number of rows to return, 0 or more
+     * @param max the maximum number of rows to return, 0 or more
      */
-    public static <T> List<T> of(Stream<T> rows, int most, Comparator<? super T> order) {
-        if (most == 0) {
+    public static <T> List<T> of(Stream<T> rows, int max, Comparator<? super T> order) {
+        if (max == 0) {
             return List.of();
         }
         PriorityQueue<T> lastFirst = new PriorityQueue<>(order.reversed());
         rows.forEachOrdered(row -> {
-            if (lastFirst.size() < most) {
+            if (lastFirst.size() < max) {
                 lastFirst.add(row);
             } else if (order.compare(row, lastFirst.element()) < 0) {
                 lastFirst.remove();

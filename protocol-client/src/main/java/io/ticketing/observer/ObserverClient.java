@@ -100,7 +100,7 @@ public final class ObserverClient implements ObserverSession {
             @Override
             protected void initChannel(Channel opened) {
                 channel = opened;
-                opened.pipeline().addLast(new PeerCheck(options.address()));
+                opened.pipeline().addLast(new ObserverPortCheck(options.address()));
                 ObserverFrames.addTo(
                         opened.pipeline(), ObserverReply.getDefaultInstance(), ObserverFrames.MAX_REPLY_BYTES);
                 opened.pipeline().addLast(next);
@@ -133,7 +133,7 @@ public final class ObserverClient implements ObserverSession {
     @Override
     public synchronized void subscribe(ObserverSubscription wanted) {
         if (!closed) {
-            loop.execute(() -> lookAt(wanted));
+            loop.execute(() -> applySubscription(wanted));
         }
     }
 
@@ -158,7 +158,7 @@ public final class ObserverClient implements ObserverSession {
         });
     }
 
-    private void lookAt(ObserverSubscription wanted) {
+    private void applySubscription(ObserverSubscription wanted) {
         subscription = wanted;
         if (conversation != null) {
             conversation.subscribe(wanted);

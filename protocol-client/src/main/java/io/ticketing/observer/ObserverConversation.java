@@ -2,7 +2,7 @@ package io.ticketing.observer;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
-import io.ticketing.observer.PeerCheck.NotAnObserverPort;
+import io.ticketing.observer.ObserverPortCheck.NotAnObserverPort;
 import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.ObserverReply;
 import io.ticketing.observer.proto.ObserverRequest;
@@ -27,7 +27,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     private final ConversationEvents events;
     private final EventSequence sequence;
     private final RoundTrips roundTrips;
-    private final ClockPair clocks = new ClockPair();
+    private final ClockDriftDetector clocks = new ClockDriftDetector();
     private final StreamReader stream;
     private ObserverSubscription subscription;
     private @Nullable ChannelHandlerContext context;
@@ -35,7 +35,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     private @Nullable Problem refusal;
     private @Nullable Problem end;
     private boolean isSecured;
-    private long heardNanos;
+    private long lastReadNanos;
     private boolean silent;
     private volatile boolean hasAnswered;
 
@@ -80,14 +80,14 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
 
     @Override
     protected void channelRead0(ChannelHandlerContext active, ObserverReply reply) {
-        heard();
+        recordRead();
         switch (reply.getKindCase()) {
             case WELCOME -> welcomed(active, reply.getWelcome());
             case REFUSED -> refused(active, reply.getRefused());
-            case SNAPSHOT -> stream.read(reply.getSnapshot(), heardNanos);
-            case DELTA -> stream.read(reply.getDelta(), heardNanos);
-            case EVENTS -> stream.read(reply.getEvents(), heardNanos);
-            case FIGURES -> events.signal(new Signal.Figures(reply.getFigures(), heardNanos));
+            case SNAPSHOT -> stream.read(reply.getSnapshot(), lastReadNanos);
+            case DELTA -> stream.read(reply.getDelta(), lastReadNanos);
+            case EVENTS -> stream.read(reply.getEvents(), lastReadNanos);
+            case FIGURES -> events.signal(new Signal.Figures(reply.getFigures(), lastReadNanos));
             case PONG ->
                 roundTrips
                         .pong(reply.getPong().getId(), reply.getPong().getClock())
@@ -103,7 +103,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
 
     private void measured(Signal.RoundTrip trip, Clock server) {
         events.signal(trip);
-        if (clocks.haveParted(server.getMonotonicNanos(), heardNanos, trip.roundTripNanos())) {
+        if (clocks.haveDiverged(server.getMonotonicNanos(), lastReadNanos, trip.roundTripNanos())) {
             send(subscription);
         }
     }
@@ -113,8 +113,8 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
         return hasAnswered;
     }
 
-    private void heard() {
-        heardNanos = now();
+    private void recordRead() {
+        lastReadNanos = now();
         if (silent) {
             silent = false;
             events.signal(new Signal.Heard());
@@ -128,7 +128,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
         }
         hasAnswered = true;
         welcome = message;
-        sequence.serverIs(message.getServerId());
+        sequence.setServerId(message.getServerId());
         events.welcomed(message);
         send(subscription);
         every(active, options.pingEvery().toMillis(), this::ping);
@@ -152,10 +152,10 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     }
 
     private void checkSilence(ChannelHandlerContext active) {
-        long quietNanos = now() - heardNanos;
+        long quietNanos = now() - lastReadNanos;
         if (!silent && quietNanos > 2 * TimeUnit.MILLISECONDS.toNanos(heartbeatMillis())) {
             silent = true;
-            events.signal(new Signal.Silent(heardNanos));
+            events.signal(new Signal.Silent(lastReadNanos));
         }
         if (quietNanos > giveUpNanos()) {
             end = Problem.of("silent.again", options.address(), TimeUnit.NANOSECONDS.toSeconds(quietNanos));
@@ -257,7 +257,7 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     @Override
     public void userEventTriggered(ChannelHandlerContext active, Object event) {
         if (event == VarintFrameDecoder.PartOfFrame.CAME) {
-            heard();
+            recordRead();
         }
         isSecured |= TlsFailure.isSuccess(event);
         TlsFailure.problem(options.address(), event).ifPresent(this::refuse);
@@ -270,11 +270,11 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
         if (refusal != null) {
             events.refused(refusal);
         } else {
-            events.lost(end == null ? closedWords() : end, welcome != null);
+            events.lost(end == null ? closedProblem() : end, welcome != null);
         }
     }
 
-    private Problem closedWords() {
+    private Problem closedProblem() {
         return welcome == null && options.tls() instanceof ClientTls.Off
                 ? Problem.of("welcome.closed", options.address())
                 : Problem.of("closed.server");

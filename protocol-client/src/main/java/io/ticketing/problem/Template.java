@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * special meaning. This class is thread-safe.
  */
 public final class Template {
-    private static final Pattern PLACE = Pattern.compile("\\{(\\d+)(?:\\|([^|{}]*)\\|([^|{}]*))?}");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\d+)(?:\\|([^|{}]*)\\|([^|{}]*))?}");
 
     private Template() {}
 
@@ -20,7 +20,7 @@ public final class Template {
      * without a value stays as it is.
      */
     public static String fill(String template, List<String> values) {
-        return PLACE.matcher(template).replaceAll(place -> Matcher.quoteReplacement(filled(place, values)));
+        return PLACEHOLDER.matcher(template).replaceAll(place -> Matcher.quoteReplacement(filled(place, values)));
     }
 
     private static String filled(MatchResult place, List<String> values) {

@@ -73,13 +73,13 @@ public final class DurationText {
     }
 
     /**
-     * Parses a duration like {@link #whole}, but returns empty if it is invalid or not between {@code least} and
-     * {@code most} inclusive.
+     * Parses a duration like {@link #whole}, but returns empty if it is invalid or not between {@code min} and
+     * {@code max} inclusive.
      */
-    public static OptionalInt wholeInRange(String text, ChronoUnit unit, int least, int most) {
+    public static OptionalInt wholeInRange(String text, ChronoUnit unit, int min, int max) {
         try {
             long count = whole(text, unit);
-            return count < least || count > most ? OptionalInt.empty() : OptionalInt.of((int) count);
+            return count < min || count > max ? OptionalInt.empty() : OptionalInt.of((int) count);
         } catch (IllegalArgumentException expected) {
             return OptionalInt.empty();
         }

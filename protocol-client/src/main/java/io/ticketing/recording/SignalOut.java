@@ -36,7 +36,7 @@ record SignalOut(DataOutputStream out) {
                     case FIGURES -> () -> figures((ObserverSignal.Figures) signal);
                     case ROUND_TRIP -> () -> roundTrip((ObserverSignal.RoundTrip) signal);
                 };
-        place(signal.kind());
+        writeOrdinal(signal.kind());
         fields.write();
     }
 
@@ -106,7 +106,7 @@ record SignalOut(DataOutputStream out) {
 
     private void observedKey(ObservedKey key) throws IOException {
         key(key.key());
-        place(key.holding());
+        writeOrdinal(key.holding());
         ObservedHolder holder = key.holder();
         out.writeBoolean(holder != null);
         if (holder != null) {
@@ -115,7 +115,7 @@ record SignalOut(DataOutputStream out) {
         out.writeInt(key.waiters());
         out.writeLong(key.oldestWaiterSinceNanos());
         out.writeLong(key.changedNanos());
-        place(key.lastRow());
+        writeOrdinal(key.lastRow());
         out.writeInt(key.queue().size());
         for (ObservedWaiter waiter : key.queue()) {
             waiter(waiter);
@@ -131,7 +131,7 @@ record SignalOut(DataOutputStream out) {
         out.writeLong(holder.leaseMillis());
         out.writeLong(holder.leaseEndsNanos());
         out.writeLong(holder.grantedNanos());
-        place(holder.wire());
+        writeOrdinal(holder.wire());
     }
 
     private void waiter(ObservedWaiter waiter) throws IOException {
@@ -142,14 +142,14 @@ record SignalOut(DataOutputStream out) {
         out.writeLong(waiter.waitEndsNanos());
         out.writeLong(waiter.leaseMillis());
         keys(waiter.setKeys());
-        place(waiter.wire());
+        writeOrdinal(waiter.wire());
     }
 
     private void event(ObservedEvent event) throws IOException {
         out.writeLong(event.sequence());
-        place(event.kind());
-        place(event.row());
-        place(event.cause());
+        writeOrdinal(event.kind());
+        writeOrdinal(event.row());
+        writeOrdinal(event.cause());
         out.writeLong(event.atNanos());
         out.writeLong(event.wallMillis());
         keys(event.keys());
@@ -165,7 +165,7 @@ record SignalOut(DataOutputStream out) {
         out.writeInt(event.queuePosition());
         out.writeLong(event.currentToken());
         out.writeLong(event.currentOwner());
-        place(event.wire());
+        writeOrdinal(event.wire());
     }
 
     void address(HostPort address) throws IOException {
@@ -185,7 +185,7 @@ record SignalOut(DataOutputStream out) {
     }
 
     @SuppressWarnings("EnumOrdinal")
-    private void place(@Nullable Enum<?> constant) throws IOException {
+    private void writeOrdinal(@Nullable Enum<?> constant) throws IOException {
         out.writeByte(constant == null ? -1 : constant.ordinal());
     }
 

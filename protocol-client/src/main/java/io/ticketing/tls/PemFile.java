@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
  */
 public final class PemFile {
     /** The size limit, which is many times the size of a system's CA bundle. */
-    private static final int LARGEST_BYTES = 8 << 20;
+    private static final int MAX_BYTES = 8 << 20;
 
     private static final Pattern BEGIN = Pattern.compile("-----BEGIN ([A-Z0-9 ]{1,40})-----");
     private static final String TRUSTED = "TRUSTED CERTIFICATE";
@@ -65,7 +65,7 @@ public final class PemFile {
      */
     public static PemFile read(Path file) throws IOException {
         try {
-            return new PemFile(file, TextFile.bytes(file, LARGEST_BYTES));
+            return new PemFile(file, TextFile.bytes(file, MAX_BYTES));
         } catch (UnreadableText unreadable) {
             throw new ProblemException(unreadable.problem(Problem.of("text.named", file)), unreadable);
         }

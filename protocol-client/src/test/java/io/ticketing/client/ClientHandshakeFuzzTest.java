@@ -35,7 +35,8 @@ class ClientHandshakeFuzzTest extends FuzzTarget {
     protected boolean read(byte[] input, Path folder) {
         Events events = new Events();
         EmbeddedChannel channel = new EmbeddedChannel(
-                new FirstBytes(), new ClientHandshake(ClientOptions.to(HostPort.DEFAULT), Duration.ofDays(1), events));
+                new WireDetector(),
+                new ClientHandshake(ClientOptions.to(HostPort.DEFAULT), Duration.ofDays(1), events));
         channel.writeInbound(Unpooled.copiedBuffer(input));
         channel.finishAndReleaseAll();
 
@@ -58,16 +59,16 @@ class ClientHandshakeFuzzTest extends FuzzTarget {
         }
 
         @Override
-        public void notServed(Pending pending, Refusal refusal) {}
+        public void notServed(PendingRequest pending, Refusal refusal) {}
 
         @Override
-        public void moved(Pending pending, SessionEnd.Redirected redirected) {}
+        public void moved(PendingRequest pending, SessionEnd.Redirected redirected) {}
 
         @Override
-        public void leaderIs(String address) {}
+        public void leaderChanged(String address) {}
 
         @Override
-        public void ended(SessionEnd end, List<Pending> unanswered) {
+        public void ended(SessionEnd end, List<PendingRequest> unanswered) {
             ends.add(end);
         }
     }

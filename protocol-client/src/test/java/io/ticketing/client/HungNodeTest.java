@@ -1,6 +1,6 @@
 package io.ticketing.client;
 
-import static io.ticketing.client.Stage.acquire;
+import static io.ticketing.client.ClientFixture.acquire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.protocol.HostPort;
@@ -19,22 +19,22 @@ import org.junit.jupiter.api.Test;
  */
 class HungNodeTest {
     @AutoClose
-    private final Stage stage = new Stage();
+    private final ClientFixture fixture = new ClientFixture();
 
     private final List<HostPort> addresses =
-            Stream.of("one", "two", "three").map(stage::address).toList();
+            Stream.of("one", "two", "three").map(fixture::address).toList();
     private final List<ScriptedServer> nodes =
-            addresses.stream().map(stage::serve).toList();
+            addresses.stream().map(fixture::serve).toList();
 
     private NettyTicketingClient open() {
-        return stage.open(ClientOptions.to(addresses.getFirst()).withAddresses(addresses));
+        return fixture.open(ClientOptions.to(addresses.getFirst()).withAddresses(addresses));
     }
 
     @Test
     void aRequestOfANewClientIsServedByTheNextNodeInTime() {
         nodes.getFirst().greetingWith("");
         var served = open().acquire(acquire("k", 0, 7));
-        stage.pass(Duration.ofMillis(700));
+        fixture.advanceTime(Duration.ofMillis(700));
         nodes.get(1).peer().reply(new Granted(5, 7, Key.of("k")));
 
         assertThat(served).isCompletedWithValue(new AcquireOutcome.Granted(5));
@@ -44,9 +44,9 @@ class HungNodeTest {
     void whereAllAreSlowEachRoundGivesThemMoreTime() {
         nodes.forEach(node -> node.greetingWith(""));
         open();
-        stage.pass(Duration.ofSeconds(5));
+        fixture.advanceTime(Duration.ofSeconds(5));
 
-        assertThat(stage.states)
+        assertThat(fixture.states)
                 .filteredOn(ConnectionState.Waiting.class::isInstance)
                 .map(state ->
                         ((ConnectionState.Waiting) state).reason().replaceAll("(?s).*nothing for (\\S+) s.*", "$1"))
@@ -57,9 +57,9 @@ class HungNodeTest {
     void aLeaderThatIsNamedTooLateIsNotCalledAWrongAddress() {
         nodes.get(1).greetingWith("");
         var late = open().acquire(acquire("k", 0, 7));
-        stage.pass(Duration.ofMillis(1_900));
+        fixture.advanceTime(Duration.ofMillis(1_900));
         nodes.getFirst().peer().reply(new Moved(addresses.get(1).toString()));
-        stage.pass(Duration.ofMillis(200));
+        fixture.advanceTime(Duration.ofMillis(200));
 
         assertThat(late)
                 .isCompletedWithValueMatching(outcome -> outcome instanceof AcquireOutcome.Refused refused
@@ -76,7 +76,7 @@ class HungNodeTest {
             }
         }
 
-        assertThat(stage.states)
+        assertThat(fixture.states)
                 .filteredOn(ConnectionState.Waiting.class::isInstance)
                 .first()
                 .satisfies(state -> assertThat(((ConnectionState.Waiting) state).reason())

@@ -1,6 +1,6 @@
 package io.ticketing.client;
 
-import static io.ticketing.client.Stage.acquire;
+import static io.ticketing.client.ClientFixture.acquire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.protocol.HostPort;
@@ -24,17 +24,17 @@ class KeepAliveTest {
     private static final Duration INTERVAL = Duration.ofSeconds(6);
 
     @AutoClose
-    private final Stage stage = new Stage();
+    private final ClientFixture fixture = new ClientFixture();
 
-    private final HostPort address = stage.address("server");
-    private final ScriptedServer server = stage.serve(address);
-    private final NettyTicketingClient client = stage.open(ClientOptions.to(address));
+    private final HostPort address = fixture.address("server");
+    private final ScriptedServer server = fixture.serve(address);
+    private final NettyTicketingClient client = fixture.open(ClientOptions.to(address));
     private final Peer peer = server.peer();
 
     private void answerKeepAlives(int count) {
         for (int i = 0; i < count; i++) {
             int before = peer.received().length;
-            stage.pass(INTERVAL);
+            fixture.advanceTime(INTERVAL);
             assertThat(peer.received()).hasSize(before + 1).endsWith('\n');
             peer.reply(new KeepAlive());
         }
@@ -43,7 +43,7 @@ class KeepAliveTest {
     @Test
     void aWaiterSendsOneEverySixSecondsAndAWaitThatEndsIsATimeOut() {
         var waiting = client.acquire(acquire("k", 120, 1));
-        stage.settle();
+        fixture.runDueTasks();
         answerKeepAlives(20);
         peer.reply(new TimedOut(1, K));
 
@@ -54,7 +54,7 @@ class KeepAliveTest {
     @Test
     void aHolderSendsThemToo() {
         var _ = client.acquire(acquire("k", 0, 1));
-        stage.settle();
+        fixture.runDueTasks();
         peer.reply(new Granted(5, 1, K));
 
         answerKeepAlives(20);
@@ -63,12 +63,12 @@ class KeepAliveTest {
     @Test
     void standbyConnectionsSendThemToo() {
         List<HostPort> addresses =
-                Stream.of("one", "two", "three").map(stage::address).toList();
-        List<ScriptedServer> nodes = addresses.stream().map(stage::serve).toList();
-        stage.open(ClientOptions.to(addresses.getFirst()).withAddresses(addresses))
+                Stream.of("one", "two", "three").map(fixture::address).toList();
+        List<ScriptedServer> nodes = addresses.stream().map(fixture::serve).toList();
+        fixture.open(ClientOptions.to(addresses.getFirst()).withAddresses(addresses))
                 .openStandbyConnections();
-        stage.settle();
-        stage.pass(INTERVAL.multipliedBy(2));
+        fixture.runDueTasks();
+        fixture.advanceTime(INTERVAL.multipliedBy(2));
 
         assertThat(nodes).allSatisfy(node -> assertThat(node.peer().received()).endsWith('\n', '\n', '\n'));
     }
@@ -77,10 +77,10 @@ class KeepAliveTest {
     void aBusyConnectionSendsNone() {
         for (int owner = 1; owner <= 10; owner++) {
             int before = peer.received().length;
-            stage.pass(Duration.ofSeconds(4));
+            fixture.advanceTime(Duration.ofSeconds(4));
             assertThat(peer.received()).hasSize(before);
             var _ = client.acquire(acquire("k", 0, owner));
-            stage.settle();
+            fixture.runDueTasks();
             peer.reply(new TimedOut(owner, K));
         }
     }
@@ -88,9 +88,9 @@ class KeepAliveTest {
     @Test
     void aServerThatStopsAnsweringThemIsLeftWithinAMinuteThoughNothingIsAsked() {
         answerKeepAlives(1);
-        stage.pass(Duration.ofSeconds(49));
+        fixture.advanceTime(Duration.ofSeconds(49));
         assertThat(peer.isOpen()).isTrue();
-        stage.pass(Duration.ofMillis(1_200));
+        fixture.advanceTime(Duration.ofMillis(1_200));
 
         assertThat(peer.isOpen()).isFalse();
         assertThat(server.connections()).isEqualTo(2);
@@ -98,7 +98,7 @@ class KeepAliveTest {
 
     @Test
     void aServerThatNeverAnswersThemIsNotProbedWhileNothingIsAsked() {
-        stage.pass(Duration.ofMinutes(3));
+        fixture.advanceTime(Duration.ofMinutes(3));
 
         assertThat(peer.isOpen()).isTrue();
         assertThat(peer.requests()).isEmpty();
@@ -107,9 +107,9 @@ class KeepAliveTest {
     @Test
     void aWaiterProbesSuchAServerAndStaysWhileItAnswers() {
         var waiting = client.acquire(acquire("k", 600, 1));
-        stage.settle();
+        fixture.runDueTasks();
         for (int probes = 1; probes <= 4; probes++) {
-            stage.pass(Duration.ofSeconds(25));
+            fixture.advanceTime(Duration.ofSeconds(25));
             assertThat(peer.requests()).hasSize(1 + probes).endsWith(PROBE);
             peer.reply(new NotCurrent(PROBE.fencingToken(), PROBE.key()));
         }
@@ -121,8 +121,8 @@ class KeepAliveTest {
     @Test
     void aWaiterWhoseServerHasVanishedAsksAgainWithinAMinute() {
         var _ = client.acquire(acquire("k", 600, 1));
-        stage.settle();
-        stage.pass(Duration.ofMillis(50_200));
+        fixture.runDueTasks();
+        fixture.advanceTime(Duration.ofMillis(50_200));
 
         assertThat(peer.isOpen()).isFalse();
         assertThat(server.peer().requests()).containsExactly(new Acquire(550, 30, 1, K));
@@ -131,9 +131,9 @@ class KeepAliveTest {
     @Test
     void aConnectionThatWasDroppedDuringAWaitIsLeftWhenTheReplyIsOverdue() {
         var _ = client.acquire(acquire("k", 20, 1));
-        stage.settle();
+        fixture.runDueTasks();
         answerKeepAlives(1);
-        stage.pass(Duration.ofMillis(19_020));
+        fixture.advanceTime(Duration.ofMillis(19_020));
 
         assertThat(peer.isOpen()).isFalse();
     }

@@ -1,7 +1,7 @@
 package io.ticketing.client;
 
-import static io.ticketing.client.Stage.acquire;
-import static io.ticketing.client.Stage.release;
+import static io.ticketing.client.ClientFixture.acquire;
+import static io.ticketing.client.ClientFixture.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.protocol.HostPort;
@@ -26,16 +26,16 @@ class LostRepliesTest {
     private static final Duration RECONNECT = Duration.ofMillis(200);
 
     @AutoClose
-    private final Stage stage = new Stage();
+    private final ClientFixture fixture = new ClientFixture();
 
-    private final HostPort address = stage.address("server");
-    private final ScriptedServer server = stage.serve(address);
-    private final NettyTicketingClient client = stage.open(ClientOptions.to(address));
+    private final HostPort address = fixture.address("server");
+    private final ScriptedServer server = fixture.serve(address);
+    private final NettyTicketingClient client = fixture.open(ClientOptions.to(address));
 
     @Test
     void anAcquireIsSentAgainWithTheSameOwnerAndWhatIsLeftOfItsWait() {
         var acquire = client.acquire(acquire("k", 10, 77));
-        stage.pass(Duration.ofSeconds(3));
+        fixture.advanceTime(Duration.ofSeconds(3));
         loseConnection();
 
         assertThat(server.connections()).isEqualTo(2);
@@ -47,7 +47,7 @@ class LostRepliesTest {
     @Test
     void anAcquireWithoutWaitLeftIsUnknownAtOnce() {
         var acquire = client.acquire(acquire("k", 0, 1));
-        stage.settle();
+        fixture.runDueTasks();
         server.peer().close();
 
         assertThat(acquire).isDone();
@@ -58,20 +58,20 @@ class LostRepliesTest {
     void aTimeOutOrBusyAfterALostReplyIsUnknownSinceTheLostTryMayHoldTheKey() {
         for (Reply late : List.<Reply>of(new TimedOut(1, K), new Busy(1, K))) {
             var acquire = client.acquire(acquire("k", 10, 1));
-            stage.settle();
+            fixture.runDueTasks();
             loseConnection();
             server.peer().reply(late);
 
             assertThat(acquire).isDone();
             assertThat(acquire.join()).isInstanceOf(AcquireOutcome.Unknown.class);
-            stage.pass(Duration.ofSeconds(2));
+            fixture.advanceTime(Duration.ofSeconds(2));
         }
     }
 
     @Test
     void aReleaseIsSentAgainAndAReleasedIsCertain() {
         var release = client.release(release("k", 3));
-        stage.settle();
+        fixture.runDueTasks();
         loseConnection();
 
         assertThat(server.peer().requests()).containsExactly(new Release(3, K));
@@ -82,7 +82,7 @@ class LostRepliesTest {
     @Test
     void aNotCurrentAfterALostReplyIsUnknownSinceTheLostTryMayHaveReleased() {
         var release = client.release(release("k", 3));
-        stage.settle();
+        fixture.runDueTasks();
         loseConnection();
         server.peer().reply(new NotCurrent(3, K));
 
@@ -92,10 +92,10 @@ class LostRepliesTest {
 
     @Test
     void withoutRetryALostReplyIsUnknownAndNothingIsSentAgain() {
-        NettyTicketingClient once = stage.open(ClientOptions.to(address).withoutRetry());
+        NettyTicketingClient once = fixture.open(ClientOptions.to(address).withoutRetry());
         var acquire = once.acquire(acquire("k", 10, 1));
         var release = once.release(release("k", 1));
-        stage.settle();
+        fixture.runDueTasks();
         loseConnection();
 
         assertThat(acquire.join()).isInstanceOf(AcquireOutcome.Unknown.class);
@@ -106,7 +106,7 @@ class LostRepliesTest {
     @Test
     void aReplyCutInTheMiddleIsALostReply() {
         var release = client.release(release("k", 3));
-        stage.settle();
+        fixture.runDueTasks();
         server.peer().send(new byte[] {'R', 0, 0, 0});
         loseConnection();
         server.peer().reply(new Released(3, K));
@@ -117,7 +117,7 @@ class LostRepliesTest {
     @Test
     void anUnknownReplyIsSkippedAndTheNextOneIsRead() {
         var release = client.release(release("k", 3));
-        stage.settle();
+        fixture.runDueTasks();
         Peer garbled = server.peer();
         garbled.send("?garbage\n".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
 
@@ -130,11 +130,11 @@ class LostRepliesTest {
     void aReleaseIsTriedForFiveSecondsThroughConnectionsThatBreak() {
         var release = client.release(release("k", 3));
         for (int i = 0; i < 490; i++) {
-            stage.pass(Duration.ofMillis(10));
+            fixture.advanceTime(Duration.ofMillis(10));
             server.peer().close();
         }
         assertThat(release).isNotDone();
-        stage.pass(Duration.ofMillis(200));
+        fixture.advanceTime(Duration.ofMillis(200));
 
         assertThat(release.join()).isInstanceOf(ReleaseOutcome.Unknown.class);
         assertThat(server.connections()).isGreaterThan(4);
@@ -143,7 +143,7 @@ class LostRepliesTest {
     @Test
     void aNodeThatDoesNotServeDidNothingSoAnAcquireWithoutWaitIsRefused() {
         var acquire = client.acquire(acquire("k", 0, 1));
-        stage.settle();
+        fixture.runDueTasks();
         server.peer().reply(new ErrorReply(ErrorReply.NOT_ACTIVE));
 
         assertThat(refusal(acquire).reason()).isEqualTo(Refusal.Reason.NOT_ACTIVE);
@@ -153,7 +153,7 @@ class LostRepliesTest {
     void aNodeThatStopsToServeMayHaveActedOnWhatItDidNotAnswer() {
         var served = client.acquire(acquire("k", 0, 1));
         var open = client.acquire(acquire("j", 0, 2));
-        stage.settle();
+        fixture.runDueTasks();
         server.peer().reply(new Granted(1, 1, K), new ErrorReply(ErrorReply.NO_LEADER));
 
         assertThat(served).isCompletedWithValue(new AcquireOutcome.Granted(1));
@@ -163,12 +163,12 @@ class LostRepliesTest {
     @Test
     void aReleaseThatNoNodeServesIsRefusedWithThatReasonWhenItsTimeIsOver() {
         var release = client.release(release("k", 3));
-        stage.settle();
+        fixture.runDueTasks();
         for (int i = 0; i < 510; i++) {
             if (server.peer().isOpen()) {
                 server.peer().reply(new ErrorReply(ErrorReply.NO_LEADER));
             }
-            stage.pass(Duration.ofMillis(10));
+            fixture.advanceTime(Duration.ofMillis(10));
         }
 
         assertThat(((ReleaseOutcome.Refused) release.join()).refusal().reason()).isEqualTo(Refusal.Reason.NO_LEADER);
@@ -177,11 +177,11 @@ class LostRepliesTest {
     @Test
     void closingEndsWhatWasSentAsUnknownAndTheRestAsRefused() {
         var sent = client.acquire(acquire("k", 10, 1));
-        stage.settle();
+        fixture.runDueTasks();
         client.close();
-        stage.settle();
+        fixture.runDueTasks();
         var late = client.acquire(acquire("k", 10, 2));
-        stage.settle();
+        fixture.runDueTasks();
 
         assertThat(sent.join())
                 .isEqualTo(new AcquireOutcome.Unknown(
@@ -194,17 +194,17 @@ class LostRepliesTest {
     @Test
     void closingAfterALostReplyIsUnknownToo() {
         var acquire = client.acquire(acquire("k", 10, 1));
-        stage.settle();
+        fixture.runDueTasks();
         server.peer().close();
         client.close();
-        stage.settle();
+        fixture.runDueTasks();
 
         assertThat(acquire.join()).isInstanceOf(AcquireOutcome.Unknown.class);
     }
 
     private void loseConnection() {
         server.peer().close();
-        stage.pass(RECONNECT);
+        fixture.advanceTime(RECONNECT);
     }
 
     private static Refusal refusal(CompletableFuture<AcquireOutcome> future) {

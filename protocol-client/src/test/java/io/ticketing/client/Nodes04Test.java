@@ -1,6 +1,6 @@
 package io.ticketing.client;
 
-import static io.ticketing.client.Stage.acquire;
+import static io.ticketing.client.ClientFixture.acquire;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
@@ -40,12 +40,12 @@ class Nodes04Test {
     private static final IdentityFingerprint IDENTITY = IdentityFingerprint.parse("ab".repeat(32));
 
     @AutoClose
-    private final Stage stage = new Stage();
+    private final ClientFixture fixture = new ClientFixture();
 
     private final List<HostPort> addresses =
-            List.of(stage.address("one"), stage.address("two"), stage.address("three"));
+            List.of(fixture.address("one"), fixture.address("two"), fixture.address("three"));
     private final List<ScriptedServer> nodes =
-            addresses.stream().map(address -> stage.serve(address)).toList();
+            addresses.stream().map(address -> fixture.serve(address)).toList();
     private NettyTicketingClient client;
 
     @BeforeEach
@@ -53,7 +53,7 @@ class Nodes04Test {
         for (int slot = 0; slot < nodes.size(); slot++) {
             nodes.get(slot).greetingWith(hello(new ServerHello(true, slot, new byte[16])));
         }
-        client = stage.open(
+        client = fixture.open(
                 ClientOptions.to(addresses.getFirst()).withAddresses(addresses).withIdentity(Optional.of(IDENTITY)));
         accept(0);
     }
@@ -63,7 +63,7 @@ class Nodes04Test {
         var acquire = send("k", 5);
         reply(0, new ErrorReply(1, ErrorCode.NO_LEADER));
         assertThat(acquire).isNotDone();
-        stage.pass(Duration.ofMillis(50));
+        fixture.advanceTime(Duration.ofMillis(50));
 
         assertThat(requests(0)).containsExactly(asked(1, "k", 5), asked(2, "k", 5));
         reply(0, new Granted(2, 9));
@@ -72,7 +72,7 @@ class Nodes04Test {
 
     @Test
     void aRequestThatIsTriedAgainAndAgainLeavesNothingBehindForEachTry() {
-        var acquire = new PendingAcquire(Stage.acquire("k", 5, 1), WireTap.NONE, 0, 0);
+        var acquire = new PendingAcquire(ClientFixture.acquire("k", 5, 1), WireTap.NONE, 0, 0);
         List<CompletableFuture<Void>> timers =
                 Stream.generate(CompletableFuture<Void>::new).limit(3).toList();
 
@@ -80,7 +80,7 @@ class Nodes04Test {
 
         assertThat(timers).extracting(CompletableFuture::isCancelled).containsExactly(true, true, false);
         assertThat(acquire.future.getNumberOfDependents()).isOne();
-        acquire.timeOut();
+        acquire.completeTimedOut();
         assertThat(timers.getLast()).isCancelled();
     }
 
@@ -95,12 +95,12 @@ class Nodes04Test {
 
     @Test
     void aRequestThatNobodyServesIsRefusedWhenItsTimeIsOver() {
-        client = stage.open(ClientOptions.to(addresses.getFirst()).withIdentity(Optional.of(IDENTITY)));
+        client = fixture.open(ClientOptions.to(addresses.getFirst()).withIdentity(Optional.of(IDENTITY)));
         accept(0);
         var acquire = send("k", 0);
         for (int id = 1; !acquire.isDone() && id < 100; id++) {
             reply(0, new ErrorReply(id, ErrorCode.NOT_ACTIVE));
-            stage.pass(Duration.ofMillis(50));
+            fixture.advanceTime(Duration.ofMillis(50));
         }
 
         assertThat(acquire).isDone();
@@ -112,7 +112,7 @@ class Nodes04Test {
         var acquire = send("k", 5);
         for (int id = 1; nodes.get(1).connections() == 0 && id < 100; id++) {
             reply(0, new ErrorReply(id, ErrorCode.NO_LEADER));
-            stage.pass(Duration.ofMillis(50));
+            fixture.advanceTime(Duration.ofMillis(50));
         }
 
         assertThat(nodes.get(0).peer().isOpen()).isFalse();
@@ -129,7 +129,7 @@ class Nodes04Test {
             reply(0, new ErrorReply(id, ErrorCode.NO_LEADER));
             var _ = send("other", 0);
             reply(0, new TimedOut(id + 1));
-            stage.pass(Duration.ofMillis(50));
+            fixture.advanceTime(Duration.ofMillis(50));
         }
 
         assertThat(nodes.get(0).peer().isOpen()).isTrue();
@@ -156,7 +156,7 @@ class Nodes04Test {
         var unanswered = send("b", 5);
         reply(0, new Moved(1, 2));
         var later = send("c", 5);
-        stage.pass(Duration.ofMillis(210));
+        fixture.advanceTime(Duration.ofMillis(210));
         accept(2);
 
         assertThat(requests(2)).containsExactlyInAnyOrder(asked(1, "a", 5), asked(2, "c", 5), asked(3, "b", 5));
@@ -169,7 +169,7 @@ class Nodes04Test {
     void aLeaderThatIsNotKnownYetIsAskedForAgain() {
         var _ = send("k", 5);
         reply(0, new Moved(1, WireLimits.NO_SLOT));
-        stage.pass(Duration.ofMillis(50));
+        fixture.advanceTime(Duration.ofMillis(50));
 
         assertThat(requests(0)).hasSize(2);
     }
@@ -190,13 +190,13 @@ class Nodes04Test {
         var unanswered = send("a", 5);
         Peer silent = nodes.get(0).peer();
         client.openStandbyConnections();
-        stage.settle();
+        fixture.runDueTasks();
         accept(1);
         reply(1, new LeaderChanged(0));
         reply(1, new LeaderChanged(2));
         var later = send("b", 5);
         assertThat(silent.isOpen()).isTrue();
-        stage.pass(Duration.ofMillis(210));
+        fixture.advanceTime(Duration.ofMillis(210));
         assertThat(silent.isOpen()).isFalse();
 
         accept(2);
@@ -210,11 +210,11 @@ class Nodes04Test {
     void aClientThatPausesBetweenAttemptsGoesToTheNextLeaderAtOnce() {
         Peer leader = nodes.get(0).peer();
         client.openStandbyConnections();
-        stage.settle();
+        fixture.runDueTasks();
         accept(1);
         reply(1, new LeaderChanged(0));
         leader.close();
-        assertThat(stage.states.getLast()).isInstanceOf(ConnectionState.Waiting.class);
+        assertThat(fixture.states.getLast()).isInstanceOf(ConnectionState.Waiting.class);
         assertThat(nodes.get(2).connections()).isEqualTo(1);
 
         reply(1, new LeaderChanged(2));
@@ -223,7 +223,7 @@ class Nodes04Test {
         accept(2);
         var _ = send("k", 5);
         assertThat(requests(2)).containsExactly(asked(1, "k", 5));
-        stage.pass(Duration.ofSeconds(1));
+        fixture.advanceTime(Duration.ofSeconds(1));
         assertThat(nodes.get(1).connections()).isEqualTo(1);
     }
 
@@ -231,17 +231,17 @@ class Nodes04Test {
     void whatANodeSaysFirstMayBeOutOfDateAndMovesNobody() {
         Peer working = nodes.get(0).peer();
         client.openStandbyConnections();
-        stage.settle();
+        fixture.runDueTasks();
         accept(1);
         reply(1, new LeaderChanged(2));
-        stage.pass(Duration.ofSeconds(1));
+        fixture.advanceTime(Duration.ofSeconds(1));
 
         assertThat(working.isOpen()).isTrue();
     }
 
     private CompletableFuture<AcquireOutcome> send(String key, int waitSeconds) {
         CompletableFuture<AcquireOutcome> outcome = client.acquire(acquire(key, waitSeconds, 1));
-        stage.settle();
+        fixture.runDueTasks();
         return outcome;
     }
 

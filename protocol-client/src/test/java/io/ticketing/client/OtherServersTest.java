@@ -23,10 +23,10 @@ class OtherServersTest {
     private static final String NO_HANDSHAKE = "which is not a Ticketing handshake";
 
     @AutoClose
-    private final Stage stage = new Stage();
+    private final ClientFixture fixture = new ClientFixture();
 
-    private final HostPort address = stage.address("server");
-    private final ScriptedServer server = stage.serve(address).greetingWith("");
+    private final HostPort address = fixture.address("server");
+    private final ScriptedServer server = fixture.serve(address).greetingWith("");
 
     static Stream<Arguments> otherServices() {
         return Stream.of(
@@ -47,8 +47,8 @@ class OtherServersTest {
     @ParameterizedTest
     @MethodSource("otherServices")
     void aServerOfAnotherKindIsNamedAndNotTriedAgain(String greeting, String seen, String toTry) {
-        NettyTicketingClient client = stage.open(ClientOptions.to(address));
-        var acquire = client.acquire(Stage.acquire("k", 5, 1));
+        NettyTicketingClient client = fixture.open(ClientOptions.to(address));
+        var acquire = client.acquire(ClientFixture.acquire("k", 5, 1));
         server.peer().send(bytes(greeting));
 
         assertNotTicketing(client, seen, toTry);
@@ -59,7 +59,7 @@ class OtherServersTest {
     @ParameterizedTest
     @MethodSource("otherServices")
     void itIsNamedHoweverItsBytesAreCut(String greeting, String seen, String toTry) {
-        NettyTicketingClient client = stage.open(ClientOptions.to(address));
+        NettyTicketingClient client = fixture.open(ClientOptions.to(address));
         Peer peer = server.peer();
         for (byte one : bytes(greeting)) {
             if (peer.isOpen()) {
@@ -76,7 +76,7 @@ class OtherServersTest {
     void garbageIsNamedWhateverItIs() {
         Random random = new Random(5225);
         for (int round = 0; round < 200; round++) {
-            NettyTicketingClient client = stage.open(ClientOptions.to(address));
+            NettyTicketingClient client = fixture.open(ClientOptions.to(address));
             server.peer().send(garbage(random));
 
             assertThat(client.connection())
@@ -103,21 +103,21 @@ class OtherServersTest {
 
     @Test
     void silenceForTenSecondsIsNamedWithWhatElseStaysSilentAndTriedAgain() {
-        stage.open(ClientOptions.to(address));
-        stage.pass(Duration.ofMillis(9_990));
+        fixture.open(ClientOptions.to(address));
+        fixture.advanceTime(Duration.ofMillis(9_990));
         assertThat(server.peer().isOpen()).isTrue();
-        stage.pass(Duration.ofMillis(20));
+        fixture.advanceTime(Duration.ofMillis(20));
 
         assertThat(server.peer().isOpen()).isFalse();
         assertThat(waitingReason())
                 .contains(address.toString(), "sent nothing for 10 s", "TLS port", CHECK, "with TLS");
-        stage.pass(Duration.ofMillis(200));
+        fixture.advanceTime(Duration.ofMillis(200));
         assertThat(server.connections()).isEqualTo(2);
     }
 
     @Test
     void aServerThatSpeaksAnotherWireThanTheOneAskedForIsToldNothing() {
-        NettyTicketingClient client = stage.open(ClientOptions.to(address).withWire(Optional.of(WireVersion.V0_4)));
+        NettyTicketingClient client = fixture.open(ClientOptions.to(address).withWire(Optional.of(WireVersion.V0_4)));
         Peer peer = server.peer();
         peer.send(bytes("ticketing nonce\n"));
 
@@ -130,16 +130,16 @@ class OtherServersTest {
 
     @Test
     void aBeginningAndThenSilenceIsNamedWithTheBeginning() {
-        NettyTicketingClient client = stage.open(ClientOptions.to(address));
+        NettyTicketingClient client = fixture.open(ClientOptions.to(address));
         server.peer().send(bytes("Welcome to the gopher hole"));
-        stage.pass(Duration.ofMillis(10_010));
+        fixture.advanceTime(Duration.ofMillis(10_010));
 
         assertNotTicketing(client, "\"Welcome to the gopher hole\" and then nothing for 10 s", CHECK);
     }
 
     @Test
     void aServerThatHangsUpAtOnceIsNamedWithWhyItMay() {
-        stage.open(ClientOptions.to(address));
+        fixture.open(ClientOptions.to(address));
         server.peer().close();
 
         assertThat(waitingReason())
@@ -147,7 +147,7 @@ class OtherServersTest {
     }
 
     private void assertNotTicketing(NettyTicketingClient client, String seen, String toTry) {
-        stage.pass(Duration.ofSeconds(5));
+        fixture.advanceTime(Duration.ofSeconds(5));
         assertThat(client.connection()).isInstanceOfSatisfying(ConnectionState.Rejected.class, rejected -> {
             assertThat(rejected.refusal().reason()).isEqualTo(Refusal.Reason.NOT_TICKETING);
             assertThat(rejected.refusal().sentence()).contains(address.toString(), seen, toTry);
@@ -156,7 +156,7 @@ class OtherServersTest {
     }
 
     private String waitingReason() {
-        return ((ConnectionState.Waiting) stage.states.getLast()).reason();
+        return ((ConnectionState.Waiting) fixture.states.getLast()).reason();
     }
 
     private static byte[] bytes(String text) {

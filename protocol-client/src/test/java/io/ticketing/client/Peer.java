@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The server's end of one connection. */
 final class Peer extends ChannelInboundHandlerAdapter {
-    private final Stage stage;
+    private final ClientFixture fixture;
     private final String greeting;
     private final ByteArrayOutputStream received = new ByteArrayOutputStream();
     private @Nullable ChannelHandlerContext context;
     private int flushes;
 
-    Peer(Stage stage, String greeting) {
-        this.stage = stage;
+    Peer(ClientFixture fixture, String greeting) {
+        this.fixture = fixture;
         this.greeting = greeting;
     }
 
@@ -92,7 +92,7 @@ final class Peer extends ChannelInboundHandlerAdapter {
 
     void send(byte[] bytes) {
         write(bytes);
-        stage.settle();
+        fixture.runDueTasks();
     }
 
     private void write(byte[] bytes) {
@@ -101,7 +101,7 @@ final class Peer extends ChannelInboundHandlerAdapter {
 
     void close() {
         var _ = context().close();
-        stage.settle();
+        fixture.runDueTasks();
     }
 
     private ChannelHandlerContext context() {

@@ -1,7 +1,7 @@
 package io.ticketing.client;
 
-import static io.ticketing.client.Stage.acquire;
-import static io.ticketing.client.Stage.release;
+import static io.ticketing.client.ClientFixture.acquire;
+import static io.ticketing.client.ClientFixture.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.protocol.ClientToken;
@@ -24,21 +24,21 @@ class ReconnectTest {
     private static final Key K = Key.of("k");
 
     @AutoClose
-    private final Stage stage = new Stage();
+    private final ClientFixture fixture = new ClientFixture();
 
-    private final HostPort a = stage.address("a");
-    private final HostPort b = stage.address("b");
+    private final HostPort a = fixture.address("a");
+    private final HostPort b = fixture.address("b");
 
     @Test
     void afterALostConnectionTheAddressThatWorkedIsTriedFirst() {
-        try (Stage own = new Stage()) {
+        try (ClientFixture own = new ClientFixture()) {
             HostPort host = own.address("two-addresses");
             own.open(ClientOptions.to(host));
             ScriptedServer second = own.serve(host);
-            own.pass(Duration.ofSeconds(2));
+            own.advanceTime(Duration.ofSeconds(2));
 
             second.peer().close();
-            own.pass(Duration.ofSeconds(1));
+            own.advanceTime(Duration.ofSeconds(1));
 
             assertThat(own.failuresAtDialling).containsExactly(0, 1, 1);
         }
@@ -46,25 +46,25 @@ class ReconnectTest {
 
     @Test
     void thePausesBetweenFailedAttemptsDoubleFrom100MillisTo3200() {
-        stage.open(ClientOptions.to(a));
-        stage.pass(Duration.ofSeconds(13));
+        fixture.open(ClientOptions.to(a));
+        fixture.advanceTime(Duration.ofSeconds(13));
 
-        assertThat(stage.pausesMillis).startsWith(100L, 200L, 400L, 800L, 1_600L, 3_200L, 3_200L);
+        assertThat(fixture.pausesMillis).startsWith(100L, 200L, 400L, 800L, 1_600L, 3_200L, 3_200L);
     }
 
     @Test
     void aListenerThatThrowsKeepsNoRequestFromEndingAndNoAttemptFromBeingMade() {
-        ScriptedServer server = stage.serve(a);
-        NettyTicketingClient client = stage.open(ClientOptions.to(a).withOnConnection(state -> {
+        ScriptedServer server = fixture.serve(a);
+        NettyTicketingClient client = fixture.open(ClientOptions.to(a).withOnConnection(state -> {
             if (state instanceof ConnectionState.Waiting) {
                 throw new IllegalStateException("of the listener");
             }
         }));
         var cut = client.acquire(acquire("k", 0, 1));
-        stage.settle();
+        fixture.runDueTasks();
 
         server.peer().close();
-        stage.pass(Duration.ofSeconds(1));
+        fixture.advanceTime(Duration.ofSeconds(1));
 
         assertThat(cut).isDone();
         assertThat(client.connection()).isInstanceOf(ConnectionState.Connected.class);
@@ -72,24 +72,24 @@ class ReconnectTest {
 
     @Test
     void aSessionUnderASecondCountsAsFailedAndALongerOneStartsAfresh() {
-        ScriptedServer server = stage.serve(a);
-        stage.open(ClientOptions.to(a));
+        ScriptedServer server = fixture.serve(a);
+        fixture.open(ClientOptions.to(a));
         server.peer().close();
-        stage.pass(Duration.ofMillis(100));
+        fixture.advanceTime(Duration.ofMillis(100));
         server.peer().close();
-        stage.pass(Duration.ofMillis(1_300));
+        fixture.advanceTime(Duration.ofMillis(1_300));
         server.peer().close();
 
-        assertThat(stage.pausesMillis).containsExactly(100L, 200L, 100L);
+        assertThat(fixture.pausesMillis).containsExactly(100L, 200L, 100L);
     }
 
     @Test
     void aRequestWithoutConnectionWaitsForOneAndIsSent() {
-        NettyTicketingClient client = stage.open(ClientOptions.to(a));
+        NettyTicketingClient client = fixture.open(ClientOptions.to(a));
         var acquire = client.acquire(acquire("k", 0, 1));
-        stage.pass(Duration.ofMillis(500));
-        ScriptedServer server = stage.serve(a);
-        stage.pass(Duration.ofSeconds(1));
+        fixture.advanceTime(Duration.ofMillis(500));
+        ScriptedServer server = fixture.serve(a);
+        fixture.advanceTime(Duration.ofSeconds(1));
 
         server.peer().reply(new Granted(1, 1, K));
         assertThat(acquire).isCompletedWithValue(new AcquireOutcome.Granted(1));
@@ -97,11 +97,11 @@ class ReconnectTest {
 
     @Test
     void aRequestWithoutConnectionIsRefusedWhenItsTimeIsOver() {
-        NettyTicketingClient client = stage.open(ClientOptions.to(a));
+        NettyTicketingClient client = fixture.open(ClientOptions.to(a));
         var acquire = client.acquire(acquire("k", 0, 1));
-        stage.pass(Duration.ofMillis(1_990));
+        fixture.advanceTime(Duration.ofMillis(1_990));
         assertThat(acquire).isNotDone();
-        stage.pass(Duration.ofMillis(20));
+        fixture.advanceTime(Duration.ofMillis(20));
 
         Refusal refusal = ((AcquireOutcome.Refused) acquire.join()).refusal();
         assertThat(refusal.reason()).isEqualTo(Refusal.Reason.NO_CONNECTION);
@@ -110,30 +110,30 @@ class ReconnectTest {
 
     @Test
     void aRedirectToAnAddressOfTheListIsFollowedAtOnceWithTheSameOwner() {
-        ScriptedServer follower = stage.serve(a);
-        ScriptedServer leader = stage.serve(b);
-        NettyTicketingClient client = stage.open(to(a, b));
+        ScriptedServer follower = fixture.serve(a);
+        ScriptedServer leader = fixture.serve(b);
+        NettyTicketingClient client = fixture.open(to(a, b));
         var acquire = client.acquire(acquire("k", 0, 6));
         var release = client.release(release("k", 2));
-        stage.settle();
+        fixture.runDueTasks();
         follower.peer().reply(new Moved(b.toString()));
 
         assertThat(leader.peer().requests()).contains(new Acquire(0, 30, 6, K)).hasSize(2);
         leader.peer().reply(new Granted(1, 6, K), new NotCurrent(2, K));
         assertThat(acquire).isCompletedWithValue(new AcquireOutcome.Granted(1));
         assertThat(release).isCompletedWithValue(new ReleaseOutcome.NotCurrent());
-        assertThat(stage.pausesMillis).isEmpty();
+        assertThat(fixture.pausesMillis).isEmpty();
     }
 
     @Test
     void aRedirectElsewhereIsTheOutcomeAndNotFollowed() {
-        ScriptedServer follower = stage.serve(a);
-        ScriptedServer unlisted = stage.serve(b);
-        NettyTicketingClient client = stage.open(ClientOptions.to(a));
+        ScriptedServer follower = fixture.serve(a);
+        ScriptedServer unlisted = fixture.serve(b);
+        NettyTicketingClient client = fixture.open(ClientOptions.to(a));
         var acquire = client.acquire(acquire("k", 5, 6));
-        stage.settle();
+        fixture.runDueTasks();
         follower.peer().reply(new Moved(b.toString()));
-        stage.pass(Duration.ofSeconds(1));
+        fixture.advanceTime(Duration.ofSeconds(1));
 
         assertThat(acquire).isCompletedWithValue(new AcquireOutcome.Moved(b));
         assertThat(unlisted.connections()).isZero();
@@ -141,10 +141,10 @@ class ReconnectTest {
 
     @Test
     void aRedirectToNoAddressAtAllIsRefused() {
-        ScriptedServer follower = stage.serve(a);
-        NettyTicketingClient client = stage.open(ClientOptions.to(a));
+        ScriptedServer follower = fixture.serve(a);
+        NettyTicketingClient client = fixture.open(ClientOptions.to(a));
         var acquire = client.acquire(acquire("k", 5, 6));
-        stage.settle();
+        fixture.runDueTasks();
         follower.peer().reply(new Moved("host:99999"));
 
         assertThat(((AcquireOutcome.Refused) acquire.join()).refusal().reason()).isEqualTo(Refusal.Reason.NO_LEADER);
@@ -152,30 +152,30 @@ class ReconnectTest {
 
     @Test
     void nodesThatRedirectInCirclesAreAFailureAfterOneRound() {
-        ScriptedServer first = stage.serve(a);
-        ScriptedServer second = stage.serve(b);
-        NettyTicketingClient client = stage.open(to(a, b));
+        ScriptedServer first = fixture.serve(a);
+        ScriptedServer second = fixture.serve(b);
+        NettyTicketingClient client = fixture.open(to(a, b));
         var _ = client.acquire(acquire("k", 5, 6));
-        stage.settle();
+        fixture.runDueTasks();
         first.peer().reply(new Moved(b.toString()));
         second.peer().reply(new Moved(a.toString()));
         first.peer().reply(new Moved(b.toString()));
 
-        assertThat(stage.pausesMillis).containsExactly(100L);
+        assertThat(fixture.pausesMillis).containsExactly(100L);
     }
 
     @Test
     void theLeaderThatWasAnnouncedIsWhereTheNextConnectionGoes() {
-        ScriptedServer first = stage.serve(a);
-        ScriptedServer leader = stage.serve(b);
-        stage.open(to(a, b));
+        ScriptedServer first = fixture.serve(a);
+        ScriptedServer leader = fixture.serve(b);
+        fixture.open(to(a, b));
         first.peer().reply(new LeaderChanged(b.toString()));
         assertThat(first.peer().isOpen()).isTrue();
         first.peer().close();
-        stage.pass(Duration.ofMillis(100));
+        fixture.advanceTime(Duration.ofMillis(100));
 
         assertThat(leader.connections()).isEqualTo(1);
-        assertThat(stage.states)
+        assertThat(fixture.states)
                 .filteredOn(ConnectionState.Waiting.class::isInstance)
                 .singleElement()
                 .satisfies(state ->
@@ -184,22 +184,22 @@ class ReconnectTest {
 
     @Test
     void theHandshakeIsAnsweredWithTheDigestAndRequestsFollowBehindIt() {
-        ScriptedServer server = stage.serve(a);
-        stage.open(ClientOptions.to(a).withClientToken(ClientToken.of("secret")));
+        ScriptedServer server = fixture.serve(a);
+        fixture.open(ClientOptions.to(a).withClientToken(ClientToken.of("secret")));
 
         assertThat(server.peer().answer()).isEqualTo(Handshake.answer(bytes("secret"), bytes("abc")));
-        assertThat(stage.states).last().isInstanceOf(ConnectionState.Connected.class);
+        assertThat(fixture.states).last().isInstanceOf(ConnectionState.Connected.class);
     }
 
     @Test
     void aRefusedTokenEndsAllRequestsAndTheClientTriesNoMore() {
-        ScriptedServer server = stage.serve(a);
-        NettyTicketingClient client = stage.open(ClientOptions.to(a));
+        ScriptedServer server = fixture.serve(a);
+        NettyTicketingClient client = fixture.open(ClientOptions.to(a));
         var sent = client.acquire(acquire("k", 5, 1));
-        stage.settle();
+        fixture.runDueTasks();
         server.peer().reply(new ErrorReply(ErrorReply.AUTH_FAILED));
         var later = client.acquire(acquire("k", 5, 2));
-        stage.pass(Duration.ofSeconds(20));
+        fixture.advanceTime(Duration.ofSeconds(20));
 
         for (var future : List.of(sent, later)) {
             assertThat(((AcquireOutcome.Refused) future.join()).refusal().reason())
@@ -211,13 +211,13 @@ class ReconnectTest {
 
     @Test
     void oneNodeThatRefusesTheTokenIsPassedOver() {
-        ScriptedServer odd = stage.serve(a);
-        ScriptedServer sound = stage.serve(b);
-        NettyTicketingClient client = stage.open(to(a, b, stage.address("c")));
+        ScriptedServer odd = fixture.serve(a);
+        ScriptedServer sound = fixture.serve(b);
+        NettyTicketingClient client = fixture.open(to(a, b, fixture.address("c")));
         var acquire = client.acquire(acquire("k", 0, 1));
-        stage.settle();
+        fixture.runDueTasks();
         odd.peer().reply(new ErrorReply(ErrorReply.AUTH_FAILED));
-        stage.pass(Duration.ofMillis(100));
+        fixture.advanceTime(Duration.ofMillis(100));
 
         sound.peer().reply(new Granted(1, 1, K));
         assertThat(acquire).isCompletedWithValue(new AcquireOutcome.Granted(1));
@@ -225,11 +225,11 @@ class ReconnectTest {
 
     @Test
     void whenMostNodesRefuseTheTokenTheClientTriesNoMoreThoughAnotherIsDown() {
-        List<ScriptedServer> refusing = List.of(stage.serve(a), stage.serve(b));
-        NettyTicketingClient client = stage.open(to(a, stage.address("down"), b));
+        List<ScriptedServer> refusing = List.of(fixture.serve(a), fixture.serve(b));
+        NettyTicketingClient client = fixture.open(to(a, fixture.address("down"), b));
         var acquire = client.acquire(acquire("k", 60, 1));
         for (ScriptedServer server : refusing) {
-            stage.pass(Duration.ofMillis(500));
+            fixture.advanceTime(Duration.ofMillis(500));
             server.peer().reply(new ErrorReply(ErrorReply.AUTH_FAILED));
         }
 
@@ -240,12 +240,12 @@ class ReconnectTest {
 
     @Test
     void whoGetsNoConnectionHearsOfTheRefusalAndNotOfTheNodesThatAreDown() {
-        ScriptedServer odd = stage.serve(a);
-        NettyTicketingClient client = stage.open(to(a, b, stage.address("c")));
+        ScriptedServer odd = fixture.serve(a);
+        NettyTicketingClient client = fixture.open(to(a, b, fixture.address("c")));
         var acquire = client.acquire(acquire("k", 0, 1));
-        stage.pass(Duration.ofMillis(900));
+        fixture.advanceTime(Duration.ofMillis(900));
         odd.greetingWith("").peer().reply(new ErrorReply(ErrorReply.AUTH_FAILED));
-        stage.pass(Duration.ofMillis(1_200));
+        fixture.advanceTime(Duration.ofMillis(1_200));
 
         assertThat(((AcquireOutcome.Refused) acquire.getNow(null)).refusal().reason())
                 .isEqualTo(Refusal.Reason.AUTH_FAILED);
@@ -253,43 +253,43 @@ class ReconnectTest {
 
     @Test
     void theOtherNodesAreListenedToAgainAfterARefusalButNotWhenTheClientHasGivenUp() {
-        ScriptedServer first = stage.serve(a);
-        ScriptedServer second = stage.serve(b);
-        NettyTicketingClient client = stage.open(to(a, b));
+        ScriptedServer first = fixture.serve(a);
+        ScriptedServer second = fixture.serve(b);
+        NettyTicketingClient client = fixture.open(to(a, b));
         Peer working = first.peer();
         client.openStandbyConnections();
-        stage.settle();
+        fixture.runDueTasks();
         second.peer().reply(new ErrorReply(ErrorReply.AUTH_FAILED));
-        stage.pass(Duration.ofMillis(100));
+        fixture.advanceTime(Duration.ofMillis(100));
         Peer standby = second.peer();
         assertThat(standby.isOpen()).isTrue();
 
         working.reply(new ErrorReply(ErrorReply.AUTH_FAILED));
-        stage.pass(Duration.ofMillis(100));
+        fixture.advanceTime(Duration.ofMillis(100));
         second.peer().reply(new ErrorReply(ErrorReply.AUTH_FAILED));
         assertThat(standby.isOpen()).isFalse();
     }
 
     @Test
     void aRefusalFromBeforeALongSessionCountsNoMore() {
-        ScriptedServer first = stage.serve(a);
-        ScriptedServer second = stage.serve(b);
-        HostPort c = stage.address("c");
-        ScriptedServer third = stage.serve(c);
-        NettyTicketingClient client = stage.open(to(a, b, c));
+        ScriptedServer first = fixture.serve(a);
+        ScriptedServer second = fixture.serve(b);
+        HostPort c = fixture.address("c");
+        ScriptedServer third = fixture.serve(c);
+        NettyTicketingClient client = fixture.open(to(a, b, c));
         first.peer().reply(new ErrorReply(ErrorReply.AUTH_FAILED));
-        stage.pass(Duration.ofSeconds(2));
+        fixture.advanceTime(Duration.ofSeconds(2));
         second.peer().close();
-        stage.pass(Duration.ofMillis(100));
+        fixture.advanceTime(Duration.ofMillis(100));
         third.peer().reply(new ErrorReply(ErrorReply.AUTH_FAILED));
-        stage.pass(Duration.ofSeconds(1));
+        fixture.advanceTime(Duration.ofSeconds(1));
 
         assertThat(client.connection()).isInstanceOf(ConnectionState.Connected.class);
     }
 
     @Test
     void aTapThatThrowsKeepsNoRequestFromItsOutcome() {
-        ScriptedServer server = stage.serve(a);
+        ScriptedServer server = fixture.serve(a);
         WireTap broken = new WireTap() {
             @Override
             public void sent(byte[] frame) {
@@ -301,8 +301,8 @@ class ReconnectTest {
                 throw new IllegalStateException("of the tap");
             }
         };
-        var acquire = stage.open(ClientOptions.to(a)).acquire(acquire("k", 5, 1), broken);
-        stage.settle();
+        var acquire = fixture.open(ClientOptions.to(a)).acquire(acquire("k", 5, 1), broken);
+        fixture.runDueTasks();
         server.peer().reply(new Granted(1, 1, K));
 
         assertThat(acquire).isCompletedWithValue(new AcquireOutcome.Granted(1));
@@ -310,10 +310,10 @@ class ReconnectTest {
 
     @Test
     void aClientThatIsClosedWhileItConnectsStaysClosed() {
-        ScriptedServer server = stage.serve(a).greetingWith("");
-        NettyTicketingClient client = stage.open(ClientOptions.to(a));
+        ScriptedServer server = fixture.serve(a).greetingWith("");
+        NettyTicketingClient client = fixture.open(ClientOptions.to(a));
         client.close();
-        stage.pass(Duration.ofSeconds(15));
+        fixture.advanceTime(Duration.ofSeconds(15));
 
         assertThat(client.connection()).isInstanceOf(ConnectionState.Closed.class);
         assertThat(server.connections()).isEqualTo(1);
@@ -322,10 +322,10 @@ class ReconnectTest {
 
     @Test
     void aClientThatIsClosedBetweenAttemptsTriesNoMore() {
-        NettyTicketingClient client = stage.open(ClientOptions.to(a));
+        NettyTicketingClient client = fixture.open(ClientOptions.to(a));
         client.close();
-        ScriptedServer server = stage.serve(a);
-        stage.pass(Duration.ofSeconds(5));
+        ScriptedServer server = fixture.serve(a);
+        fixture.advanceTime(Duration.ofSeconds(5));
 
         assertThat(server.connections()).isZero();
     }

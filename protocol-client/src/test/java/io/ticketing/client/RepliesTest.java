@@ -1,7 +1,7 @@
 package io.ticketing.client;
 
-import static io.ticketing.client.Stage.acquire;
-import static io.ticketing.client.Stage.release;
+import static io.ticketing.client.ClientFixture.acquire;
+import static io.ticketing.client.ClientFixture.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.protocol.HostPort;
@@ -26,18 +26,18 @@ class RepliesTest {
     private static final Key K = Key.of("k");
 
     @AutoClose
-    private final Stage stage = new Stage();
+    private final ClientFixture fixture = new ClientFixture();
 
-    private final HostPort address = stage.address("server");
-    private final ScriptedServer server = stage.serve(address);
-    private final NettyTicketingClient client = stage.open(ClientOptions.to(address));
+    private final HostPort address = fixture.address("server");
+    private final ScriptedServer server = fixture.serve(address);
+    private final NettyTicketingClient client = fixture.open(ClientOptions.to(address));
 
     @Test
     void repliesAreMatchedByOwnerAndKeyWhateverTheirOrder() {
         var first = client.acquire(acquire("k", 5, 1));
         var second = client.acquire(acquire("k", 5, 2));
         var other = client.acquire(acquire("other", 5, 1));
-        stage.settle();
+        fixture.runDueTasks();
 
         server.peer().reply(new Granted(9, 1, Key.of("other")), new Busy(2, K), new KeepAlive(), new TimedOut(1, K));
 
@@ -50,7 +50,7 @@ class RepliesTest {
     void releasesAreMatchedByTokenAndKeyWhateverTheirOrder() {
         var first = client.release(release("k", 7));
         var second = client.release(release("k", 8));
-        stage.settle();
+        fixture.runDueTasks();
 
         server.peer().reply(new NotCurrent(8, K), new Released(7, K));
 
@@ -62,7 +62,7 @@ class RepliesTest {
     void theSameReleaseTwiceGetsBothItsReplies() {
         var first = client.release(release("k", 7));
         var again = client.release(release("k", 7));
-        stage.settle();
+        fixture.runDueTasks();
 
         server.peer().reply(new Released(7, K), new NotCurrent(7, K));
 
@@ -73,7 +73,7 @@ class RepliesTest {
     @Test
     void aReplyThatComesByteByByteCounts() {
         var granted = client.acquire(acquire("k", 0, 10));
-        stage.settle();
+        fixture.runDueTasks();
         for (byte b : new byte[] {'A', 0, 0, 0, 0, 0, 0, 0, 10, 0, 0, 0, 0, 0, 0, 0, 10, 'k', '\n'}) {
             assertThat(granted).isNotDone();
             server.peer().send(new byte[] {b});
@@ -89,7 +89,7 @@ class RepliesTest {
             all.add(client.acquire(acquire("k", 5, owner)));
         }
         var oneMore = client.acquire(acquire("k", 5, 1_025));
-        stage.settle();
+        fixture.runDueTasks();
 
         assertThat(refusal(oneMore).reason()).isEqualTo(Refusal.Reason.TOO_MANY_IN_FLIGHT);
         assertThat(server.peer().requests()).hasSize(1_024);
@@ -107,7 +107,7 @@ class RepliesTest {
             var _ = client.acquire(acquire("k", 5, owner));
         }
         var release = client.release(release("k", 7));
-        stage.settle();
+        fixture.runDueTasks();
 
         server.peer().reply(new Released(7, K));
 
@@ -120,10 +120,10 @@ class RepliesTest {
         for (int owner = 2; owner <= 1_024; owner++) {
             var _ = client.acquire(acquire("k", 5, owner));
         }
-        stage.settle();
+        fixture.runDueTasks();
 
         server.peer().reply(new TimedOut(1, K));
-        stage.settle();
+        fixture.runDueTasks();
         server.peer().reply(new Granted(9, 2_000, K));
 
         assertThat(next).isCompletedWithValue(new AcquireOutcome.Granted(9));
@@ -133,7 +133,7 @@ class RepliesTest {
     void aPlaceInFlightIsFreeAgainAfterAnOutcome() {
         for (int owner = 1; owner <= 3_000; owner++) {
             var granted = client.acquire(acquire("k", 5, owner));
-            stage.settle();
+            fixture.runDueTasks();
             server.peer().reply(new Granted(owner, owner, K));
             assertThat(granted).isCompletedWithValue(new AcquireOutcome.Granted(owner));
         }
@@ -145,7 +145,7 @@ class RepliesTest {
         for (int owner = 1; owner <= 64; owner++) {
             var _ = client.acquire(acquire("k", 5, owner));
         }
-        stage.settle();
+        fixture.runDueTasks();
 
         assertThat(server.peer().requests()).hasSize(64);
         assertThat(server.peer().flushes() - before).isLessThanOrEqualTo(2);
@@ -155,7 +155,7 @@ class RepliesTest {
     void anOwnerInUseOnTheSameKeyIsRefusedAndTheFirstAcquireGoesOn() {
         var first = client.acquire(acquire("k", 5, 1));
         var second = client.acquire(acquire("k", 5, 1));
-        stage.settle();
+        fixture.runDueTasks();
 
         assertThat(refusal(second).reason()).isEqualTo(Refusal.Reason.OWNER_IN_USE);
         server.peer().reply(new Granted(3, 1, K));
@@ -165,10 +165,10 @@ class RepliesTest {
     @Test
     void withoutAReplyInWaitAndGraceTheOutcomeIsUnknownAndALateGrantIsGivenBack() {
         var acquire = client.acquire(acquire("k", 2, 1));
-        stage.pass(Duration.ofMillis(6_990));
+        fixture.advanceTime(Duration.ofMillis(6_990));
         assertThat(acquire).isNotDone();
         server.peer().reply(new KeepAlive());
-        stage.pass(Duration.ofMillis(20));
+        fixture.advanceTime(Duration.ofMillis(20));
         assertThat(acquire.join()).isInstanceOf(AcquireOutcome.Unknown.class);
 
         server.peer().reply(new Granted(44, 1, K));
@@ -179,7 +179,7 @@ class RepliesTest {
     @Test
     void aReasonThatIsNoneOfTheThreeIsLoggedAndTheConnectionStays() {
         var acquire = client.acquire(acquire("k", 2, 1));
-        stage.settle();
+        fixture.runDueTasks();
         server.peer().reply(new ErrorReply("bad_key"));
 
         assertThat(server.peer().isOpen()).isTrue();
@@ -201,7 +201,7 @@ class RepliesTest {
                 received.add(frame);
             }
         });
-        stage.settle();
+        fixture.runDueTasks();
         server.peer().reply(new Released(258, K));
 
         byte[] frame = {'R', 0, 0, 0, 0, 0, 0, 1, 2, 'k', '\n'};
@@ -213,7 +213,7 @@ class RepliesTest {
     void aRequestThatBreaksARuleIsRefusedWithTheReasonAndNotSent() {
         assertThat(refusal(client.acquire(acquire("k", 65_536, 1))).sentence()).contains("65536");
         assertThat(refusal(client.acquire(acquire("k", -1, 1))).reason()).isEqualTo(Refusal.Reason.BAD_REQUEST);
-        stage.settle();
+        fixture.runDueTasks();
 
         assertThat(server.peer().requests()).isEmpty();
     }

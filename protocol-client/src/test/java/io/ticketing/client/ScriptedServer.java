@@ -17,20 +17,20 @@ import java.util.List;
 final class ScriptedServer {
     private static final String GREETING = "TICKETING abc\n";
 
-    private final Stage stage;
+    private final ClientFixture fixture;
     private final Channel listener;
     private final List<Peer> peers = new ArrayList<>();
     private String greeting = GREETING;
 
-    ScriptedServer(Stage stage, HostPort address) {
-        this.stage = stage;
+    ScriptedServer(ClientFixture fixture, HostPort address) {
+        this.fixture = fixture;
         this.listener = new ServerBootstrap()
-                .group(stage.loop)
+                .group(fixture.loop)
                 .channel(LocalServerChannel.class)
                 .childHandler(new ChannelInitializer<LocalChannel>() {
                     @Override
                     protected void initChannel(LocalChannel channel) {
-                        Peer peer = new Peer(stage, greeting);
+                        Peer peer = new Peer(fixture, greeting);
                         peers.add(peer);
                         channel.pipeline().addLast(peer);
                     }
@@ -56,6 +56,6 @@ final class ScriptedServer {
 
     void stop() {
         var _ = listener.close();
-        stage.settle();
+        fixture.runDueTasks();
     }
 }

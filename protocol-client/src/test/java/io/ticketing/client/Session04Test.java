@@ -1,7 +1,7 @@
 package io.ticketing.client;
 
-import static io.ticketing.client.Stage.acquire;
-import static io.ticketing.client.Stage.release;
+import static io.ticketing.client.ClientFixture.acquire;
+import static io.ticketing.client.ClientFixture.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.ByteBuf;
@@ -47,11 +47,11 @@ class Session04Test {
     private static final KeySet SET = KeySet.of(Key.of("a"), Key.of("b"));
 
     @AutoClose
-    private final Stage stage = new Stage();
+    private final ClientFixture fixture = new ClientFixture();
 
-    private final HostPort address = stage.address("server");
-    private final ScriptedServer server = stage.serve(address).greetingWith(hello(HELLO));
-    private final NettyTicketingClient client = stage.open(ClientOptions.to(address));
+    private final HostPort address = fixture.address("server");
+    private final ScriptedServer server = fixture.serve(address).greetingWith(hello(HELLO));
+    private final NettyTicketingClient client = fixture.open(ClientOptions.to(address));
 
     @Test
     void theWireIsKnownByTheHelloAndConnectedOnceTheAnswerIsAccepted() {
@@ -68,7 +68,7 @@ class Session04Test {
     @Test
     void aRejectionIsFinal() {
         server.peer().send(new byte[] {0});
-        stage.pass(Duration.ofSeconds(5));
+        fixture.advanceTime(Duration.ofSeconds(5));
 
         assertThat(client.connection()).isInstanceOfSatisfying(ConnectionState.Rejected.class, rejected -> assertThat(
                         rejected.refusal().reason())
@@ -78,7 +78,7 @@ class Session04Test {
 
     @Test
     void aServerThatNeverAcceptsIsGivenUpAfterTenSeconds() {
-        stage.pass(Duration.ofMillis(10_010));
+        fixture.advanceTime(Duration.ofMillis(10_010));
 
         assertThat(server.peer().isOpen()).isFalse();
         assertThat(client.connection()).isInstanceOf(ConnectionState.Waiting.class);
@@ -90,7 +90,7 @@ class Session04Test {
         var first = client.acquire(acquire("k", 5, 1));
         var set = client.acquire(new AcquireRequest(SET, 5, 30, 2));
         var release = client.release(release("k", 7));
-        stage.settle();
+        fixture.runDueTasks();
 
         assertThat(requests())
                 .containsExactly(new Acquire(1, 5, 30, K), new Acquire(2, 5, 30, SET), new Release(3, 7, K));
@@ -115,11 +115,11 @@ class Session04Test {
     void aReplyThatAnswersNoRequestEndsTheConnectionAndTheRequestIsTriedAgain(Reply strange) {
         accept();
         var acquire = client.acquire(acquire("k", 5, 1));
-        stage.settle();
+        fixture.runDueTasks();
         Peer strangePeer = server.peer();
         reply(strange);
         assertThat(strangePeer.isOpen()).isFalse();
-        stage.pass(Duration.ofMillis(100));
+        fixture.advanceTime(Duration.ofMillis(100));
         accept();
 
         reply(new Granted(1, 6));
@@ -130,7 +130,7 @@ class Session04Test {
     void aSecondReplyToTheSameRequestEndsTheConnection() {
         accept();
         var _ = client.acquire(acquire("k", 5, 1));
-        stage.settle();
+        fixture.runDueTasks();
         reply(new Granted(1, 5), new Granted(1, 5));
 
         assertThat(client.connection()).isInstanceOf(ConnectionState.Waiting.class);
@@ -140,7 +140,7 @@ class Session04Test {
     void indeterminateIsUnknown() {
         accept();
         var acquire = client.acquire(acquire("k", 5, 1));
-        stage.settle();
+        fixture.runDueTasks();
         reply(new Indeterminate(1));
 
         assertThat(acquire.join()).isInstanceOf(AcquireOutcome.Unknown.class);
@@ -151,7 +151,7 @@ class Session04Test {
         accept();
         var acquire = client.acquire(acquire("k", 5, 1));
         var release = client.release(release("k", 7));
-        stage.settle();
+        fixture.runDueTasks();
         reply(new ErrorReply(1, ErrorCode.BAD_KEY), new ErrorReply(2, ErrorCode.GROUP_MISMATCH));
 
         assertThat(((AcquireOutcome.Refused) acquire.join()).refusal().reason()).isEqualTo(Refusal.Reason.BAD_REQUEST);
@@ -163,9 +163,9 @@ class Session04Test {
     void aGrantThatComesTooLateIsGivenBackAndTheConnectionStays() {
         accept();
         var acquire = client.acquire(acquire("k", 1, 1));
-        stage.pass(Duration.ofSeconds(2));
+        fixture.advanceTime(Duration.ofSeconds(2));
         reply(new LeaderChanged(255));
-        stage.pass(Duration.ofMillis(4_030));
+        fixture.advanceTime(Duration.ofMillis(4_030));
         assertThat(acquire.join()).isInstanceOf(AcquireOutcome.Unknown.class);
         reply(new Granted(1, 44));
         reply(new Released(2));
@@ -178,9 +178,9 @@ class Session04Test {
     void aWaiterSendsAHarmlessReleaseEveryTenSecondsAndAWaitThatEndsIsATimeOut() {
         accept();
         var waiting = client.acquire(acquire("k", 60, 1));
-        stage.settle();
+        fixture.runDueTasks();
         for (int id = 2; id <= 7; id++) {
-            stage.pass(Duration.ofSeconds(10));
+            fixture.advanceTime(Duration.ofSeconds(10));
             assertThat(requests()).hasSize(id).endsWith(new Release(id, -1, KeySet.of(Key.of("ticketing:keep-alive"))));
             reply(new NotCurrent(id));
         }
@@ -193,9 +193,9 @@ class Session04Test {
     void aConnectionOnWhichNobodyWaitsSendsNothing() {
         accept();
         var _ = client.acquire(acquire("k", 60, 1));
-        stage.pass(Duration.ofSeconds(8));
+        fixture.advanceTime(Duration.ofSeconds(8));
         reply(new Granted(1, 5));
-        stage.pass(Duration.ofMinutes(3));
+        fixture.advanceTime(Duration.ofMinutes(3));
 
         assertThat(requests()).containsExactly(new Acquire(1, 60, 30, K));
         assertThat(server.peer().isOpen()).isTrue();
@@ -206,9 +206,9 @@ class Session04Test {
         accept();
         Peer vanished = server.peer();
         var _ = client.acquire(acquire("k", 200, 1));
-        stage.pass(Duration.ofSeconds(49));
+        fixture.advanceTime(Duration.ofSeconds(49));
         assertThat(vanished.isOpen()).isTrue();
-        stage.pass(Duration.ofSeconds(2));
+        fixture.advanceTime(Duration.ofSeconds(2));
 
         assertThat(vanished.isOpen()).isFalse();
     }
@@ -219,7 +219,7 @@ class Session04Test {
         var longWait = client.acquire(acquire("k", 256, 1));
         var longLease = client.acquire(new AcquireRequest(K, 0, 251, 1));
         var noToken = client.release(release("k", 0));
-        stage.settle();
+        fixture.runDueTasks();
 
         for (var future : List.of(longWait, longLease)) {
             assertThat(((AcquireOutcome.Refused) future.join()).refusal().reason())
@@ -232,7 +232,7 @@ class Session04Test {
     @Test
     void aTokenTooShortForThisWireIsNotSentAtAll() {
         NettyTicketingClient weak =
-                stage.open(ClientOptions.to(address).withClientToken(ClientToken.of("fifteen bytes..")));
+                fixture.open(ClientOptions.to(address).withClientToken(ClientToken.of("fifteen bytes..")));
 
         assertThat(weak.connection()).isInstanceOf(ConnectionState.Rejected.class);
         assertThat(server.peer().received()).isEmpty();
@@ -243,7 +243,7 @@ class Session04Test {
         ServerHello node = new ServerHello(true, 2, new byte[16]);
         IdentityFingerprint identity = IdentityFingerprint.parse("0123456789abcdef".repeat(4));
         server.greetingWith(hello(node));
-        stage.open(ClientOptions.to(address).withIdentity(Optional.of(identity)));
+        fixture.open(ClientOptions.to(address).withIdentity(Optional.of(identity)));
 
         assertThat(server.peer().received()).isEqualTo(Handshake.answer(new byte[0], identity.bytes(), node));
     }
@@ -251,11 +251,11 @@ class Session04Test {
     @Test
     void aClientOfAClusterAndAServerInSingleModeDoNotTakeEachOtherForTheirOwn() {
         IdentityFingerprint identity = IdentityFingerprint.parse("ab".repeat(32));
-        NettyTicketingClient ofCluster = stage.open(ClientOptions.to(address).withIdentity(Optional.of(identity)));
+        NettyTicketingClient ofCluster = fixture.open(ClientOptions.to(address).withIdentity(Optional.of(identity)));
         assertRejected(ofCluster, "single mode");
 
         server.greetingWith(hello(new ServerHello(true, 0, new byte[16])));
-        assertRejected(stage.open(ClientOptions.to(address)), "TICKETING_IDENTITY_FINGERPRINT");
+        assertRejected(fixture.open(ClientOptions.to(address)), "TICKETING_IDENTITY_FINGERPRINT");
         assertThat(server.peer().received()).isEmpty();
     }
 

@@ -1,7 +1,7 @@
 package io.ticketing.client;
 
-import static io.ticketing.client.Stage.acquire;
-import static io.ticketing.client.Stage.release;
+import static io.ticketing.client.ClientFixture.acquire;
+import static io.ticketing.client.ClientFixture.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.protocol.HostPort;
@@ -24,18 +24,18 @@ class SilentServerTest {
     private static final Duration RECONNECT = Duration.ofMillis(200);
 
     @AutoClose
-    private final Stage stage = new Stage();
+    private final ClientFixture fixture = new ClientFixture();
 
-    private final HostPort address = stage.address("server");
-    private final ScriptedServer server = stage.serve(address);
-    private final NettyTicketingClient client = stage.open(ClientOptions.to(address));
+    private final HostPort address = fixture.address("server");
+    private final ScriptedServer server = fixture.serve(address);
+    private final NettyTicketingClient client = fixture.open(ClientOptions.to(address));
     private final Peer silent = server.peer();
 
     @Test
     void aReleaseIsSentAgainOnANewConnection() {
         var release = client.release(release("k", 3));
-        stage.settle();
-        stage.pass(GRACE.plus(RECONNECT));
+        fixture.runDueTasks();
+        fixture.advanceTime(GRACE.plus(RECONNECT));
         assertThat(silent.isOpen()).isFalse();
 
         assertThat(server.peer().requests()).containsExactly(new Release(3, K));
@@ -46,9 +46,9 @@ class SilentServerTest {
     @Test
     void aReleaseIsSentAgainThoughSomethingCameJustBeforeTheSilence() {
         var release = client.release(release("k", 3));
-        stage.settle();
+        fixture.runDueTasks();
         silent.reply(new KeepAlive());
-        stage.pass(GRACE.multipliedBy(2).plus(RECONNECT));
+        fixture.advanceTime(GRACE.multipliedBy(2).plus(RECONNECT));
         assertThat(silent.isOpen()).isFalse();
 
         server.peer().reply(new Released(3, K));
@@ -58,9 +58,9 @@ class SilentServerTest {
     @Test
     void aReleaseIsSentAgainWhenItsConnectionBreaksAtTheLastMoment() {
         var release = client.release(release("k", 3));
-        stage.pass(Duration.ofMillis(4_950));
+        fixture.advanceTime(Duration.ofMillis(4_950));
         silent.close();
-        stage.pass(RECONNECT);
+        fixture.advanceTime(RECONNECT);
 
         server.peer().reply(new Released(3, K));
         assertThat(release).isCompletedWithValue(new ReleaseOutcome.Released());
@@ -69,7 +69,7 @@ class SilentServerTest {
     @Test
     void aReleaseIsUnknownWhenTheNewConnectionIsSilentToo() {
         var lost = client.release(release("k", 3));
-        stage.pass(GRACE.multipliedBy(2).plus(RECONNECT));
+        fixture.advanceTime(GRACE.multipliedBy(2).plus(RECONNECT));
 
         assertThat(lost)
                 .isCompletedWithValue(
@@ -81,7 +81,7 @@ class SilentServerTest {
     void aReleaseThatALiveServerNeverAnswersIsUnknownAndTheConnectionStays() {
         var late = client.release(release("k", 3));
         for (int i = 0; i < 3; i++) {
-            stage.pass(Duration.ofSeconds(4));
+            fixture.advanceTime(Duration.ofSeconds(4));
             silent.reply(new KeepAlive());
         }
 
@@ -92,11 +92,11 @@ class SilentServerTest {
     @Test
     void whatHasTimeLeftIsSentAgainOverTheNewOne() {
         var waiting = client.acquire(acquire("k", 60, 7));
-        stage.pass(Duration.ofSeconds(1));
+        fixture.advanceTime(Duration.ofSeconds(1));
         var _ = client.release(release("other", 3));
-        stage.pass(Duration.ofSeconds(3));
+        fixture.advanceTime(Duration.ofSeconds(3));
         var late = client.release(release("k", 4));
-        stage.pass(GRACE.minusSeconds(3).plus(RECONNECT));
+        fixture.advanceTime(GRACE.minusSeconds(3).plus(RECONNECT));
 
         assertThat(server.peer().requests())
                 .containsExactlyInAnyOrder(
@@ -109,12 +109,12 @@ class SilentServerTest {
     @Test
     void aServerIsRightlySilentWhileAnAcquireMayWaitAndWhileNothingIsAsked() {
         var waiting = client.acquire(acquire("k", 40, 1));
-        stage.pass(Duration.ofSeconds(44));
+        fixture.advanceTime(Duration.ofSeconds(44));
         assertThat(silent.isOpen()).isTrue();
         silent.reply(new Granted(5, 1, K));
         assertThat(waiting).isCompletedWithValue(new AcquireOutcome.Granted(5));
 
-        stage.pass(Duration.ofSeconds(60));
+        fixture.advanceTime(Duration.ofSeconds(60));
         assertThat(silent.isOpen()).isTrue();
     }
 }

@@ -24,23 +24,23 @@ import org.junit.jupiter.api.Test;
 /** Tests a TLS client against servers whose TLS handshake fails. Failures that may be temporary are retried. */
 class TlsHandshakeTest {
     @AutoClose
-    private final Stage stage = new Stage();
+    private final ClientFixture fixture = new ClientFixture();
 
-    private final HostPort address = stage.address("server");
-    private final ScriptedServer server = stage.serve(address).greetingWith("");
+    private final HostPort address = fixture.address("server");
+    private final ScriptedServer server = fixture.serve(address).greetingWith("");
     private final NettyTicketingClient client =
-            stage.open(ClientOptions.to(address).withTls(new ClientTls.Insecure()));
+            fixture.open(ClientOptions.to(address).withTls(new ClientTls.Insecure()));
 
     @Test
     void aServerThatHangsInTheHandshakeIsLeftAfterTenSecondsAndTriedAgain() {
-        stage.pass(Duration.ofMillis(9_990));
+        fixture.advanceTime(Duration.ofMillis(9_990));
         assertThat(server.peer().isOpen()).isTrue();
-        stage.pass(Duration.ofMillis(20));
+        fixture.advanceTime(Duration.ofMillis(20));
 
         assertThat(server.peer().isOpen()).isFalse();
         assertThat(waitingReason())
                 .contains(address.toString(), "did not finish the TLS handshake within 10 s", "Check host and port");
-        stage.pass(Duration.ofMillis(200));
+        fixture.advanceTime(Duration.ofMillis(200));
         assertThat(server.connections()).isEqualTo(2);
     }
 
@@ -50,7 +50,7 @@ class TlsHandshakeTest {
 
         assertThat(waitingReason())
                 .contains(address.toString(), "closed the connection during the TLS handshake", "without TLS");
-        stage.pass(Duration.ofMillis(200));
+        fixture.advanceTime(Duration.ofMillis(200));
         assertThat(server.connections()).isEqualTo(2);
     }
 
@@ -78,7 +78,7 @@ class TlsHandshakeTest {
     @Test
     void aServerThatAnswersInPlainTextIsNotTriedAgain() {
         server.peer().send("ticketing 4f1c2a9b8d7e6f50\n".getBytes(StandardCharsets.US_ASCII));
-        stage.pass(Duration.ofSeconds(5));
+        fixture.advanceTime(Duration.ofSeconds(5));
 
         assertThat(client.connection()).isInstanceOfSatisfying(ConnectionState.Rejected.class, rejected -> {
             assertThat(rejected.refusal().reason()).isEqualTo(Refusal.Reason.TLS);
@@ -89,8 +89,8 @@ class TlsHandshakeTest {
 
     @Test
     void aRequestThatRunsOutOfTimeMeanwhileSaysSo() {
-        var acquire = client.acquire(Stage.acquire("k", 0, 1));
-        stage.pass(Duration.ofSeconds(3));
+        var acquire = client.acquire(ClientFixture.acquire("k", 0, 1));
+        fixture.advanceTime(Duration.ofSeconds(3));
 
         Refusal refusal = ((AcquireOutcome.Refused) acquire.join()).refusal();
         assertThat(refusal.reason()).isEqualTo(Refusal.Reason.NO_CONNECTION);
@@ -99,15 +99,15 @@ class TlsHandshakeTest {
 
     @Test
     void withoutTlsARequestThatRunsOutOfTimeNamesTls() {
-        NettyTicketingClient plain = stage.open(ClientOptions.to(address));
-        var acquire = plain.acquire(Stage.acquire("k", 0, 1));
-        stage.pass(Duration.ofSeconds(3));
+        NettyTicketingClient plain = fixture.open(ClientOptions.to(address));
+        var acquire = plain.acquire(ClientFixture.acquire("k", 0, 1));
+        fixture.advanceTime(Duration.ofSeconds(3));
 
         assertThat(((AcquireOutcome.Refused) acquire.join()).refusal().sentence())
                 .contains("Connect with TLS");
     }
 
     private String waitingReason() {
-        return ((ConnectionState.Waiting) stage.states.getLast()).reason();
+        return ((ConnectionState.Waiting) fixture.states.getLast()).reason();
     }
 }

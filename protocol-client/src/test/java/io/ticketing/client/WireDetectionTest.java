@@ -22,10 +22,10 @@ class WireDetectionTest {
     private static final IdentityFingerprint IDENTITY = IdentityFingerprint.parse("0123456789abcdef".repeat(4));
 
     @AutoClose
-    private final Stage stage = new Stage();
+    private final ClientFixture fixture = new ClientFixture();
 
-    private final HostPort address = stage.address("server");
-    private final ScriptedServer server = stage.serve(address).greetingWith("");
+    private final HostPort address = fixture.address("server");
+    private final ScriptedServer server = fixture.serve(address).greetingWith("");
 
     static Stream<Arguments> hellos() {
         return Stream.of(
@@ -42,7 +42,7 @@ class WireDetectionTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("hellos")
     void inOnePiece(String what, String hello, Optional<IdentityFingerprint> identity, WireVersion wire) {
-        NettyTicketingClient client = stage.open(ClientOptions.to(address).withIdentity(identity));
+        NettyTicketingClient client = fixture.open(ClientOptions.to(address).withIdentity(identity));
         server.peer().send(bytes(hello));
 
         assertSpeaks(client, wire);
@@ -51,11 +51,11 @@ class WireDetectionTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("hellos")
     void byteByByteWithPauses(String what, String hello, Optional<IdentityFingerprint> identity, WireVersion wire) {
-        NettyTicketingClient client = stage.open(ClientOptions.to(address).withIdentity(identity));
+        NettyTicketingClient client = fixture.open(ClientOptions.to(address).withIdentity(identity));
         for (byte one : bytes(hello)) {
             assertThat(server.peer().received()).isEmpty();
             server.peer().send(new byte[] {one});
-            stage.pass(Duration.ofMillis(50));
+            fixture.advanceTime(Duration.ofMillis(50));
         }
 
         assertSpeaks(client, wire);

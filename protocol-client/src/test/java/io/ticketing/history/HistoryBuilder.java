@@ -72,7 +72,7 @@ final class HistoryBuilder {
     }
 
     /** Returns the operation that was added at this position, counting from 1. */
-    Operation the(int number) {
+    Operation operation(int number) {
         return operations.get(number - 1);
     }
 }

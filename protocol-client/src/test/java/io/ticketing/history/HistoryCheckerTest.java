@@ -15,12 +15,12 @@ class HistoryCheckerTest {
     }
 
     /** Asserts that the checker finds exactly one violation, of this rule, with these operations as its evidence. */
-    private static void breaks(Rule rule, HistoryBuilder told, Integer... shownBy) {
+    private static void assertViolation(Rule rule, HistoryBuilder told, Integer... shownBy) {
         assertThat(told.verdict()).isInstanceOfSatisfying(Verdict.Broken.class, broken -> {
             assertThat(broken.violations()).extracting(Violation::rule).containsExactly(rule);
             assertThat(broken.violations().getFirst().evidence())
                     .containsExactlyInAnyOrderElementsOf(
-                            List.of(shownBy).stream().map(told::the).toList());
+                            List.of(shownBy).stream().map(told::operation).toList());
         });
     }
 
@@ -108,12 +108,12 @@ class HistoryCheckerTest {
 
     @Test
     void tokenZeroIsNone() {
-        breaks(Rule.TOKEN_ZERO, new HistoryBuilder().granted("a", 0, 0, 1), 1);
+        assertViolation(Rule.TOKEN_ZERO, new HistoryBuilder().granted("a", 0, 0, 1), 1);
     }
 
     @Test
     void aTokenIsUsedOnce() {
-        breaks(
+        assertViolation(
                 Rule.TOKEN_TWICE,
                 new HistoryBuilder().granted("a", 4, 0, 9).granted("b", 5, 0, 9).granted("c", 4, 0, 9),
                 1,
@@ -122,7 +122,7 @@ class HistoryCheckerTest {
 
     @Test
     void tokensRiseOverAllKeys() {
-        breaks(
+        assertViolation(
                 Rule.TOKEN_FELL,
                 new HistoryBuilder().granted("a", 4, 0, 1).granted("b", 6, 0, 1).granted("c", 5, 2, 3),
                 2,
@@ -131,12 +131,13 @@ class HistoryCheckerTest {
 
     @Test
     void twoHoldersAtOnceAreSeen() {
-        breaks(Rule.TWO_HOLDERS, new HistoryBuilder().granted("a", 1, 0, 1).granted("a", 2, 5, 9.9), 1, 2);
+        assertViolation(
+                Rule.TWO_HOLDERS, new HistoryBuilder().granted("a", 1, 0, 1).granted("a", 2, 5, 9.9), 1, 2);
     }
 
     @Test
     void aSetIsHeldAsMuchAsASingleKey() {
-        breaks(
+        assertViolation(
                 Rule.TWO_HOLDERS,
                 new HistoryBuilder()
                         .granted("a+b", 1, 0, 1)
@@ -149,7 +150,7 @@ class HistoryCheckerTest {
 
     @Test
     void aReleaseThatWasAskedForLaterExcusesNoSecondHolder() {
-        breaks(
+        assertViolation(
                 Rule.TWO_HOLDERS,
                 new HistoryBuilder().granted("a", 1, 0, 1).granted("a", 2, 2, 3).released("a", 1, 4, 5),
                 1,
@@ -158,12 +159,13 @@ class HistoryCheckerTest {
 
     @Test
     void aGrantThatVanishesInsideItsLeaseIsLost() {
-        breaks(Rule.GRANT_LOST, new HistoryBuilder().granted("a", 1, 0, 1).notCurrent("a", 1, 2, 9.9), 1, 2);
+        assertViolation(
+                Rule.GRANT_LOST, new HistoryBuilder().granted("a", 1, 0, 1).notCurrent("a", 1, 2, 9.9), 1, 2);
     }
 
     @Test
     void aTokenIsReleasedOnce() {
-        breaks(
+        assertViolation(
                 Rule.RELEASED_TWICE,
                 new HistoryBuilder()
                         .granted("a", 1, 0, 1)
@@ -175,11 +177,11 @@ class HistoryCheckerTest {
 
     @Test
     void nobodyReleasesWhatWasNeverGranted() {
-        breaks(
+        assertViolation(
                 Rule.RELEASED_UNGRANTED,
                 new HistoryBuilder().granted("a", 1, 0, 1).released("b", 7, 2, 3),
                 2);
-        breaks(
+        assertViolation(
                 Rule.RELEASED_UNGRANTED,
                 new HistoryBuilder().released("a", 7, 2, 3).lostAcquire("a", 4),
                 1);
@@ -187,7 +189,7 @@ class HistoryCheckerTest {
 
     @Test
     void aKeyThatAllHaveReleasedIsNotRefused() {
-        breaks(
+        assertViolation(
                 Rule.HELD_BY_NOBODY,
                 new HistoryBuilder()
                         .granted("a", 1, 0, 1)
@@ -202,7 +204,7 @@ class HistoryCheckerTest {
 
     @Test
     void aHolderThatWasOvertakenCannotReleaseAnyMore() {
-        breaks(
+        assertViolation(
                 Rule.NO_ORDER,
                 new HistoryBuilder()
                         .granted("a", 1, 0, 1)
@@ -218,7 +220,7 @@ class HistoryCheckerTest {
 
     @Test
     void leasesThatCannotAllHaveBeenOverAreSeenThoughNoTwoOfThemShowIt() {
-        breaks(
+        assertViolation(
                 Rule.NO_ORDER,
                 new HistoryBuilder()
                         .granted("a", 1, 0, 1)
@@ -231,7 +233,8 @@ class HistoryCheckerTest {
 
     @Test
     void aReleaseOfOtherKeysThanThoseOfTheGrantIsNone() {
-        breaks(Rule.NO_ORDER, new HistoryBuilder().granted("a+b", 1, 0, 1).released("a", 1, 2, 3), 1, 2);
+        assertViolation(
+                Rule.NO_ORDER, new HistoryBuilder().granted("a+b", 1, 0, 1).released("a", 1, 2, 3), 1, 2);
     }
 
     // ---- client histories that cannot be checked completely

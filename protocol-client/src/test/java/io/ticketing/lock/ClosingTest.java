@@ -38,10 +38,10 @@ class ClosingTest {
         locks.acquireAsync("k", LONG, LONG).cancel(false);
         client.releasesAnswered = new CompletableFuture<>();
         Future<?> closing = beginToClose();
-        time.pass(ofMillis(200));
+        time.advanceTime(ofMillis(200));
         client.grant();
         assertThat(client.releasedTokens).containsExactly(1L);
-        time.pass(GRACE);
+        time.advanceTime(GRACE);
         assertThat(closing).isNotDone();
         client.releasesAnswered.complete(true);
         assertThat(closing).isDone();
@@ -53,7 +53,7 @@ class ClosingTest {
         var before = locks.acquireAsync("k", LONG, LONG);
         var _ = beginToClose();
         var after = locks.acquireAsync("other", LONG, LONG);
-        time.pass(Duration.ZERO);
+        time.advanceTime(Duration.ZERO);
         assertThat(List.of(before.exceptionNow(), after.exceptionNow())).allSatisfy(failure -> assertThat(failure)
                 .hasFieldOrPropertyWithValue("reason", LockException.Reason.REFUSED)
                 .hasMessageContaining("closed"));
@@ -64,7 +64,7 @@ class ClosingTest {
     void aRequestThatIsStillQueuedKeepsTheConnectionUntilItsGrantIsReleased() {
         var _ = locks.acquireAsync("k", LONG, LONG);
         Future<?> closing = beginToClose();
-        time.pass(ofMinutes(1));
+        time.advanceTime(ofMinutes(1));
         assertThat(closing).isDone();
         assertThat(client.isClosed).isFalse();
         client.grant();
@@ -76,9 +76,9 @@ class ClosingTest {
     void aClosedClientDoesNotGoOnReconnectingForAnUnwantedRequest() {
         var _ = locks.acquireAsync("k", LONG, LONG);
         var _ = beginToClose();
-        time.pass(GRACE);
+        time.advanceTime(GRACE);
         client.isConnected = false;
-        time.pass(ofSeconds(1));
+        time.advanceTime(ofSeconds(1));
         assertThat(client.isClosed).isTrue();
     }
 
@@ -86,7 +86,7 @@ class ClosingTest {
     void closingWaitsForAJobThatEndsWithinTheGracePeriod() {
         HeldLock job = lockOfAnotherThread();
         Future<?> closing = beginToClose();
-        time.pass(ofSeconds(1));
+        time.advanceTime(ofSeconds(1));
         assertThat(closing).isNotDone();
         job.close();
         assertThat(closing).isDone();
@@ -98,7 +98,7 @@ class ClosingTest {
     void aLongerJobKeepsItsLockAndReleasesItOverANewConnection() {
         HeldLock job = lockOfAnotherThread();
         Future<?> closing = beginToClose();
-        time.pass(GRACE);
+        time.advanceTime(GRACE);
         assertThat(closing).isDone();
         assertThat(client.isClosed).isTrue();
         assertThat(job.isHeld()).isTrue();
@@ -111,7 +111,7 @@ class ClosingTest {
     @Test
     void closingDoesNotWaitForItsOwnThreadNorForAnEndedLeaseNorWithoutAConnection() {
         lockOfAnotherThread();
-        time.pass(LONG);
+        time.advanceTime(LONG);
         assertThat(locks.tryAcquire("own", LONG)).isPresent();
         client.meanwhile = () -> {};
         client.isConnected = false;
@@ -141,9 +141,9 @@ class ClosingTest {
     void aQueuedRequestTakesTwoSecondsOfALongGracePeriod() {
         var _ = locks.acquireAsync("k", LONG, LONG);
         Future<?> closing = connection.drain(LONG.toNanos());
-        time.pass(ofMillis(1_999));
+        time.advanceTime(ofMillis(1_999));
         assertThat(closing).isNotDone();
-        time.pass(ofMillis(1));
+        time.advanceTime(ofMillis(1));
         assertThat(closing).isDone();
     }
 
@@ -151,9 +151,9 @@ class ClosingTest {
     void theWaitForAHolderEndsWithItsLease() {
         lockOfAnotherThread();
         Future<?> closing = connection.drain(ofMinutes(60).toNanos());
-        time.pass(LONG.minusMillis(1));
+        time.advanceTime(LONG.minusMillis(1));
         assertThat(closing).isNotDone();
-        time.pass(ofMillis(1));
+        time.advanceTime(ofMillis(1));
         assertThat(closing).isDone();
     }
 }

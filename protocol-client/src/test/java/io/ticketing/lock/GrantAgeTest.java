@@ -23,17 +23,17 @@ class GrantAgeTest {
 
     private void grant() {
         client.grant();
-        time.pass(Duration.ZERO);
+        time.advanceTime(Duration.ZERO);
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aGrantThatMayHaveExpiredInAPauseIsReleasedAndAskedForAgain(boolean hasTimerRunFirst) {
         var waiting = locks.acquireAsync("k", WAIT, LEASE);
-        time.pass(ofSeconds(5));
+        time.advanceTime(ofSeconds(5));
         time.pause(ofSeconds(45));
         if (hasTimerRunFirst) {
-            time.pass(Duration.ZERO);
+            time.advanceTime(Duration.ZERO);
         }
         grant();
         assertThat(waiting).isNotDone();
@@ -47,7 +47,7 @@ class GrantAgeTest {
     void aSuspendedMachineCountsThoughItsMonotonicClockStoodStillAndTheGrantIsRetransmittedLate() {
         var waiting = locks.acquireAsync("k", WAIT, LEASE);
         time.moveTimeOfDay(ofSeconds(40));
-        time.pass(ofSeconds(20));
+        time.advanceTime(ofSeconds(20));
         grant();
         assertThat(waiting).isNotDone();
         assertThat(client.releasedTokens).containsExactly(1L);
@@ -56,7 +56,7 @@ class GrantAgeTest {
     @Test
     void aShortPauseIsTakenOffTheLease() {
         var waiting = locks.acquireAsync("k", WAIT, LEASE);
-        time.pass(ofSeconds(100));
+        time.advanceTime(ofSeconds(100));
         time.pause(ofSeconds(4));
         grant();
         assertThat(waiting.resultNow().remainingLease()).hasMillis(25_750);
@@ -66,7 +66,7 @@ class GrantAgeTest {
     void pausesInARowCountFromTheFirstAndMayTakeHalfTheLeaseAtMost() {
         var waiting = locks.acquireAsync("k", WAIT, LEASE);
         time.pause(ofSeconds(8));
-        time.pass(ofMillis(100));
+        time.advanceTime(ofMillis(100));
         time.pause(ofSeconds(8));
         grant();
         assertThat(waiting).isNotDone();
@@ -76,7 +76,7 @@ class GrantAgeTest {
     void aPauseLongBeforeTheGrantCostsNothing() {
         var waiting = locks.acquireAsync("k", WAIT, LEASE);
         time.pause(ofSeconds(40));
-        time.pass(ofSeconds(100));
+        time.advanceTime(ofSeconds(100));
         grant();
         assertThat(waiting.resultNow().remainingLease()).hasMillis(29_750);
     }
@@ -86,7 +86,7 @@ class GrantAgeTest {
         var waiting = locks.acquireAsync("k", WAIT, LEASE);
         time.pause(ofSeconds(60));
         client.lastTap.sent(new byte[0]);
-        time.pass(ofSeconds(20));
+        time.advanceTime(ofSeconds(20));
         grant();
         assertThat(waiting.resultNow().remainingLease()).hasMillis(29_750);
     }
@@ -108,7 +108,7 @@ class GrantAgeTest {
     @Test
     void aSlowReplyWithoutAPauseYieldsWhatIsLeft() {
         var waiting = locks.acquireAsync("k", Duration.ZERO, ofSeconds(1));
-        time.pass(ofMillis(700));
+        time.advanceTime(ofMillis(700));
         grant();
         assertThat(waiting.resultNow().remainingLease()).hasMillis(300);
     }
@@ -120,7 +120,7 @@ class GrantAgeTest {
         HeldLock lock = locks.tryAcquire("k", LEASE).orElseThrow().onLost(() -> told.add("lost"));
         time.moveTimeOfDay(LEASE);
         assertThat(lock.isHeld()).isFalse();
-        time.pass(ofSeconds(1));
+        time.advanceTime(ofSeconds(1));
         assertThat(told).containsExactly("lost");
     }
 
@@ -129,7 +129,7 @@ class GrantAgeTest {
         client.meanwhile = client::grant;
         HeldLock lock = locks.tryAcquire("k", LEASE).orElseThrow();
         time.moveTimeOfDay(Duration.ofHours(-1));
-        time.pass(ofSeconds(10));
+        time.advanceTime(ofSeconds(10));
         assertThat(lock.remainingLease()).hasSeconds(20);
     }
 
@@ -137,7 +137,7 @@ class GrantAgeTest {
     void aShortStallEachSecondDoesNotAddUpToOneLongPause() {
         var waiting = locks.acquireAsync("k", WAIT, LEASE);
         for (int i = 0; i < 100; i++) {
-            time.pass(ofMillis(600));
+            time.advanceTime(ofMillis(600));
             time.pause(ofMillis(400));
         }
         grant();
@@ -149,7 +149,7 @@ class GrantAgeTest {
         var waiting = locks.acquireAsync("k", WAIT, LEASE);
         time.pause(ofSeconds(40));
         for (int i = 0; i < 20; i++) {
-            time.pass(ofMillis(600));
+            time.advanceTime(ofMillis(600));
             time.pause(ofMillis(400));
         }
         grant();
@@ -160,7 +160,7 @@ class GrantAgeTest {
     @ValueSource(ints = {300, 500, 501})
     void aLeaseOfOneSecondOutlastsAPauseOfUpToHalfOfIt(int pauseMillis) {
         var waiting = locks.acquireAsync("k", WAIT, ofSeconds(1));
-        time.pass(ofSeconds(5));
+        time.advanceTime(ofSeconds(5));
         time.pause(ofMillis(pauseMillis));
         grant();
         assertThat(waiting.isDone()).isEqualTo(pauseMillis <= 500);

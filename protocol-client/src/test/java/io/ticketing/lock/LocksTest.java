@@ -41,9 +41,9 @@ class LocksTest {
     }
 
     private void answerAfter(Duration delay, AcquireOutcome outcome) {
-        time.pass(delay);
+        time.advanceTime(delay);
         client.lastAcquire.complete(outcome);
-        time.pass(Duration.ZERO);
+        time.advanceTime(Duration.ZERO);
     }
 
     private static LockException.Reason reasonOf(Future<?> failed) {
@@ -59,17 +59,17 @@ class LocksTest {
     @Test
     void aHolderIsWarnedBeforeItsLeaseEndsAndToldWhenItHas() {
         HeldLock lock = watchedLock();
-        time.pass(ofMillis(24_999));
+        time.advanceTime(ofMillis(24_999));
         assertThat(told).isEmpty();
-        time.pass(ofMillis(1));
+        time.advanceTime(ofMillis(1));
         assertThat(told).containsExactly("ending");
         assertThat(lock.remainingLease()).hasSeconds(5);
-        time.pass(ofSeconds(5));
+        time.advanceTime(ofSeconds(5));
         assertThat(told).containsExactly("ending", "lost");
         assertThat(lock.isHeld()).isFalse();
         assertLost(lock::close);
         lock.onLost(() -> told.add("late"));
-        time.pass(LEASE);
+        time.advanceTime(LEASE);
         assertThat(told).containsExactly("ending", "lost", "late");
     }
 
@@ -80,7 +80,7 @@ class LocksTest {
         lock.close();
         assertThat(client.releasedTokens).containsExactly(1L);
         assertThat(lock.remainingLease()).isZero();
-        time.pass(ofSeconds(1));
+        time.advanceTime(ofSeconds(1));
         assertThat(time.hasTimers()).isFalse();
     }
 
@@ -88,7 +88,7 @@ class LocksTest {
     void aForcedReleaseShowsAtTheRelease() {
         client.releaseOutcome = new ReleaseOutcome.NotCurrent();
         var closing = watchedLock().closeAsync();
-        time.pass(LEASE);
+        time.advanceTime(LEASE);
         assertThat(reasonOf(closing)).isEqualTo(LockException.Reason.LOST);
         assertThat(told).containsExactly("lost");
     }
@@ -97,7 +97,7 @@ class LocksTest {
     void aReleaseWithoutReplyIsNoLoss() {
         client.releaseOutcome = new ReleaseOutcome.Unknown("No reply.");
         watchedLock().close();
-        time.pass(LEASE);
+        time.advanceTime(LEASE);
         assertThat(told).isEmpty();
     }
 
@@ -114,7 +114,7 @@ class LocksTest {
     @Test
     void aRequestThatWasSentAgainWaitedOnlyForTheRest() {
         var paused = locks.acquireAsync("k", ofSeconds(60), LEASE);
-        time.pass(ofSeconds(58));
+        time.advanceTime(ofSeconds(58));
         client.lastTap.sent(new byte[0]);
         answerAfter(ofSeconds(22), new AcquireOutcome.Granted(1));
         assertThat(paused.resultNow().remainingLease()).hasSeconds(10);
@@ -133,7 +133,7 @@ class LocksTest {
     @Test
     void whoTookOverAPlaceWaitsAsLongAsItWanted() {
         locks.acquireAsync("k", ofSeconds(10), LEASE).cancel(false);
-        time.pass(ofSeconds(6));
+        time.advanceTime(ofSeconds(6));
         var next = locks.acquireAsync("k", ofSeconds(10), LEASE);
         answerAfter(ofSeconds(4), new AcquireOutcome.TimedOut());
         assertThat(next).isNotDone();
@@ -156,7 +156,7 @@ class LocksTest {
         for (int i = 0; i < 50; i++) {
             var waiting = locks.acquireAsync("k", ofMillis(10), LEASE);
             answerAfter(ofMillis(1), new AcquireOutcome.TimedOut());
-            time.pass(ofMillis(9));
+            time.advanceTime(ofMillis(9));
             assertThat(reasonOf(waiting)).isEqualTo(LockException.Reason.TIMED_OUT);
         }
         assertThat(client.acquires)
@@ -186,7 +186,7 @@ class LocksTest {
         var overtaken = locks.acquireAsync("k", LEASE, LEASE);
         client.grant();
         overtaken.cancel(false);
-        time.pass(Duration.ZERO);
+        time.advanceTime(Duration.ZERO);
         assertThat(client.releasedTokens).containsExactly(1L, 2L);
     }
 
@@ -212,7 +212,7 @@ class LocksTest {
         var waiting = locks.acquireAsync("k", ofMillis(100), LEASE);
         answerAfter(ofMillis(99), new AcquireOutcome.TimedOut());
         assertThat(waiting).isNotDone();
-        time.pass(ofMillis(1));
+        time.advanceTime(ofMillis(1));
         assertThat(reasonOf(waiting)).isEqualTo(LockException.Reason.TIMED_OUT);
         client.grant();
         assertThat(client.releasedTokens).containsExactly(2L);
@@ -290,7 +290,7 @@ class LocksTest {
         for (int token = 1; token <= 3; token++) {
             assertThat(lock.tryLock()).isTrue();
             assertThat(lock.held().fencingToken()).isEqualTo(token);
-            time.pass(LEASE);
+            time.advanceTime(LEASE);
             assertThatThrownBy(lock::tryLock).hasFieldOrPropertyWithValue("reason", LockException.Reason.LOST);
         }
         for (int i = 0; i < 2; i++) {
@@ -305,7 +305,7 @@ class LocksTest {
         client.meanwhile = client::grant;
         TicketingLock lock = locks.asLock("k", LEASE);
         assertThat(lock.tryLock()).isTrue();
-        time.pass(LEASE);
+        time.advanceTime(LEASE);
         assertLost(lock::lock);
         assertThat(client.acquires).hasSize(1);
         assertThat(lock.held().fencingToken()).isEqualTo(1);
@@ -321,7 +321,7 @@ class LocksTest {
         assertLost(lock::lock);
         assertLost(lock::lock);
         assertThat(client.acquires).hasSize(1);
-        time.pass(LEASE);
+        time.advanceTime(LEASE);
         assertThat(lock.tryLock()).isTrue();
     }
 
@@ -334,10 +334,10 @@ class LocksTest {
                 .forEach((outcome, isLost) -> {
                     HeldLock lock = watchedLock();
                     time.moveTimeOfDay(ofMinutes(60));
-                    time.pass(ofSeconds(2));
+                    time.advanceTime(ofSeconds(2));
                     client.releaseOutcome = outcome;
                     var closing = lock.closeAsync();
-                    time.pass(Duration.ZERO);
+                    time.advanceTime(Duration.ZERO);
                     assertThat(closing).isDone();
                     assertThat(closing.isCompletedExceptionally())
                             .as("%s", outcome)
@@ -368,7 +368,7 @@ class LocksTest {
         client.meanwhile = client::grant;
         TicketingLock lock = locks.asLock("k", LEASE);
         assertThat(lock.tryLock()).isTrue();
-        time.pass(LEASE);
+        time.advanceTime(LEASE);
         client.meanwhile = () -> client.lastAcquire.complete(new AcquireOutcome.TimedOut());
         assertLost(lock::tryLock);
         assertThat(lock.tryLock()).isFalse();
@@ -380,7 +380,7 @@ class LocksTest {
         client.meanwhile = client::grant;
         TicketingLock lock = locks.asLock("k", LEASE);
         assertThat(lock.tryLock()).isTrue();
-        time.pass(LEASE);
+        time.advanceTime(LEASE);
         assertLost(lock::tryLock);
         assertThat(lock.tryLock()).isTrue();
         lock.unlock();

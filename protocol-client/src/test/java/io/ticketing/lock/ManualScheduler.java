@@ -6,7 +6,7 @@ import java.util.PriorityQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 
-/** A scheduler with virtual time. Timers and callbacks run only in {@link #pass}. */
+/** A scheduler with virtual time. Timers and callbacks run only in {@link #advanceTime}. */
 final class ManualScheduler implements Scheduler {
     private record Timer(long atNanos, FutureTask<?> task) {}
 
@@ -36,7 +36,7 @@ final class ManualScheduler implements Scheduler {
         var _ = after(0, action);
     }
 
-    void pass(Duration time) {
+    void advanceTime(Duration time) {
         long end = now + time.toNanos();
         while (!timers.isEmpty() && timers.element().atNanos() <= end) {
             now = Math.max(now, timers.element().atNanos());

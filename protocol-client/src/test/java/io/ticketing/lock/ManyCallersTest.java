@@ -34,7 +34,7 @@ class ManyCallersTest {
                     .hasSizeLessThanOrEqualTo(LIMIT);
             client.outcomes.get(i).complete(new AcquireOutcome.Granted(i + 1L));
         }
-        time.pass(Duration.ZERO);
+        time.advanceTime(Duration.ZERO);
     }
 
     @Test
@@ -51,7 +51,7 @@ class ManyCallersTest {
         List.of("a", "b", "c").forEach(key -> waiters(key, 100));
         var other = locks.acquireAsync("other", LONG, LONG);
         client.grant();
-        time.pass(Duration.ZERO);
+        time.advanceTime(Duration.ZERO);
         assertThat(other.resultNow().key()).isEqualTo("other");
     }
 
@@ -67,7 +67,7 @@ class ManyCallersTest {
                 .toList();
         client.meanwhile = client::grant;
         var free = locks.acquireAsync("free", LONG, LONG);
-        time.pass(Duration.ZERO);
+        time.advanceTime(Duration.ZERO);
         assertThat(free).isCompleted();
         assertThat(waiters).noneMatch(Future::isDone);
         grantAllInOrder();
@@ -90,7 +90,7 @@ class ManyCallersTest {
         locks.acquireAsync("hot", LONG, LONG).cancel(false);
         var brief = locks.acquireAsync("hot", ofSeconds(3), LONG);
         client.isConnected = isConnected;
-        time.pass(ofSeconds(3));
+        time.advanceTime(ofSeconds(3));
         assertThat(brief.exceptionNow())
                 .hasFieldOrPropertyWithValue(
                         "reason", isConnected ? LockException.Reason.TIMED_OUT : LockException.Reason.REFUSED);
@@ -101,7 +101,7 @@ class ManyCallersTest {
     @Test
     void theTimeInTheQueueIsPartOfTheWait() {
         waiters("hot", LIMIT);
-        time.pass(ofSeconds(40));
+        time.advanceTime(ofSeconds(40));
         grantAllInOrder();
         assertThat(client.acquires.getLast().waitSeconds()).isEqualTo(200);
     }
@@ -112,10 +112,10 @@ class ManyCallersTest {
         var callers = IntStream.range(0, 50)
                 .mapToObj(i -> locks.acquireAsync("k" + i, Duration.ZERO, LONG))
                 .toList();
-        time.pass(ofSeconds(secondsBeforeOutage));
+        time.advanceTime(ofSeconds(secondsBeforeOutage));
         assertThat(callers).noneMatch(Future::isDone);
         client.isConnected = false;
-        time.pass(ofSeconds(2));
+        time.advanceTime(ofSeconds(2));
         assertThat(callers.subList(LIMIT, 50)).allSatisfy(caller -> assertThat(caller.exceptionNow())
                 .hasFieldOrPropertyWithValue("reason", LockException.Reason.REFUSED));
         grantAllInOrder();

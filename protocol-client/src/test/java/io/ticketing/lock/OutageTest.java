@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 class OutageTest {
     private static final Duration LEASE = ofSeconds(30);
-    private static final Duration LONGEST_REQUEST = ofSeconds(255);
+    private static final Duration MAX_REQUEST = ofSeconds(255);
 
     private final ManualScheduler time = new ManualScheduler();
     private final FakeClient client = new FakeClient();
@@ -57,16 +57,16 @@ class OutageTest {
     }
 
     private void refuseAfter(Duration delay, Refusal.Reason reason) {
-        time.pass(delay);
+        time.advanceTime(delay);
         client.lastAcquire.complete(new AcquireOutcome.Refused(new Refusal(reason, "None.")));
-        time.pass(Duration.ZERO);
+        time.advanceTime(Duration.ZERO);
     }
 
     @ParameterizedTest
     @EnumSource(names = {"NO_CONNECTION", "NO_LEADER", "NOT_ACTIVE"})
     void aWaitOutlastsAnOutageAndFailsOnlyAtItsEnd(Refusal.Reason reason) {
         var waiting = locks.acquireAsync("k", ofMinutes(5), LEASE);
-        refuseAfter(LONGEST_REQUEST, reason);
+        refuseAfter(MAX_REQUEST, reason);
         assertThat(waiting).isNotDone();
         refuseAfter(ofSeconds(45), reason);
         assertThat(waiting.exceptionNow()).hasFieldOrPropertyWithValue("reason", LockException.Reason.REFUSED);
@@ -76,7 +76,7 @@ class OutageTest {
     void lockWaitsUntilTheServiceIsBack() {
         client.meanwhile = () -> {
             if (client.acquires.size() < 4) {
-                refuseAfter(LONGEST_REQUEST, Refusal.Reason.NO_CONNECTION);
+                refuseAfter(MAX_REQUEST, Refusal.Reason.NO_CONNECTION);
             } else {
                 client.grant();
             }
@@ -93,7 +93,7 @@ class OutageTest {
     @Test
     void aWrongTokenAndAClientThatMayNotRetryEndTheWait() {
         var rejected = locks.acquireAsync("k", ofMinutes(60), LEASE);
-        refuseAfter(LONGEST_REQUEST, Refusal.Reason.AUTH_FAILED);
+        refuseAfter(MAX_REQUEST, Refusal.Reason.AUTH_FAILED);
         var notRetried = locks.acquireAsync("k", ofMinutes(60), LEASE);
         refuseAfter(ofMillis(1), Refusal.Reason.NO_LEADER);
         assertThat(rejected).isCompletedExceptionally();
@@ -104,12 +104,12 @@ class OutageTest {
     void anOutageIsLoggedAfterTwoSecondsThenEachMinuteAndAtItsEnd() {
         client.isConnected = false;
         var _ = locks.acquireAsync("k", ofMinutes(4), LEASE);
-        time.pass(ofSeconds(2));
+        time.advanceTime(ofSeconds(2));
         assertThat(logged()).singleElement().asString().contains("unavailable", "5225", "wait for a lock: 1");
-        time.pass(ofSeconds(70));
+        time.advanceTime(ofSeconds(70));
         assertThat(logged()).hasSize(2);
         client.isConnected = true;
-        time.pass(ofMinutes(2));
+        time.advanceTime(ofMinutes(2));
         assertThat(logged()).hasSize(3).last().asString().contains("available again after about 72 s");
     }
 
@@ -118,7 +118,7 @@ class OutageTest {
         var _ = locks.acquireAsync("k", ofMinutes(4), LEASE);
         for (int i = 0; i < 40; i++) {
             client.lastTap.sent(new byte[0]);
-            time.pass(ofMillis(50));
+            time.advanceTime(ofMillis(50));
         }
         assertThat(logged()).singleElement().asString().contains("no leader");
     }
@@ -127,7 +127,7 @@ class OutageTest {
     void aLongWaitForAHeldKeyAndAQuickFailoverAreNotLogged() {
         var _ = locks.acquireAsync("k", ofMinutes(4), LEASE);
         for (int i = 0; i < 3; i++) {
-            time.pass(ofMinutes(1));
+            time.advanceTime(ofMinutes(1));
             client.lastTap.sent(new byte[0]);
         }
         assertThat(logged()).isEmpty();
@@ -137,13 +137,13 @@ class OutageTest {
     @ValueSource(booleans = {true, false})
     void aShortFailoverThatSpansASampleIsNoOutage(boolean isConnectedAtSample) {
         var _ = locks.acquireAsync("k", ofMinutes(4), LEASE);
-        time.pass(ofMillis(900));
+        time.advanceTime(ofMillis(900));
         client.lastTap.sent(new byte[0]);
         client.isConnected = isConnectedAtSample;
-        time.pass(ofMillis(200));
+        time.advanceTime(ofMillis(200));
         client.isConnected = true;
         client.lastTap.sent(new byte[0]);
-        time.pass(ofSeconds(10));
+        time.advanceTime(ofSeconds(10));
         assertThat(logged()).isEmpty();
     }
 
@@ -153,7 +153,7 @@ class OutageTest {
         time.pause(ofMinutes(1));
         client.grant();
         assertThat(logged()).isEmpty();
-        time.pass(Duration.ZERO);
+        time.advanceTime(Duration.ZERO);
         assertThat(logged()).singleElement().asString().contains("released unused");
     }
 
@@ -165,7 +165,7 @@ class OutageTest {
             assertThat(outages.sample(client.connection(), 1)).isTrue();
         }
         assertThat(logged()).isEmpty();
-        time.pass(Duration.ZERO);
+        time.advanceTime(Duration.ZERO);
         assertThat(logged()).hasSize(1);
     }
 }

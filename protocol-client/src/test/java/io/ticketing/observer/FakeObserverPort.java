@@ -25,10 +25,10 @@ final class FakeObserverPort implements AutoCloseable {
     }
 
     /** Waits for the next observer to connect. */
-    Guest accept() throws IOException {
+    AcceptedObserver accept() throws IOException {
         Socket socket = listening.accept();
         socket.setSoTimeout(60_000);
-        return new Guest(socket);
+        return new AcceptedObserver(socket);
     }
 
     @Override
@@ -37,11 +37,11 @@ final class FakeObserverPort implements AutoCloseable {
     }
 
     /** The server's end of the connection to one observer. */
-    record Guest(Socket socket) {
+    record AcceptedObserver(Socket socket) {
         /** Reads the observer's {@code Hello}, sends a welcome, and returns the subscription that follows. */
         Subscribe welcome(String serverId) throws IOException {
             next(ObserverRequest.KindCase.HELLO);
-            say(Conversation.welcome(serverId));
+            sendReply(ObserverFixture.welcome(serverId));
             return next(ObserverRequest.KindCase.SUBSCRIBE).getSubscribe();
         }
 
@@ -53,19 +53,19 @@ final class FakeObserverPort implements AutoCloseable {
             return request;
         }
 
-        void say(ObserverReply reply) throws IOException {
+        void sendReply(ObserverReply reply) throws IOException {
             reply.writeDelimitedTo(socket.getOutputStream());
         }
 
         void sayEmptySnapshot(long generation) throws IOException {
-            say(ObserverReply.newBuilder()
+            sendReply(ObserverReply.newBuilder()
                     .setSnapshot(
                             SnapshotPart.newBuilder().setGeneration(generation).setLast(true))
                     .build());
         }
 
         void sayNextEvent(long generation, long next) throws IOException {
-            say(ObserverReply.newBuilder()
+            sendReply(ObserverReply.newBuilder()
                     .setEvents(EventBatch.newBuilder().setGeneration(generation).setNextSequence(next))
                     .build());
         }

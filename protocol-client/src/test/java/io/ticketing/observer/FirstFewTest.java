@@ -16,9 +16,9 @@ class FirstFewTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 50, 20_000, Integer.MAX_VALUE})
-    void theyAreTheBeginningOfTheSortedTable(int most) {
-        assertThat(FirstFew.of(rows.stream(), most, Comparator.naturalOrder()))
-                .isEqualTo(rows.stream().sorted().limit(most).toList());
+    void theyAreTheBeginningOfTheSortedTable(int max) {
+        assertThat(FirstFew.of(rows.stream(), max, Comparator.naturalOrder()))
+                .isEqualTo(rows.stream().sorted().limit(max).toList());
     }
 
     @Test

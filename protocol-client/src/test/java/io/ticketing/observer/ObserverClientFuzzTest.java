@@ -41,19 +41,19 @@ class ObserverClientFuzzTest extends FuzzTarget {
                 "history { start_nanos: 1 data: 'x' }",
                 "refused { reason: 5 text: 'It stops.' }")) {
             examples.add(Channels.join(List.of(
-                    Conversation.frame(Conversation.welcome("life")),
-                    Conversation.frame(TextFormat.parse(reply, ObserverReply.class)))));
+                    ObserverFixture.frame(ObserverFixture.welcome("life")),
+                    ObserverFixture.frame(TextFormat.parse(reply, ObserverReply.class)))));
         }
         return examples;
     }
 
     @Override
     protected boolean read(byte[] input, Path folder) throws IOException {
-        Conversation session = new Conversation();
+        ObserverFixture session = new ObserverFixture();
         PipelineErrors errors = PipelineErrors.of(session.channel);
-        for (byte[] piece : Channels.singly(input)) {
+        for (byte[] piece : Channels.byteByByte(input)) {
             if (session.channel.isOpen()) {
-                session.say(piece);
+                session.sendReply(piece);
             }
         }
         session.passMillis(300);
@@ -69,7 +69,7 @@ class ObserverClientFuzzTest extends FuzzTarget {
                 true,
                 0,
                 session.signals.stream()
-                        .map(signal -> new SignalEntry(0, Conversation.ADDRESS, signal))
+                        .map(signal -> new SignalEntry(0, ObserverFixture.ADDRESS, signal))
                         .toList());
         for (RecordingFormat format : RecordingFormat.values()) {
             // The first pass may drop what the format cannot hold, such as a request id in format 1.

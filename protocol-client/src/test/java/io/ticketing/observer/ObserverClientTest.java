@@ -43,7 +43,7 @@ class ObserverClientTest {
     @Test
     void aCutConnectionEndsInAFullSnapshotAndTheEventsGoOn() throws Exception {
         try (ObserverClient _ = open()) {
-            FakeObserverPort.Guest first = port.accept();
+            FakeObserverPort.AcceptedObserver first = port.accept();
             first.welcome("life-1");
             first.sayEmptySnapshot(1);
             first.sayNextEvent(1, 42);
@@ -51,7 +51,7 @@ class ObserverClientTest {
             first.hangUp();
 
             assertThat(next(Signal.Lost.class).problem().toString()).contains("closed");
-            FakeObserverPort.Guest second = port.accept();
+            FakeObserverPort.AcceptedObserver second = port.accept();
             Subscribe again = second.welcome("life-1");
             second.sayEmptySnapshot(again.getGeneration());
 
@@ -63,7 +63,7 @@ class ObserverClientTest {
     @Test
     void theSubscriptionOfTheMomentIsTakenToTheNextConnection() throws Exception {
         try (ObserverClient session = open()) {
-            FakeObserverPort.Guest first = port.accept();
+            FakeObserverPort.AcceptedObserver first = port.accept();
             session.subscribe(new ObserverSubscription(
                     "job/", false, false, 0, KeyOrder.KEY_ORDER_KEY, Set.of(), false, false, 0));
             first.hangUp();
@@ -93,7 +93,7 @@ class ObserverClientTest {
                 throw new IllegalStateException("of the listener");
             }
         })) {
-            FakeObserverPort.Guest first = port.accept();
+            FakeObserverPort.AcceptedObserver first = port.accept();
             first.welcome("life-1");
             first.sayEmptySnapshot(1);
 
@@ -157,18 +157,19 @@ class ObserverClientTest {
                         closing.complete(Duration.ofNanos(System.nanoTime() - startNanos));
                     }
                 }));
-        FakeObserverPort.Guest guest = port.accept();
-        guest.next(ObserverRequest.KindCase.HELLO);
-        guest.say(Conversation.welcome("life-1"));
+        FakeObserverPort.AcceptedObserver observer = port.accept();
+        observer.next(ObserverRequest.KindCase.HELLO);
+        observer.sendReply(ObserverFixture.welcome("life-1"));
 
         assertThat(closing.get(1, TimeUnit.MINUTES))
                 .as("it does not wait for itself")
                 .isLessThan(Duration.ofSeconds(2));
     }
 
-    private static void refuse(FakeObserverPort.Guest guest, RefusalReason reason, String text) throws IOException {
-        guest.next(ObserverRequest.KindCase.HELLO);
-        guest.say(ObserverReply.newBuilder()
+    private static void refuse(FakeObserverPort.AcceptedObserver observer, RefusalReason reason, String text)
+            throws IOException {
+        observer.next(ObserverRequest.KindCase.HELLO);
+        observer.sendReply(ObserverReply.newBuilder()
                 .setRefused(Refused.newBuilder().setReason(reason).setText(text))
                 .build());
     }

@@ -38,13 +38,13 @@ class ObserverConversationTest {
 
     @Test
     void helloComesFirstAndTheSubscriptionAfterTheWelcome() {
-        Conversation it = new Conversation();
+        ObserverFixture it = new ObserverFixture();
         assertThat(it.requests()).singleElement().satisfies(request -> {
             assertThat(request.getHello().getProtocolVersion()).isEqualTo(1);
             assertThat(request.getHello().getObserverToken().toStringUtf8()).isEqualTo("secret");
         });
 
-        it.say(Conversation.welcome("life-1"));
+        it.sendReply(ObserverFixture.welcome("life-1"));
 
         assertThat(it.requests())
                 .extracting(ObserverRequest::getKindCase)
@@ -54,11 +54,11 @@ class ObserverConversationTest {
 
     @Test
     void aSnapshotIsToldOnceWithItsLastPart() {
-        Conversation it = Conversation.welcomed();
-        it.say(part(1, false, state("a")));
+        ObserverFixture it = ObserverFixture.welcomed();
+        it.sendReply(part(1, false, state("a")));
         assertThat(it.all(Signal.Snapshot.class)).isEmpty();
 
-        it.say(part(1, true, state("b")));
+        it.sendReply(part(1, true, state("b")));
 
         assertThat(it.only(Signal.Snapshot.class).keys())
                 .extracting(ReportedKey::key)
@@ -67,9 +67,9 @@ class ObserverConversationTest {
 
     @Test
     void durationsBecomeInstantsOfTheLocalClock() {
-        Conversation it = Conversation.welcomed();
+        ObserverFixture it = ObserverFixture.welcomed();
         it.passMillis(500);
-        it.say(delta(
+        it.sendReply(delta(
                 1,
                 state("a")
                         .setHolding(Holding.HOLDING_HELD)
@@ -99,8 +99,8 @@ class ObserverConversationTest {
 
     @Test
     void aDurationBeyondAllReasonStillLiesAhead() {
-        Conversation it = Conversation.welcomed();
-        it.say(delta(1, state("a").setHolder(Holder.newBuilder().setLeaseRemainingMillis(-1))));
+        ObserverFixture it = ObserverFixture.welcomed();
+        it.sendReply(delta(1, state("a").setHolder(Holder.newBuilder().setLeaseRemainingMillis(-1))));
 
         ReportedKey key = it.only(Signal.Delta.class).changed().getFirst();
         assertThat(key.holder())
@@ -109,36 +109,36 @@ class ObserverConversationTest {
 
     @Test
     void framesOfAnEarlierSubscriptionAreDropped() {
-        Conversation it = Conversation.welcomed();
+        ObserverFixture it = ObserverFixture.welcomed();
         it.conversation.subscribe(narrow());
         assertThat(it.requests()).last().satisfies(request -> assertThat(
                         request.getSubscribe().getGeneration())
                 .isEqualTo(2));
 
-        it.say(part(1, true, state("old")));
-        it.say(delta(1, state("old")));
-        it.say(events(1, 0, 1, 5));
+        it.sendReply(part(1, true, state("old")));
+        it.sendReply(delta(1, state("old")));
+        it.sendReply(events(1, 0, 1, 5));
         assertThat(it.signals).isEmpty();
 
-        it.say(part(2, true, state("new")));
+        it.sendReply(part(2, true, state("new")));
         assertThat(it.signals).hasSize(1);
     }
 
     @Test
     void watchingAnotherQueueKeepsTheStream() {
-        Conversation it = Conversation.welcomed();
+        ObserverFixture it = ObserverFixture.welcomed();
         it.conversation.subscribe(ObserverSubscription.EVERYTHING.withQueuesOf(Set.of(Key.of("a"))));
 
         assertThat(it.requests()).singleElement().satisfies(request -> assertThat(
                         request.getWatchQueues().getKeysList())
                 .containsExactly(ByteString.copyFromUtf8("a")));
-        it.say(delta(1, state("a")));
+        it.sendReply(delta(1, state("a")));
         assertThat(it.signals).hasSize(1);
     }
 
     @Test
     void theSameSubscriptionAgainReadsAllOfItAnew() {
-        Conversation it = Conversation.welcomed();
+        ObserverFixture it = ObserverFixture.welcomed();
         it.conversation.subscribe(ObserverSubscription.EVERYTHING);
 
         assertThat(it.requests()).last().satisfies(request -> assertThat(
@@ -148,7 +148,7 @@ class ObserverConversationTest {
 
     @Test
     void afterThisMachineSleptAllIsReadAnewSinceLeasesWentOnMeanwhile() {
-        Conversation it = Conversation.welcomed();
+        ObserverFixture it = ObserverFixture.welcomed();
         long asleepNanos = 0;
         for (int second = 0; second < 5; second++) {
             answerPings(it, asleepNanos);
@@ -167,13 +167,13 @@ class ObserverConversationTest {
     }
 
     /** Answers the pings like a server whose monotonic clock is {@code aheadNanos} ahead. */
-    private static void answerPings(Conversation it, long aheadNanos) {
+    private static void answerPings(ObserverFixture it, long aheadNanos) {
         for (ObserverRequest request : it.requests()) {
             if (request.hasPing()) {
                 Clock server = Clock.newBuilder()
                         .setMonotonicNanos(it.nowNanos() + aheadNanos)
                         .build();
-                it.say(ObserverReply.newBuilder()
+                it.sendReply(ObserverReply.newBuilder()
                         .setPong(Pong.newBuilder()
                                 .setId(request.getPing().getId())
                                 .setClock(server))
@@ -184,17 +184,17 @@ class ObserverConversationTest {
 
     @Test
     void aGapThatTheServerReportsIsTold() {
-        Conversation it = Conversation.welcomed();
-        it.say(events(1, 41, 42, 43));
+        ObserverFixture it = ObserverFixture.welcomed();
+        it.sendReply(events(1, 41, 42, 43));
 
         assertThat(it.only(Signal.Events.class).missed()).isEqualTo(41);
     }
 
     @Test
     void aGapThatTheServerDoesNotReportIsNoticed() {
-        Conversation it = Conversation.welcomed();
-        it.say(events(1, 0, 1, 3));
-        it.say(events(1, 0, 10, 12));
+        ObserverFixture it = ObserverFixture.welcomed();
+        it.sendReply(events(1, 0, 1, 3));
+        it.sendReply(events(1, 0, 10, 12));
 
         assertThat(it.all(Signal.Events.class))
                 .extracting(Signal.Events::missed)
@@ -204,15 +204,15 @@ class ObserverConversationTest {
     @Test
     void theNextConnectionGoesOnWhereTheLastOneWas() {
         EventSequence sequence = new EventSequence();
-        Conversation first = new Conversation(ObserverSubscription.EVERYTHING, sequence);
-        first.say(Conversation.welcome("life-1"));
-        first.say(events(1, 0, 1, 5));
+        ObserverFixture first = new ObserverFixture(ObserverSubscription.EVERYTHING, sequence);
+        first.sendReply(ObserverFixture.welcome("life-1"));
+        first.sendReply(events(1, 0, 1, 5));
         var _ = first.channel.close();
 
-        Conversation second = new Conversation(ObserverSubscription.EVERYTHING, sequence);
-        second.say(Conversation.welcome("life-1"));
+        ObserverFixture second = new ObserverFixture(ObserverSubscription.EVERYTHING, sequence);
+        second.sendReply(ObserverFixture.welcome("life-1"));
         assertThat(fromSequence(second)).isEqualTo(5);
-        second.say(events(1, 0, 8, 9));
+        second.sendReply(events(1, 0, 8, 9));
 
         assertThat(second.only(Signal.Events.class).missed()).isEqualTo(3);
     }
@@ -220,42 +220,42 @@ class ObserverConversationTest {
     @Test
     void anEmptyFirstBatchIsEnoughToKnowWhatWasMissedLater() {
         EventSequence sequence = new EventSequence();
-        Conversation first = new Conversation(narrow(), sequence);
-        first.say(Conversation.welcome("life-1"));
+        ObserverFixture first = new ObserverFixture(narrow(), sequence);
+        first.sendReply(ObserverFixture.welcome("life-1"));
         assertThat(fromSequence(first)).isZero();
-        first.say(reply(EventBatch.newBuilder().setGeneration(1).setNextSequence(100)));
+        first.sendReply(reply(EventBatch.newBuilder().setGeneration(1).setNextSequence(100)));
         assertThat(first.all(Signal.Events.class)).isEmpty();
         var _ = first.channel.close();
 
-        Conversation second = new Conversation(narrow(), sequence);
-        second.say(Conversation.welcome("life-1"));
+        ObserverFixture second = new ObserverFixture(narrow(), sequence);
+        second.sendReply(ObserverFixture.welcome("life-1"));
         assertThat(fromSequence(second)).isEqualTo(100);
     }
 
     @Test
     void aServerThatWasStartedAnewHasAHistoryOfItsOwnAndAllOfItIsWanted() {
         EventSequence sequence = new EventSequence();
-        Conversation first = new Conversation(narrow(), sequence);
-        first.say(Conversation.welcome("life-1"));
-        first.say(events(1, 0, 500, 505));
+        ObserverFixture first = new ObserverFixture(narrow(), sequence);
+        first.sendReply(ObserverFixture.welcome("life-1"));
+        first.sendReply(events(1, 0, 500, 505));
         var _ = first.channel.close();
 
-        Conversation second = new Conversation(narrow(), sequence);
-        second.say(Conversation.welcome("life-2"));
+        ObserverFixture second = new ObserverFixture(narrow(), sequence);
+        second.sendReply(ObserverFixture.welcome("life-2"));
         assertThat(fromSequence(second)).isEqualTo(1);
-        second.say(events(1, 0, 4, 6));
+        second.sendReply(events(1, 0, 4, 6));
 
         assertThat(second.only(Signal.Events.class).missed()).isEqualTo(3);
     }
 
     @Test
     void anEventHappenedWhenTheServersOwnClockSaysSo() {
-        Conversation it = Conversation.welcomed();
+        ObserverFixture it = ObserverFixture.welcomed();
         Clock clock = Clock.newBuilder()
                 .setMonotonicNanos(50_000 * MILLI)
                 .setWallMillis(1_700_000_000_000L)
                 .build();
-        it.say(reply(EventBatch.newBuilder()
+        it.sendReply(reply(EventBatch.newBuilder()
                 .setGeneration(1)
                 .setClock(clock)
                 .setNextSequence(2)
@@ -268,21 +268,21 @@ class ObserverConversationTest {
 
     @Test
     void whatANewerServerSaysIsSkippedAndNeverTakenForSomethingElse() {
-        Conversation it = Conversation.welcomed();
-        it.say(ObserverReply.newBuilder()
+        ObserverFixture it = ObserverFixture.welcomed();
+        it.sendReply(ObserverReply.newBuilder()
                 .setUnknownFields(UnknownFieldSet.newBuilder()
                         .addField(
                                 99,
                                 UnknownFieldSet.Field.newBuilder().addVarint(1).build())
                         .build())
                 .build());
-        it.say(reply(EventBatch.newBuilder()
+        it.sendReply(reply(EventBatch.newBuilder()
                 .setGeneration(1)
-                .setClock(Conversation.clock())
+                .setClock(ObserverFixture.clock())
                 .setNextSequence(3)
                 .addEvents(event(1).setKindValue(77))
                 .addEvents(event(2).setRowValue(78))));
-        it.say(delta(1, state("a").setLastRowValue(79).setHoldingValue(80)));
+        it.sendReply(delta(1, state("a").setLastRowValue(79).setHoldingValue(80)));
 
         Signal.Events events = it.only(Signal.Events.class);
         assertThat(events.missed()).isEqualTo(1);
@@ -296,7 +296,7 @@ class ObserverConversationTest {
 
     @Test
     void silenceIsToldAfterTwoHeartbeatsAndItsEndWithTheNextFrame() {
-        Conversation it = Conversation.welcomed();
+        ObserverFixture it = ObserverFixture.welcomed();
         long lastFrame = it.nowNanos();
         it.passMillis(2_000);
         assertThat(it.signals).isEmpty();
@@ -304,7 +304,7 @@ class ObserverConversationTest {
         it.passMillis(260);
         assertThat(it.only(Signal.Silent.class).lastFrameNanos()).isEqualTo(lastFrame);
 
-        it.say(delta(1));
+        it.sendReply(delta(1));
         assertThat(it.signals.get(1)).isInstanceOf(Signal.Heard.class);
         it.passMillis(1_000);
         assertThat(it.all(Signal.Silent.class)).hasSize(1);
@@ -312,11 +312,11 @@ class ObserverConversationTest {
 
     @Test
     void aFrameThatComesSlowlyIsNoSilence() {
-        Conversation it = Conversation.welcomed();
+        ObserverFixture it = ObserverFixture.welcomed();
 
-        for (byte one : Conversation.frame(part(1, true, state("slow")))) {
+        for (byte one : ObserverFixture.frame(part(1, true, state("slow")))) {
             it.passMillis(1_000);
-            it.say(new byte[] {one});
+            it.sendReply(new byte[] {one});
         }
 
         assertThat(it.signals).singleElement().isInstanceOf(Signal.Snapshot.class);
@@ -325,7 +325,7 @@ class ObserverConversationTest {
 
     @Test
     void aPathThatStaysSilentIsGivenUp() {
-        Conversation it = Conversation.welcomed();
+        ObserverFixture it = ObserverFixture.welcomed();
         it.passMillis(10_500);
 
         assertThat(it.losses).singleElement().asString().contains("sent nothing for 10 s");
@@ -335,7 +335,7 @@ class ObserverConversationTest {
 
     @Test
     void aPeerThatNeverSaysAnythingIsLeftWithAHint() {
-        Conversation it = new Conversation();
+        ObserverFixture it = new ObserverFixture();
         it.passMillis(10_010);
 
         assertThat(it.losses).singleElement().asString().contains("client port + 100");
@@ -343,8 +343,8 @@ class ObserverConversationTest {
 
     @Test
     void aPingThatComesBackMeasuresTheTripAndTheWallClock() {
-        Conversation it = new Conversation();
-        it.say(Conversation.welcome("life-1"));
+        ObserverFixture it = new ObserverFixture();
+        it.sendReply(ObserverFixture.welcome("life-1"));
         long id = it.requests().stream()
                 .filter(ObserverRequest::hasPing)
                 .findFirst()
@@ -353,23 +353,23 @@ class ObserverConversationTest {
                 .getId();
         long sentMillis = it.nowNanos() / MILLI;
         it.passMillis(40);
-        it.say(pong(id, sentMillis + 20 + 3_600_000));
+        it.sendReply(pong(id, sentMillis + 20 + 3_600_000));
 
         assertThat(it.only(Signal.RoundTrip.class)).isEqualTo(new Signal.RoundTrip(40 * MILLI, 3_600_000));
-        it.say(pong(id, 0));
-        it.say(pong(0, 0));
+        it.sendReply(pong(id, 0));
+        it.sendReply(pong(0, 0));
         assertThat(it.all(Signal.RoundTrip.class)).hasSize(1);
     }
 
     @Test
     void framesMayBeCutAnywhere() {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
-        all.writeBytes(Conversation.frame(Conversation.welcome("life-1")));
-        all.writeBytes(Conversation.frame(part(1, true, state("a"))));
-        all.writeBytes(Conversation.frame(delta(1, state("b"))));
-        Conversation it = new Conversation();
+        all.writeBytes(ObserverFixture.frame(ObserverFixture.welcome("life-1")));
+        all.writeBytes(ObserverFixture.frame(part(1, true, state("a"))));
+        all.writeBytes(ObserverFixture.frame(delta(1, state("b"))));
+        ObserverFixture it = new ObserverFixture();
         for (byte one : all.toByteArray()) {
-            it.say(new byte[] {one});
+            it.sendReply(new byte[] {one});
         }
 
         assertThat(it.signals)
@@ -379,8 +379,8 @@ class ObserverConversationTest {
 
     @Test
     void aMessageThatIsNoProtobufEndsTheConnectionForAnotherTry() {
-        Conversation it = Conversation.welcomed();
-        it.say(new byte[] {3, (byte) 0xFF, (byte) 0xFF, (byte) 0xFF});
+        ObserverFixture it = ObserverFixture.welcomed();
+        it.sendReply(new byte[] {3, (byte) 0xFF, (byte) 0xFF, (byte) 0xFF});
 
         assertThat(it.losses).hasSize(1);
         assertThat(it.refusals).isEmpty();
@@ -388,7 +388,7 @@ class ObserverConversationTest {
 
     @Test
     void aDamagedTlsRecordEndsTheConnectionForAnotherTry() {
-        Conversation it = new Conversation();
+        ObserverFixture it = new ObserverFixture();
         it.channel.pipeline().fireUserEventTriggered(SslHandshakeCompletionEvent.SUCCESS);
         it.channel.pipeline().fireExceptionCaught(new SSLException("Tag mismatch"));
 
@@ -398,7 +398,7 @@ class ObserverConversationTest {
 
     @Test
     void aTlsHandshakeThatFailsIsFinal() {
-        Conversation it = new Conversation();
+        ObserverFixture it = new ObserverFixture();
         it.channel.pipeline().fireExceptionCaught(new SSLException("no cipher suites in common"));
 
         assertThat(it.refusals).singleElement().asString().contains("The TLS handshake with 127.0.0.1:5325 failed");
@@ -406,16 +406,16 @@ class ObserverConversationTest {
 
     @Test
     void aFrameBeyondTheLimitIsNotWaitedFor() {
-        Conversation it = Conversation.welcomed();
-        it.say(new byte[] {(byte) 0x81, (byte) 0x80, (byte) 0x80, 8});
+        ObserverFixture it = ObserverFixture.welcomed();
+        it.sendReply(new byte[] {(byte) 0x81, (byte) 0x80, (byte) 0x80, 8});
 
         assertThat(it.losses).singleElement().asString().contains("over the limit of 16777216");
     }
 
     @Test
     void theWordsOfARefusalCannotSteerATerminal() {
-        Conversation it = new Conversation();
-        it.say(ObserverReply.newBuilder()
+        ObserverFixture it = new ObserverFixture();
+        it.sendReply(ObserverReply.newBuilder()
                 .setRefused(Refused.newBuilder().setText("No.\033[2J"))
                 .build());
 
@@ -432,8 +432,8 @@ class ObserverConversationTest {
         "STOPPING, false, closed.stopping"
     })
     void aRefusalHasTheCodeOfItsReasonAndIsFinalUnlessItIsTemporary(String reason, boolean isFinal, String code) {
-        Conversation it = new Conversation();
-        it.say(ObserverReply.newBuilder()
+        ObserverFixture it = new ObserverFixture();
+        it.sendReply(ObserverReply.newBuilder()
                 .setRefused(Refused.newBuilder()
                         .setReason(RefusalReason.valueOf("REFUSAL_REASON_" + reason))
                         .setText("No, for a reason."))
@@ -454,8 +454,8 @@ class ObserverConversationTest {
         "'220-mail\r\n', another kind of server"
     })
     void aPeerOfAnotherKindIsNamed(String says, String name) {
-        Conversation it = new Conversation();
-        it.say(says);
+        ObserverFixture it = new ObserverFixture();
+        it.sendReply(says);
 
         assertThat(it.refusals)
                 .containsExactly("127.0.0.1:5325 is " + name
@@ -465,8 +465,8 @@ class ObserverConversationTest {
 
     @Test
     void aTlsServerIsNamedWithTheWayToSpeakToIt() {
-        Conversation it = new Conversation();
-        it.say("\26\3\3\0\172\2\0\0\166\3\3");
+        ObserverFixture it = new ObserverFixture();
+        it.sendReply("\26\3\3\0\172\2\0\0\166\3\3");
 
         assertThat(it.refusals)
                 .containsExactly(
@@ -475,7 +475,7 @@ class ObserverConversationTest {
 
     @Test
     void aPortThatHangsUpBeforeItsWelcomeMayWantTls() {
-        Conversation it = new Conversation();
+        ObserverFixture it = new ObserverFixture();
         var _ = it.channel.close();
 
         assertThat(it.losses)
@@ -486,8 +486,8 @@ class ObserverConversationTest {
 
     @Test
     void aTlsServerThatHangsUpWithSevenBytesIsNamedToo() {
-        Conversation it = new Conversation();
-        it.say("\25\3\1\0\2\2\12");
+        ObserverFixture it = new ObserverFixture();
+        it.sendReply("\25\3\1\0\2\2\12");
         var _ = it.channel.close();
 
         assertThat(it.refusals).singleElement().asString().contains("a TLS server");
@@ -495,8 +495,8 @@ class ObserverConversationTest {
 
     @Test
     void aVeryShortRefusalIsStillARefusal() {
-        Conversation it = new Conversation();
-        it.say(ObserverReply.newBuilder()
+        ObserverFixture it = new ObserverFixture();
+        it.sendReply(ObserverReply.newBuilder()
                 .setRefused(Refused.newBuilder().setText("No."))
                 .build());
         var _ = it.channel.close();
@@ -508,7 +508,7 @@ class ObserverConversationTest {
         return new ObserverSubscription("job/", true, false, 10, KeyOrder.KEY_ORDER_KEY, Set.of(), true, false, 0);
     }
 
-    private static long fromSequence(Conversation it) {
+    private static long fromSequence(ObserverFixture it) {
         return it.requests().stream()
                 .filter(ObserverRequest::hasSubscribe)
                 .findFirst()
@@ -525,14 +525,14 @@ class ObserverConversationTest {
     private static ObserverReply part(long generation, boolean last, KeyState.Builder... keys) {
         SnapshotPart.Builder part = SnapshotPart.newBuilder()
                 .setGeneration(generation)
-                .setClock(Conversation.clock())
+                .setClock(ObserverFixture.clock())
                 .setLast(last);
         List.of(keys).forEach(part::addKeys);
         return ObserverReply.newBuilder().setSnapshot(part).build();
     }
 
     private static ObserverReply delta(long generation, KeyState.Builder... keys) {
-        Delta.Builder delta = Delta.newBuilder().setGeneration(generation).setClock(Conversation.clock());
+        Delta.Builder delta = Delta.newBuilder().setGeneration(generation).setClock(ObserverFixture.clock());
         List.of(keys).forEach(delta::addChanged);
         return ObserverReply.newBuilder().setDelta(delta).build();
     }
@@ -540,7 +540,7 @@ class ObserverConversationTest {
     private static ObserverReply events(long generation, long missed, long first, long next) {
         EventBatch.Builder batch = EventBatch.newBuilder()
                 .setGeneration(generation)
-                .setClock(Conversation.clock())
+                .setClock(ObserverFixture.clock())
                 .setMissed(missed)
                 .setNextSequence(next);
         for (long sequence = first; sequence < next; sequence++) {
@@ -569,7 +569,7 @@ class ObserverConversationTest {
 
     @Test
     void keysThatDoNotFitThisProgramsHeapAreNotAskedForAgain() {
-        Conversation it = Conversation.welcomed();
+        ObserverFixture it = ObserverFixture.welcomed();
 
         it.channel.pipeline().fireExceptionCaught(new OutOfMemoryError("Java heap space"));
 

@@ -52,7 +52,8 @@ public abstract class FuzzTarget {
         return Fuzzer.filesIn(Fuzzer.keptFindings(this)).stream()
                 .map(file -> DynamicTest.dynamicTest(
                         file.toString(),
-                        () -> assertTimeoutPreemptively(Fuzzer.PATIENCE, () -> read(Files.readAllBytes(file), folder))))
+                        () -> assertTimeoutPreemptively(
+                                Fuzzer.HANG_TIMEOUT, () -> read(Files.readAllBytes(file), folder))))
                 .toList();
     }
 

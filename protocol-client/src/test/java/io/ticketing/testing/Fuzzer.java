@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Fuzzer {
     /** The time after which parsing one input counts as a hang. */
-    static final Duration PATIENCE = Duration.ofSeconds(Integer.getInteger("ticketing.await.seconds", 60));
+    static final Duration HANG_TIMEOUT = Duration.ofSeconds(Integer.getInteger("ticketing.await.seconds", 60));
 
     private static final @Nullable String MINUTES = System.getProperty("ticketing.fuzz.minutes");
 
@@ -103,7 +103,7 @@ final class Fuzzer {
                 "--reproducer_path=" + folder.resolve("scratch"),
                 "-artifact_prefix=" + folder + File.separator,
                 "-max_len=8192",
-                "-timeout=" + PATIENCE.toSeconds(),
+                "-timeout=" + HANG_TIMEOUT.toSeconds(),
                 "-reload=0");
     }
 

@@ -8,7 +8,7 @@ import org.jetbrains.lincheck.Lincheck;
  * the same interleavings, and a failure shows the interleaving that caused it.
  */
 public final class Interleavings {
-    private static final int MOST = 300;
+    private static final int DEFAULT_INTERLEAVINGS = 300;
 
     private Interleavings() {}
 
@@ -17,7 +17,7 @@ public final class Interleavings {
      * {@link #together}. {@code -Dticketing.seeds=N} sets the number of interleavings.
      */
     public static void check(Runnable test) {
-        Lincheck.runConcurrentTest(Integer.getInteger("ticketing.seeds", MOST), test);
+        Lincheck.runConcurrentTest(Integer.getInteger("ticketing.seeds", DEFAULT_INTERLEAVINGS), test);
     }
 
     /** Runs the two actions concurrently, and returns when both have ended. */

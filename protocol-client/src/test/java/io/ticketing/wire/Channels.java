@@ -41,7 +41,7 @@ public final class Channels {
     }
 
     /** Splits the bytes into pieces of one byte each. */
-    public static byte[][] singly(byte[] bytes) {
+    public static byte[][] byteByByte(byte[] bytes) {
         byte[][] pieces = new byte[bytes.length][];
         for (int i = 0; i < bytes.length; i++) {
             pieces[i] = new byte[] {bytes[i]};

@@ -34,7 +34,8 @@ public abstract class WireFuzzTarget extends FuzzTarget {
      */
     protected boolean check(Supplier<ChannelHandler> decoder, int longestFrame, byte[] input) {
         List<Object> messages = decode(decoder.get(), longestFrame, input);
-        assertThat(decode(decoder.get(), longestFrame, Channels.singly(input))).isEqualTo(messages);
+        assertThat(decode(decoder.get(), longestFrame, Channels.byteByByte(input)))
+                .isEqualTo(messages);
         ByteBuf rest = Unpooled.wrappedBuffer(input);
         for (Object message : messages) {
             ByteBuf frame = Unpooled.buffer();

@@ -10,8 +10,8 @@ import io.ticketing.server.config.ClusterNode;
 import io.ticketing.server.config.Listener;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.frontend.ServerWire;
+import io.ticketing.server.loop.AbstractLockLoop;
 import io.ticketing.server.loop.Clocks;
-import io.ticketing.server.loop.LockService;
 import io.ticketing.server.loop.LoopThread;
 import io.ticketing.server.observer.NodeFacts;
 import io.ticketing.server.raft.RaftNode;
@@ -38,11 +38,11 @@ final class ClusterMode implements ServingMode {
     ClusterMode(ClusterConfig cluster, LockLimits limits, LoopThread thread, Clocks clocks) {
         this.cluster = cluster;
         this.locks = new LoggedLocks(cluster, limits, thread, clocks);
-        this.facts = new ClusterFacts(locks.loop(), locks.replica(), locks::log);
+        this.facts = new ClusterNodeFacts(locks.loop(), locks.replica(), locks::log);
     }
 
     @Override
-    public LockService loop() {
+    public AbstractLockLoop loop() {
         return locks.loop();
     }
 
@@ -77,7 +77,8 @@ final class ClusterMode implements ServingMode {
      * addresses.
      */
     @Override
-    public void introduce(Welcome.Builder welcome, List<Listener> own, Optional<String> ownObserver, boolean tls) {
+    public void addNodeAddresses(
+            Welcome.Builder welcome, List<Listener> own, Optional<String> ownObserver, boolean tls) {
         welcome.setMode(Mode.MODE_CLUSTER).setSlot(cluster.slot());
         for (ClusterNode node : cluster.nodes()) {
             NodeAddress.Builder address =
@@ -98,8 +99,8 @@ final class ClusterMode implements ServingMode {
     }
 
     @Override
-    public void handOverLeadership() {
-        if (locks.log().filter(log -> log.handOver().join()).isPresent()) {
+    public void transferLeadership() {
+        if (locks.log().filter(log -> log.transferLeadership().join()).isPresent()) {
             LOG.info("leadership was transferred to another node");
         }
     }

@@ -2,10 +2,10 @@ package io.ticketing.server;
 
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.LockLimits;
+import io.ticketing.server.loop.AbstractLockLoop;
 import io.ticketing.server.loop.Clocks;
-import io.ticketing.server.loop.LockService;
 import io.ticketing.server.loop.LoopThread;
-import io.ticketing.server.net.TransientFailure;
+import io.ticketing.server.net.TransientStartException;
 import io.ticketing.server.raft.RaftNode;
 import java.io.IOException;
 import java.util.Optional;
@@ -23,7 +23,7 @@ final class DurableSingleMode extends SingleMode {
     }
 
     @Override
-    public LockService loop() {
+    public AbstractLockLoop loop() {
         return locks.loop();
     }
 
@@ -41,11 +41,11 @@ final class DurableSingleMode extends SingleMode {
         locks.open();
         Optional<String> failure = locks.broken()
                 .thenApply(Optional::of)
-                .applyToEither(locks.firstLeads().thenApply(_ -> Optional.<String>empty()), first -> first)
+                .applyToEither(locks.firstLeadership().thenApply(_ -> Optional.<String>empty()), first -> first)
                 .toCompletableFuture()
                 .join();
         if (failure.isPresent()) {
-            throw new TransientFailure(failure.get(), null);
+            throw new TransientStartException(failure.get(), null);
         }
     }
 

@@ -2,24 +2,24 @@ package io.ticketing.server;
 
 import io.ticketing.server.cluster.TokenFloor;
 import io.ticketing.server.config.LockLimits;
+import io.ticketing.server.loop.AbstractLockLoop;
 import io.ticketing.server.loop.Clocks;
-import io.ticketing.server.loop.LockService;
 import io.ticketing.server.loop.LoopThread;
 import io.ticketing.server.raft.RaftNode;
-import io.ticketing.server.single.LockLoop;
+import io.ticketing.server.single.InMemoryLockLoop;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** Runs a single server that keeps its locks in memory and loses them when it stops. */
 final class InMemorySingleMode extends SingleMode {
-    private final LockLoop loop;
+    private final InMemoryLockLoop loop;
 
     InMemorySingleMode(LockLimits limits, TokenFloor floor, LoopThread thread, Clocks clocks) {
-        this.loop = new LockLoop(limits, floor.above(0), thread, clocks.nanoTime());
+        this.loop = new InMemoryLockLoop(limits, floor.above(0), thread, clocks.nanoTime());
     }
 
     @Override
-    public LockService loop() {
+    public AbstractLockLoop loop() {
         return loop;
     }
 

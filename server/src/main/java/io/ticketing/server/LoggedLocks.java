@@ -9,9 +9,9 @@ import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.LoopThread;
 import io.ticketing.server.raft.DataDirectory;
-import io.ticketing.server.raft.RaftEvents;
+import io.ticketing.server.raft.RaftEventListener;
 import io.ticketing.server.raft.RaftNode;
-import io.ticketing.server.raft.RaftStart;
+import io.ticketing.server.raft.RaftNodeFactory;
 import io.ticketing.server.replica.LogEntry;
 import io.ticketing.server.replica.Replica;
 import java.io.IOException;
@@ -35,7 +35,7 @@ final class LoggedLocks {
     private final Clocks clocks;
     private final Replica replica = new Replica();
     private final ClusterLoop loop;
-    private final CompletableFuture<Void> firstLeads = new CompletableFuture<>();
+    private final CompletableFuture<Void> firstLeadership = new CompletableFuture<>();
     private final CompletableFuture<String> broken = new CompletableFuture<>();
     private volatile boolean closing;
     private volatile @Nullable RaftNode raft;
@@ -80,12 +80,12 @@ final class LoggedLocks {
      */
     void open() throws IOException {
         directory = DataDirectory.open(cluster);
-        raft = RaftStart.of(cluster, replica, new Events(), clocks.nanoTime());
+        raft = RaftNodeFactory.start(cluster, replica, new Events(), clocks.nanoTime());
     }
 
     /** Returns a stage that completes when this server first becomes leader, after it has applied the whole log. */
-    CompletionStage<Void> firstLeads() {
-        return firstLeads;
+    CompletionStage<Void> firstLeadership() {
+        return firstLeadership;
     }
 
     /** Returns a stage that completes with a message for the user if the loop or the log fails fatally. */
@@ -106,7 +106,7 @@ final class LoggedLocks {
     }
 
     /** Forwards Raft events to the loop's thread. */
-    private final class Events implements RaftEvents {
+    private final class Events implements RaftEventListener {
         /** Leadership changes are of no interest to the operator of a single server. */
         private final Level leadership = cluster.isSingleServer() ? Level.DEBUG : Level.INFO;
 
@@ -128,9 +128,9 @@ final class LoggedLocks {
         }
 
         @Override
-        public void leaderIs(int slot) {
+        public void leaderChanged(int slot) {
             LOG.atLevel(leadership).log(slot < 0 ? "no leader is known" : "the node at slot {} is the leader", slot);
-            loop.execute(() -> loop.leaderIs(slot));
+            loop.execute(() -> loop.leaderChanged(slot));
         }
 
         @Override
@@ -138,14 +138,14 @@ final class LoggedLocks {
             loop.execute(() -> {
                 loop.applied(entry, index, counted);
                 if (entry instanceof LogEntry.Takeover && loop.isLeading()) {
-                    firstLeads.complete(null);
+                    firstLeadership.complete(null);
                 }
             });
         }
 
         @Override
-        public void replaced() {
-            loop.execute(loop::replaced);
+        public void snapshotInstalled() {
+            loop.execute(loop::snapshotInstalled);
         }
 
         @Override

@@ -3,7 +3,7 @@ package io.ticketing.server;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.server.config.Listener;
 import io.ticketing.server.frontend.ServerWire;
-import io.ticketing.server.loop.LockService;
+import io.ticketing.server.loop.AbstractLockLoop;
 import io.ticketing.server.observer.NodeFacts;
 import io.ticketing.server.raft.RaftNode;
 import java.io.IOException;
@@ -17,7 +17,7 @@ import java.util.concurrent.CompletionStage;
  */
 interface ServingMode {
     /** Returns the lock loop that all listeners share. Any thread may call this. */
-    LockService loop();
+    AbstractLockLoop loop();
 
     /** Returns the source of this server's role and progress. Use the result only on the loop thread. */
     NodeFacts facts();
@@ -29,7 +29,7 @@ interface ServingMode {
     ServerWire wireOf(Listener listener);
 
     /** Adds the mode and the addresses of all nodes to an observer's welcome message. Any thread may call this. */
-    void introduce(Welcome.Builder welcome, List<Listener> own, Optional<String> ownObserver, boolean tls);
+    void addNodeAddresses(Welcome.Builder welcome, List<Listener> own, Optional<String> ownObserver, boolean tls);
 
     /**
      * Runs the startup steps that must finish before clients and observers can connect.
@@ -49,7 +49,7 @@ interface ServingMode {
      * Transfers leadership to another node, if this server leads a cluster. It is called before the ports close, and
      * blocks for a few seconds at most.
      */
-    void handOverLeadership();
+    void transferLeadership();
 
     /** Closes the log, if there is one. It is called after the server has stopped accepting connections. */
     void close();

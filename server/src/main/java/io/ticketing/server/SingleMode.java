@@ -30,7 +30,8 @@ abstract sealed class SingleMode implements ServingMode permits InMemorySingleMo
     }
 
     @Override
-    public void introduce(Welcome.Builder welcome, List<Listener> own, Optional<String> ownObserver, boolean tls) {
+    public void addNodeAddresses(
+            Welcome.Builder welcome, List<Listener> own, Optional<String> ownObserver, boolean tls) {
         NodeAddress.Builder node = NodeAddress.newBuilder();
         ownObserver.ifPresent(node::setObserverAddress);
         for (Listener listener : own) {
@@ -43,5 +44,5 @@ abstract sealed class SingleMode implements ServingMode permits InMemorySingleMo
     public void afterPortsOpen() {}
 
     @Override
-    public void handOverLeadership() {}
+    public void transferLeadership() {}
 }

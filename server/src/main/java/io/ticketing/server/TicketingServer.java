@@ -5,7 +5,7 @@ import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.certificate.CertificateDates;
-import io.ticketing.server.certificate.CertificateWatch;
+import io.ticketing.server.certificate.CertificateMonitor;
 import io.ticketing.server.cluster.TokenFloor;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.Listener;
@@ -14,11 +14,12 @@ import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.config.ServerSettings;
 import io.ticketing.server.frontend.FrontEnd;
 import io.ticketing.server.frontend.FrontEndContext;
+import io.ticketing.server.history.HistoryLimits;
+import io.ticketing.server.loop.AbstractLockLoop;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.ConnectionLog;
-import io.ticketing.server.loop.FrontEndFigures;
-import io.ticketing.server.loop.HeapRoom;
-import io.ticketing.server.loop.LockService;
+import io.ticketing.server.loop.FrontEndCounters;
+import io.ticketing.server.loop.HeapEstimator;
 import io.ticketing.server.loop.LoopThread;
 import io.ticketing.server.loop.NettyLoopThread;
 import io.ticketing.server.loop.RowCounts;
@@ -28,10 +29,9 @@ import io.ticketing.server.net.FileHandles;
 import io.ticketing.server.net.Ports;
 import io.ticketing.server.net.RateLimitedLog;
 import io.ticketing.server.net.ServerTls;
-import io.ticketing.server.net.TransientFailure;
-import io.ticketing.server.observer.FiguresSource;
+import io.ticketing.server.net.TransientStartException;
 import io.ticketing.server.observer.ObserverPort;
-import io.ticketing.server.past.PastLimits;
+import io.ticketing.server.observer.StatisticsSource;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
@@ -52,7 +52,7 @@ public final class TicketingServer implements AutoCloseable {
 
     private final ServerConfig config;
     private final ServingMode mode;
-    private final FiguresSource figures;
+    private final StatisticsSource figures;
     private final Ports ports = new Ports("ticketing-loop");
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private final ObserverPort observerPort;
@@ -60,13 +60,13 @@ public final class TicketingServer implements AutoCloseable {
     private final Optional<ServerTls> tls;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    private TicketingServer(ServerConfig config, Optional<ServerTls> tls, CertificateWatch expiry, Clocks clocks) {
+    private TicketingServer(ServerConfig config, Optional<ServerTls> tls, CertificateMonitor expiry, Clocks clocks) {
         this.config = config;
         this.tls = tls;
         LoopThread thread = new NettyLoopThread(ports.thread());
         mode = modeOf(config, thread, clocks);
-        figures = new FiguresSource(mode.loop(), new FrontEndFigures(), new RowCounts(), mode.facts());
-        observerPort = new ObserverPort(figures, clocks, HeapRoom.of(config), config.observerToken(), tls);
+        figures = new StatisticsSource(mode.loop(), new FrontEndCounters(), new RowCounts(), mode.facts());
+        observerPort = new ObserverPort(figures, clocks, HeapEstimator.of(config), config.observerToken(), tls);
         metricsPort = config.metrics()
                 .map(_ -> new ServerReport(figures, observerPort::observerCount, mode::log, expiry, clocks, version()))
                 .map(report -> new MetricsPort(report, clocks));
@@ -99,16 +99,17 @@ public final class TicketingServer implements AutoCloseable {
             Optional<ServerTls> tls = config.tls().isPresent()
                     ? Optional.of(ServerTls.open(config.tls().get()))
                     : Optional.empty();
-            CertificateWatch expiry =
-                    new CertificateWatch(() -> tls.map(ServerTls::chain).orElse(List.of()), authorities, clocks);
+            CertificateMonitor expiry =
+                    new CertificateMonitor(() -> tls.map(ServerTls::chain).orElse(List.of()), authorities, clocks);
             tls.ifPresent(open -> open.watch(expiry::logDue));
             FileHandles handles = FileHandles.ofThisProcess();
             handles.shortageFor(config.limits()).ifPresent(LOG::warn);
-            HeapRoom.of(config).shortageToHold(config.limits().keys()).ifPresent(LOG::warn);
+            HeapEstimator.of(config).shortageToHold(config.limits().keys()).ifPresent(LOG::warn);
             ServerConfig fitted = config.withLimits(handles.fit(config.limits()));
             return new TicketingServer(fitted, tls, expiry, clocks).open(clocks, random);
         } catch (IOException unusable) {
-            return new StartOutcome.Failed(String.valueOf(unusable.getMessage()), unusable instanceof TransientFailure);
+            return new StartOutcome.Failed(
+                    String.valueOf(unusable.getMessage()), unusable instanceof TransientStartException);
         }
     }
 
@@ -119,7 +120,7 @@ public final class TicketingServer implements AutoCloseable {
     private StartOutcome open(Clocks clocks, SecureRandom random) throws IOException {
         loop().execute(() -> List.of(rows(), new ConnectionLog()).forEach(loop()::watch));
         loop().keepReserve();
-        loop().execute(() -> breakAtTheEndOf(Thread.currentThread()));
+        loop().execute(() -> failWhenThreadEnds(Thread.currentThread()));
         String serverId = Long.toUnsignedString(random.nextLong(), 36);
         try {
             if (metricsPort.isPresent()) {
@@ -130,8 +131,8 @@ public final class TicketingServer implements AutoCloseable {
                 observerPort.open(config.observer().get(), () -> welcome(serverId));
             }
             openListeners(new RateLimitedLog(LOG, clocks.nanoTime()), random);
-            observerPort.keepPast(
-                    PastLimits.of(config.settings()), welcome(serverId).build());
+            observerPort.keepHistory(
+                    HistoryLimits.of(config.settings()), welcome(serverId).build());
             mode.afterPortsOpen();
         } catch (IOException failed) {
             close();
@@ -145,7 +146,7 @@ public final class TicketingServer implements AutoCloseable {
      * Fails the server if the loop thread ends unexpectedly, which happens when Netty itself runs out of memory. The
      * watching thread is started in advance, so that it needs no memory to notice.
      */
-    private void breakAtTheEndOf(Thread loopThread) {
+    private void failWhenThreadEnds(Thread loopThread) {
         Thread.ofPlatform().daemon().name("ticketing-loop-end").start(() -> {
             try {
                 loopThread.join();
@@ -179,7 +180,7 @@ public final class TicketingServer implements AutoCloseable {
                 .setServerId(serverId)
                 .setKeepsLocks(config.log().isPresent())
                 .setLimits(limits());
-        mode.introduce(welcome, addresses(), observerPort.address().map(HostPort::toString), tls.isPresent());
+        mode.addNodeAddresses(welcome, addresses(), observerPort.address().map(HostPort::toString), tls.isPresent());
         return welcome;
     }
 
@@ -215,18 +216,18 @@ public final class TicketingServer implements AutoCloseable {
     }
 
     /** Returns the lock loop that all listeners share. */
-    public LockService loop() {
+    public AbstractLockLoop loop() {
         return mode.loop();
     }
 
     /** Returns the connection counters of the client ports. Read them only on the loop thread. */
-    public FrontEndFigures figures() {
+    public FrontEndCounters figures() {
         return figures.frontEnds();
     }
 
     /** Returns this server's role, term, leader, log indexes and state checksum. Call it only on the loop thread. */
-    public NodeFigures.Builder place() {
-        return figures.place();
+    public NodeFigures.Builder raftState() {
+        return figures.raftState();
     }
 
     /** Returns how often each row of the specification has been applied. Read the counts only on the loop thread. */
@@ -253,7 +254,7 @@ public final class TicketingServer implements AutoCloseable {
     public void close() {
         if (closed.compareAndSet(false, true)) {
             metricsPort.ifPresent(MetricsPort::stopping);
-            mode.handOverLeadership();
+            mode.transferLeadership();
             ports.stopAccepting();
             loop().execute(loop()::stop);
             mode.close();

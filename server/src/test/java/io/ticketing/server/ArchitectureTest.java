@@ -13,7 +13,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.ticketing.server.cluster.TokenFloor;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.loop.Clocks;
-import io.ticketing.server.raft.NewGeneration;
+import io.ticketing.server.raft.GenerationBootstrap;
 
 /** Enforces the rules of {@code docs/architecture.md} for the server. */
 @AnalyzeClasses(packages = "io.ticketing.server", importOptions = ArchitectureTest.MainClasses.class)
@@ -58,7 +58,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule ONLY_FIRST_TOKENS_AND_FIRST_TERMS_FOLLOW_THE_TIME_OF_DAY = noClasses()
             .that()
-            .doNotBelongToAnyOf(TokenFloor.class, NewGeneration.class)
+            .doNotBelongToAnyOf(TokenFloor.class, GenerationBootstrap.class)
             .should()
             .callMethod(Clocks.class, "since2026");
 

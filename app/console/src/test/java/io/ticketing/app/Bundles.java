@@ -75,7 +75,7 @@ public final class Bundles {
     }
 
     /** Returns whether the displayed text matches a string of this language. */
-    public boolean say(String shown) {
+    public boolean matches(String shown) {
         return ofLanguage.stream().anyMatch(text -> text.matcher(shown).matches());
     }
 }

@@ -81,11 +81,11 @@ class StringsTest {
 
     @ParameterizedTest
     @MethodSource("withProblems")
-    void germanHasTheSamePlacesForValues(Path bundle) throws IOException {
+    void germanHasTheSamePlaceholders(Path bundle) throws IOException {
         Properties translated = strings(german(bundle));
-        strings(bundle).forEach((name, english) -> assertThat(places(translated.getProperty((String) name, "")))
+        strings(bundle).forEach((name, english) -> assertThat(placeholders(translated.getProperty((String) name, "")))
                 .as("places for values of %s in %s", name, german(bundle))
-                .isEqualTo(places((String) english)));
+                .isEqualTo(placeholders((String) english)));
     }
 
     @ParameterizedTest
@@ -103,7 +103,7 @@ class StringsTest {
 
     @ParameterizedTest
     @MethodSource("withProblems")
-    void everyPlaceIsFilledAndNoCountIsAlwaysPlural(Path bundle) throws IOException {
+    void everyPlaceholderIsFilledAndNoCountIsAlwaysPlural(Path bundle) throws IOException {
         for (Path file : List.of(bundle, german(bundle))) {
             strings(file).forEach((name, text) -> assertThat(Template.fill((String) text, Collections.nCopies(10, "1")))
                     .as("%s in %s", name, file)
@@ -114,7 +114,7 @@ class StringsTest {
 
     @ParameterizedTest
     @CsvSource({"Problem, problem", "AppProblem, words"})
-    void theCodesThatAreMadeAreThoseThatHaveWordsWithAPartForEachPlace(String maker, String folder) throws IOException {
+    void problemCodesMatchTheirMessagesAndPlaceholders(String maker, String folder) throws IOException {
         Properties words = strings(
                 Bundles.files(Path.of(folder, "problems.properties").toString()).getFirst());
         Pattern making = Pattern.compile("\\b" + maker + "\\.of\\(\\s*\"([^\"]+)\"");
@@ -123,7 +123,7 @@ class StringsTest {
             String source = Files.readString(file);
             making.matcher(source).results().forEach(made -> {
                 codes.add(made.group(1));
-                assertThat(places(words.getProperty(made.group(1), "")))
+                assertThat(placeholders(words.getProperty(made.group(1), "")))
                         .as("places of %s in %s", made.group(1), file)
                         .hasSize(furtherArguments(source, made.end()));
             });
@@ -165,7 +165,7 @@ class StringsTest {
         return at;
     }
 
-    private static Set<String> places(String text) {
+    private static Set<String> placeholders(String text) {
         return PLACE.matcher(text).results().map(MatchResult::group).collect(Collectors.toCollection(TreeSet::new));
     }
 

@@ -46,7 +46,7 @@ final class TicketingLocks implements ComparedLocks {
         ClusterPlan plan = new ClusterPlan(3, List.of(WireVersion.V0_4), FIRST_PORT, directory, fingerprint);
         LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {});
         cluster.start();
-        cluster.awaitWhole(ObserverToken.NONE, STARTUP_TIMEOUT);
+        cluster.awaitCaughtUp(ObserverToken.NONE, STARTUP_TIMEOUT);
         return new TicketingLocks(cluster, NettyTicketingClient.open(plan.clientOptions()));
     }
 

@@ -10,13 +10,13 @@ import io.ticketing.app.fx.Ticker;
 import io.ticketing.app.insight.InsightFeed;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.keyring.TokenStore;
-import io.ticketing.app.names.ReverseNames;
+import io.ticketing.app.names.ReverseDnsCache;
 import io.ticketing.app.names.ServerNames;
 import io.ticketing.app.recording.BackgroundRecorder;
 import io.ticketing.app.replay.Replay;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
-import io.ticketing.app.settings.SettingsKeeper;
+import io.ticketing.app.settings.SettingsStore;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
@@ -28,7 +28,7 @@ import io.ticketing.app.ui.kit.WindowClocks;
 import io.ticketing.app.ui.recordings.RecordingsViewModel;
 import io.ticketing.app.ui.shell.ConsoleServices;
 import io.ticketing.app.ui.shell.ConsoleWindow;
-import io.ticketing.app.ui.shell.RecordingsPart;
+import io.ticketing.app.ui.shell.WindowMode;
 import io.ticketing.file.UserFolders;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
@@ -84,7 +84,7 @@ public final class FxBenchmark extends Application {
             keys.add(Key.of("bench:" + i));
         }
         SettingsFile file = new SettingsFile(Files.createTempDirectory("bench").resolve("settings.json"));
-        SettingsKeeper settings = new SettingsKeeper(file, Settings.FIRST, System.err::println);
+        SettingsStore settings = new SettingsStore(file, Settings.DEFAULT, System.err::println);
         var worker = Executors.newSingleThreadExecutor(
                 Thread.ofPlatform().daemon().name("console-worker").factory());
         ConnectViewModel servers = new ConnectViewModel(
@@ -98,10 +98,10 @@ public final class FxBenchmark extends Application {
         ConsoleWindow window = new ConsoleWindow(new ConsoleServices(
                 settings,
                 servers,
-                new ServerNames(ReverseNames.ofSystem()),
+                new ServerNames(ReverseDnsCache.ofSystem()),
                 UserFolders.ofThisProcess().forSaving(),
                 FxBenchmark::ignore,
-                WindowClocks.ofPresent(System::nanoTime),
+                WindowClocks.live(System::nanoTime),
                 worker,
                 FxBridge::later,
                 random::nextLong,
@@ -116,7 +116,7 @@ public final class FxBenchmark extends Application {
                         System::nanoTime,
                         InstantSource.system(),
                         System.err::println),
-                new RecordingsPart.OfPresent(
+                new WindowMode.LiveMode(
                         new RecordingsViewModel(
                                 new BackgroundRecorder(System::nanoTime, InstantSource.system()),
                                 System::nanoTime,
@@ -126,7 +126,7 @@ public final class FxBenchmark extends Application {
                         Optional.empty())));
         Scene scene = new Scene(window, 1280, 800);
         FxBridge bridge = new FxBridge(store);
-        bridge.show(window::accept);
+        bridge.addView(window::accept);
         Ticker ticker = new Ticker(System::nanoTime);
         ticker.onTick(window::tick);
         ticker.start();

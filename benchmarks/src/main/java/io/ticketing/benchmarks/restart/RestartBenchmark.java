@@ -66,7 +66,7 @@ final class RestartBenchmark {
     private void run(String mode) throws IOException, InterruptedException {
         try (cluster) {
             cluster.start();
-            cluster.awaitWhole(ObserverToken.NONE, STARTUP_TIMEOUT);
+            cluster.awaitCaughtUp(ObserverToken.NONE, STARTUP_TIMEOUT);
             if (mode.equals("held")) {
                 long firstLeaseEnds = System.nanoTime() + TimeUnit.SECONDS.toNanos(MAX_LEASE_SECONDS);
                 // The server allows a million keys, and the load needs some of them.
@@ -179,7 +179,7 @@ final class RestartBenchmark {
         kill(node);
         long start = System.nanoTime();
         node.start();
-        cluster.awaitWhole(ObserverToken.NONE, STARTUP_TIMEOUT);
+        cluster.awaitCaughtUp(ObserverToken.NONE, STARTUP_TIMEOUT);
         return (System.nanoTime() - start) / 1_000_000;
     }
 }

@@ -1,10 +1,10 @@
 package io.ticketing.benchmarks.server;
 
 import io.ticketing.app.drawing.Drawing;
-import io.ticketing.app.drawing.Ink;
-import io.ticketing.app.drawing.Mark;
-import io.ticketing.app.drawing.Sketch;
+import io.ticketing.app.drawing.DrawingBuilder;
+import io.ticketing.app.drawing.DrawingElement;
 import io.ticketing.app.drawing.Svg;
+import io.ticketing.app.drawing.ThemeColour;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,18 +23,18 @@ import java.util.regex.Pattern;
  */
 record GrowthReport(List<Series> all, long longestNanos) {
     private static final Pattern TABLE_IN_MANUAL = Pattern.compile("(?s)\\| what grows .*? ms\\.\n");
-    private static final Map<Ink, String> COLOURS = Map.of(
-            Ink.SURFACE,
+    private static final Map<ThemeColour, String> COLOURS = Map.of(
+            ThemeColour.SURFACE,
             "#ffffff",
-            Ink.TEXT,
+            ThemeColour.TEXT,
             "#1c2128",
-            Ink.MUTED,
+            ThemeColour.MUTED,
             "#57606a",
-            Ink.TRACK,
+            ThemeColour.TRACK,
             "#d8dee4",
-            Ink.ACCENT,
+            ThemeColour.ACCENT,
             "#0b62c4",
-            Ink.ALARM,
+            ThemeColour.ALARM,
             "#c62828");
     private static final int PANEL_WIDTH = 300;
     private static final int HEIGHT = 240;
@@ -79,37 +79,43 @@ record GrowthReport(List<Series> all, long longestNanos) {
             throw new IOException(page + " has no growth table to replace. Paste the printed table into the page.");
         }
         Files.writeString(page, table.replaceFirst(markdown()));
-        Sketch chart = new Sketch(PANEL_WIDTH * all.size(), HEIGHT, EM);
+        DrawingBuilder chart = new DrawingBuilder(PANEL_WIDTH * all.size(), HEIGHT, EM);
         chart.text(
                 EM,
                 1.5 * EM,
                 "Time per operation, relative to the smallest size. The red line is the goal of at most 2×.",
-                Ink.TEXT);
+                ThemeColour.TEXT);
         for (int i = 0; i < all.size(); i++) {
             chart.put(panel(all.get(i)), i * PANEL_WIDTH, 0);
         }
-        Files.writeString(docs.resolve("images/growth.svg"), new Svg(COLOURS).element(chart.done()));
+        Files.writeString(docs.resolve("images/growth.svg"), new Svg(COLOURS).element(chart.build()));
     }
 
     private static Drawing panel(Series series) {
-        Sketch panel = new Sketch(PANEL_WIDTH, HEIGHT, EM);
+        DrawingBuilder panel = new DrawingBuilder(PANEL_WIDTH, HEIGHT, EM);
         for (int ratio = 0; ratio <= GOAL + 1; ratio++) {
-            panel.text(EM, yOf(ratio), ratio + "×", Ink.MUTED);
-            panel.line(3 * EM, yOf(ratio), PANEL_WIDTH - EM, yOf(ratio), ratio == GOAL ? Ink.ALARM : Ink.TRACK);
+            panel.text(EM, yOf(ratio), ratio + "×", ThemeColour.MUTED);
+            panel.line(
+                    3 * EM,
+                    yOf(ratio),
+                    PANEL_WIDTH - EM,
+                    yOf(ratio),
+                    ratio == GOAL ? ThemeColour.ALARM : ThemeColour.TRACK);
         }
         double step = (PANEL_WIDTH - 4.0 * EM) / series.bySize().size();
         double x = 3 * EM + step / 2;
         for (Map.Entry<Integer, PairedSamples> size : series.bySize().entrySet()) {
             Estimate ratio = size.getValue().ratio(Sample::microsPerOperation);
-            panel.box(x - EM, yOf(ratio.median()), 2 * EM, yOf(0) - yOf(ratio.median()), Ink.ACCENT, 0.6);
-            panel.line(x, yOf(ratio.low()), x, yOf(ratio.high()), Ink.TEXT);
+            panel.box(x - EM, yOf(ratio.median()), 2 * EM, yOf(0) - yOf(ratio.median()), ThemeColour.ACCENT, 0.6);
+            panel.line(x, yOf(ratio.low()), x, yOf(ratio.high()), ThemeColour.TEXT);
             String label = NumberFormat.getCompactNumberInstance(Locale.US, NumberFormat.Style.SHORT)
                     .format(size.getKey());
-            panel.add(new Mark.CentredText(x, yOf(0) + EM, label, Ink.MUTED, EM, false));
+            panel.add(new DrawingElement.CentredText(x, yOf(0) + EM, label, ThemeColour.MUTED, EM, false));
             x += step;
         }
-        panel.add(new Mark.CentredText(PANEL_WIDTH / 2.0 + EM, HEIGHT - 1.3 * EM, series.title(), Ink.TEXT, EM, true));
-        return panel.done();
+        panel.add(new DrawingElement.CentredText(
+                PANEL_WIDTH / 2.0 + EM, HEIGHT - 1.3 * EM, series.title(), ThemeColour.TEXT, EM, true));
+        return panel.build();
     }
 
     private static double yOf(double ratio) {

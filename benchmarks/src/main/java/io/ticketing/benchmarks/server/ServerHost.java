@@ -8,7 +8,7 @@ import io.ticketing.server.config.ServerConfigReader;
 import io.ticketing.server.config.ServerFlags;
 import io.ticketing.server.config.ServerSettings;
 import io.ticketing.server.config.Setting;
-import io.ticketing.server.loop.LockService;
+import io.ticketing.server.loop.AbstractLockLoop;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -75,7 +75,7 @@ final class ServerHost {
     }
 
     private static String counts(TicketingServer running) {
-        LockService loop = running.loop();
+        AbstractLockLoop loop = running.loop();
         return CompletableFuture.supplyAsync(
                         () -> loop.state().keyCount() + " " + loop.state().waiterCount() + " "
                                 + running.figures().openCount(),

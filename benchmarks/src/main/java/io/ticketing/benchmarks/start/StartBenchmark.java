@@ -7,7 +7,7 @@ import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.Profiles;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
-import io.ticketing.app.settings.TokenPlace;
+import io.ticketing.app.settings.TokenStorage;
 import io.ticketing.app.state.Target;
 import java.awt.AWTException;
 import java.awt.Dimension;
@@ -87,8 +87,8 @@ final class StartBenchmark {
         run("`--help`", launcher, "--help");
         Files.deleteIfExists(settings.path());
         useServer("");
-        settings.save(
-                Settings.FIRST.with(new Profiles(List.of(Profile.of(server, "", ProfileMarks.NONE, TokenPlace.NONE)))));
+        settings.save(Settings.DEFAULT.with(
+                new Profiles(List.of(Profile.of(server, "", ProfileMarks.NONE, TokenStorage.NONE)))));
         useServer(", with a saved server");
         openConsole();
     }

@@ -43,7 +43,7 @@ class FrameVectorsTest {
         Request expected = request(vector);
 
         assertThat(Channels.decode(new RequestDecoder(), vector.bytes())).containsExactly(expected);
-        assertThat(Channels.decode(new RequestDecoder(), Channels.singly(vector.bytes())))
+        assertThat(Channels.decode(new RequestDecoder(), Channels.byteByByte(vector.bytes())))
                 .containsExactly(expected);
         for (int at = 0; at <= vector.bytes().length; at++) {
             assertThat(Channels.decode(new RequestDecoder(), Channels.cut(vector.bytes(), at)))
@@ -63,7 +63,7 @@ class FrameVectorsTest {
         Reply expected = reply(vector);
 
         assertThat(Channels.decode(new ReplyDecoder(), vector.bytes())).containsExactly(expected);
-        assertThat(Channels.decode(new ReplyDecoder(), Channels.singly(vector.bytes())))
+        assertThat(Channels.decode(new ReplyDecoder(), Channels.byteByByte(vector.bytes())))
                 .containsExactly(expected);
         for (int at = 0; at <= vector.bytes().length; at++) {
             assertThat(Channels.decode(new ReplyDecoder(), Channels.cut(vector.bytes(), at)))

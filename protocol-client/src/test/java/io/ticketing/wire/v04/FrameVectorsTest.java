@@ -50,7 +50,7 @@ class FrameVectorsTest {
             assertThat(Channels.decode(new RequestDecoder(), Channels.cut(vector.bytes(), at)))
                     .containsExactly(request(vector));
         }
-        assertThat(Channels.decode(new RequestDecoder(), Channels.singly(vector.bytes())))
+        assertThat(Channels.decode(new RequestDecoder(), Channels.byteByByte(vector.bytes())))
                 .containsExactly(request(vector));
     }
 
@@ -73,7 +73,7 @@ class FrameVectorsTest {
             assertThat(Channels.decode(new ReplyDecoder(), Channels.cut(vector.bytes(), at)))
                     .containsExactly(reply(vector));
         }
-        assertThat(Channels.decode(new ReplyDecoder(), Channels.singly(vector.bytes())))
+        assertThat(Channels.decode(new ReplyDecoder(), Channels.byteByByte(vector.bytes())))
                 .containsExactly(reply(vector));
     }
 

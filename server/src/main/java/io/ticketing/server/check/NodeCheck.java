@@ -48,7 +48,7 @@ final class NodeCheck {
                             + " and the"
                             + " network.");
         }
-        String words = members.stream().map(NodeCheck::words).collect(Collectors.joining(", "));
+        String words = members.stream().map(NodeCheck::describe).collect(Collectors.joining(", "));
         Optional<Member> self = members.stream()
                 .filter(member -> member.slot() == cluster.slot())
                 .findFirst();
@@ -61,7 +61,7 @@ final class NodeCheck {
         return StartFinding.fine(CLUSTER, words);
     }
 
-    private static String words(Member member) {
+    private static String describe(Member member) {
         return "slot " + member.slot() + " "
                 + member.role()
                         .map(role -> role.name().toLowerCase(Locale.ROOT))

@@ -2,9 +2,9 @@ package io.ticketing.server.check;
 
 import io.ticketing.server.config.ServerConfig;
 import io.ticketing.server.config.ServerSettings;
-import io.ticketing.server.loop.HeapRoom;
+import io.ticketing.server.history.HistoryDirectory;
+import io.ticketing.server.loop.HeapEstimator;
 import io.ticketing.server.net.FileHandles;
-import io.ticketing.server.past.PastDirectory;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ public final class StartCheck {
         all.addAll(new CertificateCheck(config, wall).check());
         all.addAll(new PortsCheck(config).check());
         all.add(fileHandles());
-        HeapRoom.of(config)
+        HeapEstimator.of(config)
                 .shortageToHold(config.limits().keys())
                 .ifPresent(shortage -> all.add(StartFinding.warning("memory", shortage)));
         config.settings().find(ServerSettings.HISTORY).map(StartCheck::history).ifPresent(all::add);
@@ -44,7 +44,7 @@ public final class StartCheck {
      */
     private static StartFinding history(Path directory) {
         String what = "history directory";
-        return PastDirectory.problemOf(directory)
+        return HistoryDirectory.problemOf(directory)
                 .map(problem -> StartFinding.warning(
                         what,
                         "the history would be kept only in memory, because it cannot be written to " + directory + ": "

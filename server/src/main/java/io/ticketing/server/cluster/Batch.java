@@ -19,24 +19,24 @@ final class Batch {
      */
     static final int FULL_KEYS = 8_192;
 
-    private final List<Happened> effects = new ArrayList<>();
+    private final List<TimedEffect> effects = new ArrayList<>();
     private final List<Decision> decisions = new ArrayList<>();
     private int answers;
-    private int ofWaiters;
+    private int waiterEffects;
     private int decidedKeys;
 
     /** An effect and the time at which it happened on the leader. */
-    record Happened(Effect effect, long atNanos) {}
+    record TimedEffect(Effect effect, long atNanos) {}
 
     void add(Effect effect, long atNanos) {
-        effects.add(new Happened(effect, atNanos));
+        effects.add(new TimedEffect(effect, atNanos));
         decisionOf(effect).ifPresent(this::decide);
         answers += effect instanceof Effect.Reply ? 1 : 0;
-        ofWaiters += isOfWaiter(effect) ? 1 : 0;
+        waiterEffects += isWaiterEffect(effect) ? 1 : 0;
     }
 
     /** Returns whether the effect starts a wait, or ends a wait without a grant. */
-    static boolean isOfWaiter(Effect effect) {
+    static boolean isWaiterEffect(Effect effect) {
         return switch (effect) {
             case Effect.Queued _, Effect.WaiterDropped _ -> true;
             case Effect.TimedOut timedOut -> timedOut.row() == MatrixRow.A4;
@@ -103,12 +103,12 @@ final class Batch {
         return effects.size();
     }
 
-    /** Returns the number of effects that {@linkplain #isOfWaiter start a wait or end one without a grant}. */
-    int ofWaiters() {
-        return ofWaiters;
+    /** Returns the number of effects that {@linkplain #isWaiterEffect start a wait or end one without a grant}. */
+    int waiterEffects() {
+        return waiterEffects;
     }
 
-    List<Happened> effects() {
+    List<TimedEffect> effects() {
         return effects;
     }
 

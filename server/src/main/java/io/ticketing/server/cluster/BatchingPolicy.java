@@ -13,43 +13,43 @@ final class BatchingPolicy {
      * The minimum time limit for the wait. The limit is normally the latency of the last entry, which is what an extra
      * entry would cost.
      */
-    static final long MOMENT_NANOS = 1_000_000L;
+    static final long MIN_LINGER_NANOS = 1_000_000L;
     /** The maximum time limit for the wait. */
-    static final long LONGEST_MOMENT_NANOS = 3_000_000L;
+    static final long MAX_LINGER_NANOS = 3_000_000L;
     /** The leader does not wait after an entry with fewer replies than this, because the gain would be too small. */
     static final int WORTHWHILE_ANSWERS = 4;
 
-    private static final int MAX_PASSED_OVER = 64;
+    private static final int MAX_SKIPPED_ENTRIES = 64;
 
     private int answers;
     private int requests;
     private long untilNanos;
     private boolean isWaiting;
-    private int passOver;
-    private int passed;
+    private int entriesToSkip;
+    private int entriesSkipped;
 
     /**
      * Records that an entry was applied {@code entryNanos} after it was proposed, and that it produced {@code count}
      * replies.
      */
-    void answered(int count, long entryNanos, long nowNanos) {
+    void onReplies(int count, long entryNanos, long nowNanos) {
         answers = count;
         requests = 0;
-        untilNanos = nowNanos + Math.clamp(entryNanos, MOMENT_NANOS, LONGEST_MOMENT_NANOS);
+        untilNanos = nowNanos + Math.clamp(entryNanos, MIN_LINGER_NANOS, MAX_LINGER_NANOS);
         isWaiting = count >= WORTHWHILE_ANSWERS && isItsTurn();
     }
 
     private boolean isItsTurn() {
-        if (passed >= passOver) {
-            passed = 0;
+        if (entriesSkipped >= entriesToSkip) {
+            entriesSkipped = 0;
             return true;
         }
-        passed++;
+        entriesSkipped++;
         return false;
     }
 
     /** Records that a request arrived. */
-    void asked() {
+    void onRequest() {
         requests++;
     }
 
@@ -60,10 +60,10 @@ final class BatchingPolicy {
         }
         if (requests >= answers) {
             isWaiting = false;
-            passOver = 0;
+            entriesToSkip = 0;
         } else if (nowNanos - untilNanos >= 0) {
             isWaiting = false;
-            passOver = requests * 2 >= answers ? 0 : Math.min(MAX_PASSED_OVER, 2 * passOver + 1);
+            entriesToSkip = requests * 2 >= answers ? 0 : Math.min(MAX_SKIPPED_ENTRIES, 2 * entriesToSkip + 1);
         }
         return !isWaiting;
     }

@@ -6,9 +6,9 @@ import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.LockState;
+import io.ticketing.server.loop.AbstractLockLoop;
 import io.ticketing.server.loop.ConnectionInfo;
 import io.ticketing.server.loop.DeadlineTimer;
-import io.ticketing.server.loop.LockService;
 import io.ticketing.server.loop.LoopThread;
 import io.ticketing.server.loop.NotServed;
 import io.ticketing.server.loop.ReplySink;
@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * The lock loop of a cluster node. The leader decides and answers requests; any other node redirects clients to the
  * leader.
  *
- * <p>Role changes arrive through {@link #elected}, {@link #leaderReady}, {@link #notLeader} and {@link #leaderIs}, and
- * log progress through {@link #applied} and {@link #replaced}. When Raft reports that this node is ready to lead, the
+ * <p>Role changes arrive through {@link #elected}, {@link #leaderReady}, {@link #notLeader} and {@link #leaderChanged}, and
+ * log progress through {@link #applied} and {@link #snapshotInstalled}. When Raft reports that this node is ready to lead, the
  * loop proposes a takeover entry, and it starts to serve when that entry has been applied. At that point the replica
  * contains every decision of earlier leaders, and no further decision of theirs can take effect.
  *
@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * clients wait for that for up to ten seconds. So a client gets the reply "indeterminate" only from a node that is cut
  * off from the others.
  */
-public final class ClusterLoop extends LockService {
+public final class ClusterLoop extends AbstractLockLoop {
     /** How long a client waits for the outcome of an in-doubt request before it is told "indeterminate". */
     static final long IN_DOUBT_NANOS = 10_000_000_000L;
     /** The delay before a failed takeover is retried, if this node is still the Raft leader. */
@@ -142,7 +142,7 @@ public final class ClusterLoop extends LockService {
      * leaders.
      */
     public void elected() {
-        leaderIs(UNKNOWN_SLOT);
+        leaderChanged(UNKNOWN_SLOT);
         early.open();
     }
 
@@ -165,16 +165,16 @@ public final class ClusterLoop extends LockService {
     public void notLeader() {
         mayLead = false;
         endTerm();
-        leaderIs(UNKNOWN_SLOT);
+        leaderChanged(UNKNOWN_SLOT);
     }
 
     /** Called when the leader changes. The slot may be this node's own, or -1 if no leader is known. */
-    public void leaderIs(int newLeaderSlot) {
+    public void leaderChanged(int newLeaderSlot) {
         if (newLeaderSlot != leaderSlot) {
             leaderSlot = newLeaderSlot;
             leaderSinceNanos = nowNanos();
             if (newLeaderSlot != UNKNOWN_SLOT) {
-                replies.leaderIs(newLeaderSlot);
+                replies.leaderChanged(newLeaderSlot);
             }
         }
         if (newLeaderSlot != slot) {
@@ -237,7 +237,7 @@ public final class ClusterLoop extends LockService {
     }
 
     @Override
-    protected NotServed whyNotServed() {
+    protected NotServed notServedReason() {
         if (leaderSlot != UNKNOWN_SLOT && leaderSlot != slot) {
             return new NotServed.Moved(leaderSlot);
         }
@@ -306,9 +306,9 @@ public final class ClusterLoop extends LockService {
                 this::publishBatch);
         term = begun;
         watchers.onStateReplaced(begun.table(), nowNanos());
-        leaderIs(slot);
+        leaderChanged(slot);
         early.close().forEach(this::apply);
-        begun.spreadTakeover(nowNanos());
+        begun.announceTakeover(nowNanos());
     }
 
     private void applied(LogEntry.Decisions decisions) {
@@ -324,33 +324,33 @@ public final class ClusterLoop extends LockService {
      * Called after a snapshot has replaced the replica. The outcome of in-doubt requests can then no longer be
      * determined.
      */
-    public void replaced() {
+    public void snapshotInstalled() {
         endTerm();
         answerIndeterminate();
         watchers.onStateReplaced(replica, nowNanos());
     }
 
     private void publishBatch(Batch batch) {
-        for (Batch.Happened happened : batch.effects()) {
-            publish(happened.effect(), happened.atNanos());
+        for (Batch.TimedEffect effect : batch.effects()) {
+            publish(effect.effect(), effect.atNanos());
         }
     }
 
     private void didNotHappen(Batch batch) {
-        tellAll(batch, whyNotServed());
+        declineAll(batch, notServedReason());
     }
 
     private void answerIndeterminate() {
-        inDoubt.takeAll().forEach(batch -> tellAll(batch, new NotServed.Indeterminate()));
+        inDoubt.takeAll().forEach(batch -> declineAll(batch, new NotServed.Indeterminate()));
     }
 
-    private void tellAll(Batch batch, NotServed why) {
+    private void declineAll(Batch batch, NotServed why) {
         forEachReply(batch, reply -> replies.notServed(reply.requester(), isAcquire(reply), why));
     }
 
     private static void forEachReply(Batch batch, Consumer<Effect.Reply> action) {
-        for (Batch.Happened happened : batch.effects()) {
-            if (happened.effect() instanceof Effect.Reply reply) {
+        for (Batch.TimedEffect effect : batch.effects()) {
+            if (effect.effect() instanceof Effect.Reply reply) {
                 action.accept(reply);
             }
         }
@@ -369,7 +369,7 @@ public final class ClusterLoop extends LockService {
     public ConnectionInfo connect(HostPort remote, WireVersion wire, ReplySink sink) {
         ConnectionInfo connection = super.connect(remote, wire, sink);
         if (leaderSlot != UNKNOWN_SLOT) {
-            replies.leaderIs(leaderSlot, connection);
+            replies.leaderChanged(leaderSlot, connection);
         }
         return connection;
     }

@@ -9,7 +9,7 @@ import java.util.List;
  * would wait longer if they were told to retry. Use it only on the loop thread.
  */
 final class EarlyCommands {
-    private static final int MOST = 16_384;
+    private static final int MAX_COMMANDS = 16_384;
 
     private final ArrayDeque<Command> waiting = new ArrayDeque<>();
     private boolean open;
@@ -28,7 +28,7 @@ final class EarlyCommands {
                 switch (command) {
                     case Command.Disconnect _ -> true;
                     case Command.Request _, Command.ReturnGrant _, Command.Advance _, Command.Sweep _ ->
-                        waiting.size() < MOST;
+                        waiting.size() < MAX_COMMANDS;
                 };
         return open && hasRoom && waiting.add(command);
     }

@@ -25,11 +25,11 @@ final class LeaderTerm {
      * The number of unproposed effects at which acquires are refused. It bounds memory use while nothing is being
      * committed.
      */
-    static final int MOST_WAITING = 16_384;
+    static final int MAX_WAITING = 16_384;
 
     private final long takeoverIndex;
     /** The limit on unproposed waiter effects. It allows every possible waiter to join and to leave once. */
-    private final long mostOfWaiters;
+    private final long maxWaiterEffects;
 
     private final LockTable table;
     private final LeaseExpiry expiry;
@@ -59,7 +59,7 @@ final class LeaderTerm {
             Consumer<DecisionLog.Failure> failed,
             Consumer<Batch> committed) {
         this.takeoverIndex = replica.progress().takeoverIndex();
-        this.mostOfWaiters = MOST_WAITING + 2L * limits.waiters();
+        this.maxWaiterEffects = MAX_WAITING + 2L * limits.waiters();
         this.table = new LockTable(
                 limits, floor.above(replica.progress().highestToken()), replica.holders(), this::happened);
         this.expiry = new LeaseExpiry(table, unproposed, expiryRule);
@@ -73,7 +73,7 @@ final class LeaderTerm {
      * entry, and would otherwise have to wait for a heartbeat. This matters for the previous leader, whose clients are
      * waiting for the outcome of their in-doubt requests.
      */
-    void spreadTakeover(long atNanos) {
+    void announceTakeover(long atNanos) {
         propose(atNanos);
     }
 
@@ -88,7 +88,7 @@ final class LeaderTerm {
 
     /** Returns whether the backlog for the log is so large that acquires must be refused. */
     boolean isOverloaded() {
-        return unproposed.load() >= MOST_WAITING || unproposed.ofWaiters() >= mostOfWaiters;
+        return unproposed.load() >= MAX_WAITING || unproposed.waiterEffects() >= maxWaiterEffects;
     }
 
     /**
@@ -96,7 +96,7 @@ final class LeaderTerm {
      * others.
      */
     boolean isFull() {
-        return unproposed.load() >= 2 * MOST_WAITING;
+        return unproposed.load() >= 2 * MAX_WAITING;
     }
 
     LeaseExpiry expiry() {
@@ -106,7 +106,7 @@ final class LeaderTerm {
     void apply(Command command, long atNanos) {
         nowNanos = atNanos;
         switch (command) {
-            case Command.Request _ -> batching.asked();
+            case Command.Request _ -> batching.onRequest();
             case Command.Disconnect _, Command.ReturnGrant _, Command.Advance _, Command.Sweep _ -> {}
         }
         table.apply(command, atNanos);
@@ -167,7 +167,7 @@ final class LeaderTerm {
         }
         appliedSequence = sequence;
         Batch batch = inFlight.remove();
-        batching.answered(batch.answers(), atNanos - proposedNanos, atNanos);
+        batching.onReplies(batch.answers(), atNanos - proposedNanos, atNanos);
         batch.decisions().forEach(decision -> expiry.committed(decision, atNanos));
         committed.accept(batch);
     }

@@ -3,7 +3,7 @@ package io.ticketing.server.cluster;
 import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.LockTable;
 import io.ticketing.server.replica.Decision;
-import io.ticketing.server.single.LockLoop;
+import io.ticketing.server.single.InMemoryLockLoop;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -42,10 +42,10 @@ final class LeaseExpiry {
      */
     long nextNanos() {
         int load = unproposed.load();
-        if (load < LeaderTerm.MOST_WAITING / 2) {
+        if (load < LeaderTerm.MAX_WAITING / 2) {
             return dueNanos();
         }
-        return load <= LeaderTerm.MOST_WAITING
+        return load <= LeaderTerm.MAX_WAITING
                 ? Math.max(dueNanos(), sweptNanos + SWEEP_UNDER_LOAD_NANOS)
                 : Long.MAX_VALUE;
     }
@@ -72,7 +72,7 @@ final class LeaseExpiry {
         if (!isSweeping) {
             return Optional.of(new Command.Advance());
         }
-        lazySweepNanos = nowNanos + LockLoop.SWEEP_EVERY_NANOS;
+        lazySweepNanos = nowNanos + InMemoryLockLoop.SWEEP_EVERY_NANOS;
         return Optional.of(new Command.Sweep());
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 final class UnproposedBatches {
     private final ArrayDeque<Batch> batches = new ArrayDeque<>(List.of(new Batch()));
     private int size;
-    private int ofWaiters;
+    private int waiterEffects;
 
     void add(Effect effect, long atNanos) {
         if (batches.getLast().isFull() && !completesAReclaim(effect)) {
@@ -19,7 +19,7 @@ final class UnproposedBatches {
         }
         batches.getLast().add(effect, atNanos);
         size++;
-        ofWaiters += Batch.isOfWaiter(effect) ? 1 : 0;
+        waiterEffects += Batch.isWaiterEffect(effect) ? 1 : 0;
     }
 
     /**
@@ -39,12 +39,12 @@ final class UnproposedBatches {
      * they all arrive at once.
      */
     int load() {
-        return size - ofWaiters;
+        return size - waiterEffects;
     }
 
     /** Returns the number of effects that start a wait, or end a wait without a grant. */
-    int ofWaiters() {
-        return ofWaiters;
+    int waiterEffects() {
+        return waiterEffects;
     }
 
     /** Returns whether the next batch must go through the log. */
@@ -61,7 +61,7 @@ final class UnproposedBatches {
     Batch take() {
         Batch oldest = batches.remove();
         size -= oldest.size();
-        ofWaiters -= oldest.ofWaiters();
+        waiterEffects -= oldest.waiterEffects();
         if (batches.isEmpty()) {
             batches.add(new Batch());
         }

@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param dataDirectory a directory that no other node uses
  * @param fingerprint the cluster's identity, which is the same for all nodes and clients
  * @param peerTls the TLS settings of the raft port, or empty for plain text
- * @param logsVia the addresses to dial instead of the nodes' raft addresses, in slot order, or an empty list; this
+ * @param raftVia the addresses to dial instead of the nodes' raft addresses, in slot order, or an empty list; this
  *     node's own entry is ignored
  * @param joins whether the node waits, on its first start, to be added to a running cluster
  * @param consecutiveTokens whether a new leader continues from the last fencing token instead of from the current time
@@ -31,7 +31,7 @@ public record ClusterConfig(
         IdentityFingerprint fingerprint,
         ClusterTiming timing,
         Optional<PeerTls> peerTls,
-        List<HostPort> logsVia,
+        List<HostPort> raftVia,
         boolean joins,
         boolean consecutiveTokens) {
     /** The name of a single server's default data directory. */
@@ -39,7 +39,7 @@ public record ClusterConfig(
 
     public ClusterConfig {
         nodes = List.copyOf(nodes);
-        logsVia = List.copyOf(logsVia);
+        raftVia = List.copyOf(raftVia);
     }
 
     /**
@@ -78,8 +78,8 @@ public record ClusterConfig(
     }
 
     /** Returns the address that this node dials to reach the raft port of the node in the given slot. */
-    public HostPort logFromHere(int other) {
-        return logsVia.isEmpty() || other == slot ? nodes.get(other).raft() : logsVia.get(other);
+    public HostPort raftAddressToDial(int other) {
+        return raftVia.isEmpty() || other == slot ? nodes.get(other).raft() : raftVia.get(other);
     }
 
     public ClusterNode self() {

@@ -35,7 +35,7 @@ public final class ClusterConfigReader {
      */
     public static ClusterConfig read(Map<String, String> environment, ServerFlags flags) throws IOException {
         ConfigCheck check = new ConfigCheck(Optional.empty(), environment, flags);
-        if (!check.isNamed(PEERS)) {
+        if (!check.isSet(PEERS)) {
             throw new IOException(
                     PEERS.flag() + ": No cluster is configured. List its nodes with " + names(PEERS) + ".");
         }
@@ -47,15 +47,15 @@ public final class ClusterConfigReader {
 
     /** Returns this node's cluster configuration, or empty for a single server or after reporting a problem. */
     static Optional<ClusterConfig> ofThisNode(ConfigCheck check) {
-        if (check.isNamed(SELF) && check.isNamed(PEERS)) {
+        if (check.isSet(SELF) && check.isSet(PEERS)) {
             return cluster(check, lists -> check.find(SELF, own -> slotOf(own, lists)));
         }
-        if (check.isNamed(SELF)) {
+        if (check.isSet(SELF)) {
             check.report(
                     SELF,
                     "The list of peers is missing. List the addresses of all nodes, including this one, with "
                             + names(PEERS) + ".");
-        } else if (check.isNamed(PEERS)) {
+        } else if (check.isSet(PEERS)) {
             check.report(
                     PEERS, "This node's own address is missing. Set it to one of the peers with " + names(SELF) + ".");
         }
@@ -89,7 +89,7 @@ public final class ClusterConfigReader {
                         fingerprint(check, lists),
                         timing,
                         TlsReader.betweenPeers(check),
-                        check.find(RAFT_VIA, first::logs).orElse(List.of()),
+                        check.find(RAFT_VIA, first::raftAddresses).orElse(List.of()),
                         check.values().get(JOIN),
                         check.values().get(CONSECUTIVE_TOKENS))));
     }
@@ -123,7 +123,7 @@ public final class ClusterConfigReader {
      * wire 0.3 may omit the fingerprint and is then identified by a hash of its nodes' addresses.
      */
     private static IdentityFingerprint fingerprint(ConfigCheck check, List<PeerList> lists) {
-        if (!check.isNamed(IDENTITY) && lists.stream().anyMatch(list -> list.wire() == WireVersion.V0_4)) {
+        if (!check.isSet(IDENTITY) && lists.stream().anyMatch(list -> list.wire() == WireVersion.V0_4)) {
             check.report(
                     IDENTITY,
                     "A cluster with wire 0.4 needs an identity fingerprint. Create one with \"openssl rand -hex 32\","

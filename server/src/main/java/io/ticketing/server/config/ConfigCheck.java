@@ -33,7 +33,7 @@ final class ConfigCheck {
         return values;
     }
 
-    boolean isNamed(Setting<?> setting) {
+    boolean isSet(Setting<?> setting) {
         return !values.texts(setting).isEmpty();
     }
 
@@ -74,7 +74,7 @@ final class ConfigCheck {
     void report(Setting<?> setting, String sentence) {
         String name = setting.flag().isEmpty() ? setting.variable() : setting.flag();
         problems.add(new ConfigProblem(
-                isNamed(setting) ? values.texts(setting).getFirst().source() : name, sentence));
+                isSet(setting) ? values.texts(setting).getFirst().source() : name, sentence));
     }
 
     void report(SourcedValue<?> stated, String sentence) {

@@ -62,7 +62,7 @@ final class ConfigFile {
                     .ifPresent(root -> readSection(root, ""));
         } catch (MarkedYamlEngineException notYaml) {
             problems.add(new ConfigProblem(
-                    place(notYaml.getProblemMark()),
+                    position(notYaml.getProblemMark()),
                     "This is not valid YAML (" + notYaml.getProblem() + "). Correct the line."));
         } catch (YamlEngineException | NumberFormatException | StackOverflowError notYaml) {
             // The parser throws NumberFormatException for an escape outside Unicode, and overflows the stack on
@@ -166,7 +166,9 @@ final class ConfigFile {
         for (NodeTuple tuple : mapping.getValue()) {
             String name = tuple.getKeyNode() instanceof ScalarNode scalar ? scalar.getValue() : "";
             if (!known.contains(name)) {
-                problem(tuple.getKeyNode(), "The name \"" + name + "\" is not known; " + NearName.hint(name, known));
+                problem(
+                        tuple.getKeyNode(),
+                        "The name \"" + name + "\" is not known; " + NameSuggester.hint(name, known));
             } else if (!seen.add(name)) {
                 problem(tuple.getKeyNode(), "The name \"" + name + "\" appears twice. Keep only one of them.");
             } else {
@@ -184,14 +186,14 @@ final class ConfigFile {
     }
 
     private Stream<SourcedValue<String>> stated(String text, Node node) {
-        return Stream.of(new SourcedValue<>(text, place(node.getStartMark()), SourcedValue.Origin.FILE));
+        return Stream.of(new SourcedValue<>(text, position(node.getStartMark()), SourcedValue.Origin.FILE));
     }
 
-    private String place(Optional<Mark> mark) {
+    private String position(Optional<Mark> mark) {
         return fileName + ":" + (mark.map(Mark::getLine).orElse(0) + 1);
     }
 
     private void problem(Node node, String sentence) {
-        problems.add(new ConfigProblem(place(node.getStartMark()), sentence));
+        problems.add(new ConfigProblem(position(node.getStartMark()), sentence));
     }
 }

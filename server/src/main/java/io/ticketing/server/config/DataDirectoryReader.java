@@ -13,7 +13,7 @@ final class DataDirectoryReader {
 
     /** Returns the data directory, or empty if the server keeps its locks in memory or a problem was reported. */
     static Optional<Path> ofSingleServer(ConfigCheck check) {
-        return check.isNamed(DATA_DIRECTORY) || check.values().get(ServerSettings.KEEP_LOCKS)
+        return check.isSet(DATA_DIRECTORY) || check.values().get(ServerSettings.KEEP_LOCKS)
                 ? read(check, ClusterConfig.DIRECTORY_OF_SINGLE_SERVER)
                 : Optional.empty();
     }
@@ -28,7 +28,7 @@ final class DataDirectoryReader {
      * subdirectory unless the directory comes from a flag or the configuration file.
      */
     private static Optional<Path> read(ConfigCheck check, String ownFolder) {
-        if (check.isNamed(DATA_DIRECTORY)) {
+        if (check.isSet(DATA_DIRECTORY)) {
             boolean isShared = check.values().origin(DATA_DIRECTORY) == SourcedValue.Origin.ENVIRONMENT;
             return check.find(
                     DATA_DIRECTORY, folder -> (isShared ? folder.resolve(ownFolder) : folder).toAbsolutePath());

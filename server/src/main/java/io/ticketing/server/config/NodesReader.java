@@ -32,10 +32,10 @@ final class NodesReader {
         if (check.reports() > before || !fitTogether(check, lists)) {
             return List.of();
         }
-        Optional<List<HostPort>> observers = check.find(PEERS, PeerList::usualObservers);
-        Optional<List<HostPort>> logs = check.isNamed(RAFT)
-                ? check.find(RAFT, lists.getFirst().value()::logs)
-                : check.find(PEERS, PeerList::usualLogs);
+        Optional<List<HostPort>> observers = check.find(PEERS, PeerList::defaultObserverAddresses);
+        Optional<List<HostPort>> logs = check.isSet(RAFT)
+                ? check.find(RAFT, lists.getFirst().value()::raftAddresses)
+                : check.find(PEERS, PeerList::defaultRaftAddresses);
         if (observers.isEmpty() || logs.isEmpty()) {
             return List.of();
         }
@@ -95,7 +95,7 @@ final class NodesReader {
             String other = uses.putIfAbsent(address, use);
             if (other != null) {
                 check.report(
-                        check.isNamed(RAFT) ? RAFT : PEERS,
+                        check.isSet(RAFT) ? RAFT : PEERS,
                         "The address " + address + " is both " + other + " and " + use
                                 + ". The observer port is the client port + " + HostPort.OBSERVER_PORT_OFFSET
                                 + ", and the raft port is the client port + " + ClusterNode.RAFT_PORT_OFFSET

@@ -30,11 +30,11 @@ record PeerList(WireVersion wire, List<HostPort> addresses) {
         return new PeerList(wire, clients);
     }
 
-    List<HostPort> usualObservers() {
+    List<HostPort> defaultObserverAddresses() {
         return above(HostPort.OBSERVER_PORT_OFFSET, "observer port", "");
     }
 
-    List<HostPort> usualLogs() {
+    List<HostPort> defaultRaftAddresses() {
         return above(
                 ClusterNode.RAFT_PORT_OFFSET,
                 "raft port",
@@ -58,18 +58,18 @@ record PeerList(WireVersion wire, List<HostPort> addresses) {
      * Parses the raft addresses of these nodes. A missing host defaults to the node's client host, and a missing port
      * to the conventional raft port.
      */
-    List<HostPort> logs(String text) {
+    List<HostPort> raftAddresses(String text) {
         List<String> parts = AddressText.splitFor(text, addresses.size());
         if (parts.size() != addresses.size()) {
             throw new IllegalArgumentException("There are " + parts.size() + " addresses for " + addresses.size()
                     + " nodes. List one address per node, in the order of the peers.");
         }
         return findable(IntStream.range(0, parts.size())
-                .mapToObj(slot -> AddressText.read(parts.get(slot), usualLog(addresses.get(slot))))
+                .mapToObj(slot -> AddressText.read(parts.get(slot), defaultRaftAddress(addresses.get(slot))))
                 .toList());
     }
 
-    private static HostPort usualLog(HostPort client) {
+    private static HostPort defaultRaftAddress(HostPort client) {
         int port = client.port() + ClusterNode.RAFT_PORT_OFFSET;
         return client.withPort(port > 65_535 ? 0 : port);
     }

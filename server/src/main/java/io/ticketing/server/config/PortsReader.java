@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /** Reads the addresses that a server listens on, and checks that no port is open to other machines without a token. */
 final class PortsReader {
     /** The minimum length of a client token on wire 0.4. See {@code docs/wire.md}. */
-    private static final int SHORTEST_TOKEN_BYTES = 16;
+    private static final int MIN_TOKEN_BYTES = 16;
 
     private final ConfigCheck check;
     private final Optional<ClusterConfig> cluster;
@@ -38,7 +38,7 @@ final class PortsReader {
         listeners = new ArrayList<>(ofEnvironment.map(List::of).orElseGet(() -> check.all(LISTEN)));
         if (cluster.isPresent()) {
             addOwnAddresses(cluster.get());
-        } else if (listeners.isEmpty() && !check.isNamed(LISTEN)) {
+        } else if (listeners.isEmpty() && !check.isSet(LISTEN)) {
             listeners.add(new SourcedValue<>(LISTEN.defaultValue(), "the default", SourcedValue.Origin.DEFAULT));
         }
     }
@@ -53,7 +53,7 @@ final class PortsReader {
         HostPort bound = check.find(BIND, host -> BindAddress.read(host, own)).orElse(own);
         HostPort address = check.find(PORT, bound::withPort).orElse(bound);
         return Stream.of(BIND, PORT)
-                .filter(check::isNamed)
+                .filter(check::isSet)
                 .map(Setting::variable)
                 .reduce((bind, port) -> bind + " and " + port)
                 .map(source -> new SourcedValue<>(
@@ -105,10 +105,10 @@ final class PortsReader {
                             + " is open to other machines. Listen on 127.0.0.1, or "
                             + howToGive(SecretName.CLIENT_TOKEN));
         }
-        if (listener.wire() == WireVersion.V0_4 && !token.isNone() && token.bytes().length < SHORTEST_TOKEN_BYTES) {
+        if (listener.wire() == WireVersion.V0_4 && !token.isNone() && token.bytes().length < MIN_TOKEN_BYTES) {
             check.report(
                     stated,
-                    "Clients of wire 0.4 refuse a client token of less than " + SHORTEST_TOKEN_BYTES
+                    "Clients of wire 0.4 refuse a client token of less than " + MIN_TOKEN_BYTES
                             + " bytes. Use a longer token.");
         }
     }
@@ -131,7 +131,7 @@ final class PortsReader {
     }
 
     Optional<HostPort> observer(Optional<ObserverToken> token) {
-        if (!check.isNamed(OBSERVER)) {
+        if (!check.isSet(OBSERVER)) {
             return cluster.map(node -> check.values().get(PEERS).addresses().get(node.slot()))
                     .or(() -> clientPorts().findFirst())
                     .map(PortsReader::observerBeside);

@@ -33,7 +33,7 @@ final class RaftListenerReader {
      * think of the client port, which requires a token. The raft port does not.
      */
     static Optional<ConfigProblem> warning(ConfigCheck check, ClusterConfig node) {
-        return !check.isNamed(RAFT_LISTEN) && node.peerTls().isEmpty() && BindAddress.isWildcard(node.raftListener())
+        return !check.isSet(RAFT_LISTEN) && node.peerTls().isEmpty() && BindAddress.isWildcard(node.raftListener())
                 ? Optional.of(new ConfigProblem(
                         BIND.variable(),
                         "The raft port listens on all addresses of this machine (" + node.raftListener()

@@ -50,14 +50,14 @@ public final class ServerConfigReader {
         Optional<HostPort> metrics = ports.metrics(observer);
         Optional<TlsFiles> tls = TlsReader.own(check);
         if (check.reports() == 0
-                && check.isNamed(ServerSettings.HISTORY)
+                && check.isSet(ServerSettings.HISTORY)
                 && (observer.isEmpty() || check.values().get(ServerSettings.HISTORY_MEMORY) == 0)) {
             check.report(
                     ServerSettings.HISTORY,
                     "No history is kept with --observer off or --history-memory 0. Remove either that setting or the"
                             + " history directory.");
         }
-        Optional<ClusterConfig> log = check.isNamed(SELF) || check.isNamed(PEERS) ? cluster : logOfSingleServer();
+        Optional<ClusterConfig> log = check.isSet(SELF) || check.isSet(PEERS) ? cluster : logOfSingleServer();
         cluster.flatMap(node -> RaftListenerReader.warning(check, node)).ifPresent(warnings::add);
         if (check.reports() > 0) {
             return new ConfigOutcome.Invalid(check.problems());
@@ -82,7 +82,7 @@ public final class ServerConfigReader {
     }
 
     private void checkAlone(Setting<?> setting) {
-        if (!setting.key().startsWith("cluster.") || check.isNamed(SELF) || check.isNamed(PEERS)) {
+        if (!setting.key().startsWith("cluster.") || check.isSet(SELF) || check.isSet(PEERS)) {
             var _ = check.all(setting);
             return;
         }

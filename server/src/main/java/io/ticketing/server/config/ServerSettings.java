@@ -213,7 +213,7 @@ public final class ServerSettings {
             "--raft",
             "",
             "cluster.raft",
-            SettingType.LOG_ADDRESSES,
+            SettingType.RAFT_ADDRESSES,
             "",
             "The raft addresses that the nodes use to reach each other, in the order of the peers. The default is the"
                     + " first wire's client ports + 200");
@@ -229,7 +229,7 @@ public final class ServerSettings {
             "",
             "TICKETING_RAFT_VIA",
             "",
-            SettingType.LOG_ADDRESSES,
+            SettingType.RAFT_ADDRESSES,
             "",
             "The addresses that this node dials instead of the raft addresses, in the order of the peers, for example"
                     + " to go through a proxy");

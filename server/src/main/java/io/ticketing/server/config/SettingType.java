@@ -47,7 +47,7 @@ public record SettingType<T>(String label, String expected, Shape shape, Functio
     static final SettingType<PeerList> PEER_LISTS =
             new SettingType<>("[WIRE=]HOST:PORT,...", AN_ADDRESS, Shape.ADDRESSES_BY_WIRE, PeerList::parse);
     /** Raft addresses stay unparsed here, because a missing host or port is filled in later from the peers. */
-    static final SettingType<String> LOG_ADDRESSES =
+    static final SettingType<String> RAFT_ADDRESSES =
             new SettingType<>("HOST:PORT,...", AN_ADDRESS, Shape.ADDRESSES, text -> text);
 
     static final SettingType<String> TOKEN_FILE =
@@ -90,18 +90,18 @@ public record SettingType<T>(String label, String expected, Shape shape, Functio
         return number("COUNT", what, 1, byDefault);
     }
 
-    static SettingType<Integer> number(String label, String what, int least, int byDefault) {
+    static SettingType<Integer> number(String label, String what, int min, int byDefault) {
         return new SettingType<>(label, "a number", Shape.TEXT, text -> {
             try {
                 int value = Integer.parseInt(text.replace("_", ""));
-                if (value >= least) {
+                if (value >= min) {
                     return value;
                 }
             } catch (NumberFormatException notANumber) {
                 // The exception below covers this case too.
             }
-            throw new IllegalArgumentException(what + " must be a whole number from " + least + " to "
-                    + Integer.MAX_VALUE + ", not \"" + text + "\"; the default is " + byDefault + ".");
+            throw new IllegalArgumentException(what + " must be a whole number from " + min + " to " + Integer.MAX_VALUE
+                    + ", not \"" + text + "\"; the default is " + byDefault + ".");
         });
     }
 

@@ -13,14 +13,14 @@ import java.util.Optional;
  * fit.
  */
 final class TimingReader {
-    private static final int LONGEST_MILLIS = 600_000;
+    private static final int MAX_MILLIS = 600_000;
     /**
      * The election timeout must be at least this many heartbeat intervals, or one late heartbeat would depose the
      * leader.
      */
-    private static final int FEWEST_HEARTBEATS = 2;
+    private static final int MIN_HEARTBEATS = 2;
 
-    private static final int USUAL_HEARTBEATS = 3;
+    private static final int DEFAULT_HEARTBEATS = 3;
 
     record Range(int min, int max) {
         /** Returns the range from {@code min} to twice that. The spread makes split votes unlikely. */
@@ -36,15 +36,15 @@ final class TimingReader {
         int wanted = named.orElseGet(HEARTBEAT::defaultValue);
         Range usual = ELECTION_TIMEOUT.defaultValue();
         Range range = check.find(ELECTION_TIMEOUT)
-                .orElse(USUAL_HEARTBEATS * wanted > usual.min() ? Range.from(USUAL_HEARTBEATS * wanted) : usual);
-        int heartbeat = named.orElse(Math.clamp(range.min() / USUAL_HEARTBEATS, 1, wanted));
-        if (heartbeat * FEWEST_HEARTBEATS > range.min()) {
+                .orElse(DEFAULT_HEARTBEATS * wanted > usual.min() ? Range.from(DEFAULT_HEARTBEATS * wanted) : usual);
+        int heartbeat = named.orElse(Math.clamp(range.min() / DEFAULT_HEARTBEATS, 1, wanted));
+        if (heartbeat * MIN_HEARTBEATS > range.min()) {
             check.report(
                     named.isPresent() ? HEARTBEAT : ELECTION_TIMEOUT,
                     "A heartbeat every " + heartbeat + " ms is too slow for the election timeout of " + range.min()
-                            + " ms. Use a heartbeat of at most " + range.min() / FEWEST_HEARTBEATS
+                            + " ms. Use a heartbeat of at most " + range.min() / MIN_HEARTBEATS
                             + " ms, or a timeout of at least "
-                            + heartbeat * FEWEST_HEARTBEATS + " ms.");
+                            + heartbeat * MIN_HEARTBEATS + " ms.");
         }
         return new ClusterTiming(heartbeat, range.min(), range.max());
     }
@@ -53,13 +53,13 @@ final class TimingReader {
         return millis(text)
                 .orElseThrow(() ->
                         new IllegalArgumentException("The heartbeat must be a whole number of milliseconds from 1 to "
-                                + LONGEST_MILLIS + ", not \"" + text + "\"."));
+                                + MAX_MILLIS + ", not \"" + text + "\"."));
     }
 
     static Range electionTimeout(String text) {
         return range(text)
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "The election timeout must be MIN or MIN..MAX in whole milliseconds from 1 to " + LONGEST_MILLIS
+                        "The election timeout must be MIN or MIN..MAX in whole milliseconds from 1 to " + MAX_MILLIS
                                 + " with MAX above MIN, such as 300..600, not \"" + text + "\"."));
     }
 
@@ -76,7 +76,7 @@ final class TimingReader {
     }
 
     private static Optional<Integer> millis(String text) {
-        return DurationText.wholeInRange(text, ChronoUnit.MILLIS, 1, LONGEST_MILLIS).stream()
+        return DurationText.wholeInRange(text, ChronoUnit.MILLIS, 1, MAX_MILLIS).stream()
                 .boxed()
                 .findFirst();
     }

@@ -64,7 +64,7 @@ final class TlsReader {
 
     /** Returns the TLS settings of the raft port. */
     static Optional<PeerTls> betweenPeers(ConfigCheck check) {
-        if (check.isNamed(RAFT_TLS_CA) && !check.isNamed(TLS_CERTIFICATE) && !check.isNamed(TLS_KEY)) {
+        if (check.isSet(RAFT_TLS_CA) && !check.isSet(TLS_CERTIFICATE) && !check.isSet(TLS_KEY)) {
             check.report(
                     RAFT_TLS_CA,
                     "TLS between the nodes needs a certificate for this node. Specify it with " + BOTH_FLAGS

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * loop thread.
  */
 public final class ClientConnection extends ChannelInboundHandlerAdapter {
-    private static final long NANOS_A_SECOND = 1_000_000_000L;
+    private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
     private final FrontEndContext frontEnd;
     private final Channel channel;
@@ -64,7 +64,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
             long correlation, KeySet keys, long owner, long waitNanos, int leaseSeconds, boolean mayReclaim) {
         Requester requester = new Requester(info.number(), correlation);
         Command.Acquire command =
-                new Command.Acquire(requester, keys, owner, waitNanos, leaseSeconds * NANOS_A_SECOND, mayReclaim);
+                new Command.Acquire(requester, keys, owner, waitNanos, leaseSeconds * NANOS_PER_SECOND, mayReclaim);
         boolean isOver = replies.waiting() >= frontEnd.limits().pipelinedPerConnection();
         replies.expectReply();
         if (isOver) {
@@ -86,7 +86,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     /** Sends an error reply to an invalid request and keeps the connection open. */
     public void decline(String reason, Consumer<ByteBuf> reply) {
-        complain(reason);
+        recordProtocolError(reason);
         replies.write(reply);
     }
 
@@ -96,7 +96,7 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
      */
     public void end(String reason, Consumer<ByteBuf> lastReply) {
         ended = true;
-        complain(reason);
+        recordProtocolError(reason);
         frontEnd.loop().flush();
         replies.flush();
         ByteBuf out = channel.alloc().buffer();
@@ -105,8 +105,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
         replies.closed();
     }
 
-    private void complain(String reason) {
-        frontEnd.figures().protocolError();
+    private void recordProtocolError(String reason) {
+        frontEnd.counters().protocolError();
         if (!complained) {
             complained = true;
             frontEnd.log()

@@ -27,12 +27,12 @@ public final class FrontEnd extends ChannelInitializer<Channel> {
 
     @Override
     protected void initChannel(Channel channel) {
-        if (context.figures().openCount() >= context.limits().connections()) {
+        if (context.counters().openCount() >= context.limits().connections()) {
             turnAway(channel);
             return;
         }
-        context.figures().accepted();
-        channel.closeFuture().addListener(_ -> context.figures().closed());
+        context.counters().accepted();
+        channel.closeFuture().addListener(_ -> context.counters().closed());
         context.channels().add(channel);
         ServerHandshake handshake = wire.handshake(context.random());
         ChannelHandler decoder = handshake.decoder();
@@ -44,7 +44,7 @@ public final class FrontEnd extends ChannelInitializer<Channel> {
     }
 
     private void turnAway(Channel channel) {
-        context.figures().refused();
+        context.counters().refused();
         context.log()
                 .line(
                         "{}: connection closed because the limit of {} connections is reached; to allow more, raise"

@@ -4,8 +4,8 @@ import io.netty.channel.Channel;
 import io.netty.channel.group.ChannelGroup;
 import io.ticketing.protocol.ClientToken;
 import io.ticketing.server.config.LockLimits;
-import io.ticketing.server.loop.FrontEndFigures;
-import io.ticketing.server.loop.LockService;
+import io.ticketing.server.loop.AbstractLockLoop;
+import io.ticketing.server.loop.FrontEndCounters;
 import io.ticketing.server.net.Ports;
 import io.ticketing.server.net.RateLimitedLog;
 import java.io.IOException;
@@ -21,11 +21,11 @@ import org.slf4j.LoggerFactory;
  * @param log the log for events that unauthenticated peers can cause
  */
 public record FrontEndContext(
-        LockService loop,
+        AbstractLockLoop loop,
         LockLimits limits,
         ClientToken token,
         SecureRandom random,
-        FrontEndFigures figures,
+        FrontEndCounters counters,
         ChannelGroup channels,
         RateLimitedLog log) {
     private static final Logger LOG = LoggerFactory.getLogger(FrontEndContext.class);

@@ -64,7 +64,7 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
         if (refused) {
             return;
         }
-        if (handshake.isRight(answer, frontEnd.token().bytes())) {
+        if (handshake.verify(answer, frontEnd.token().bytes())) {
             accept(context);
         } else {
             refuse(context, "the client token is wrong");
@@ -97,7 +97,7 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
     private void note(ChannelHandlerContext context, String reason) {
         refused = true;
         stopLimit();
-        frontEnd.figures().refused();
+        frontEnd.counters().refused();
         frontEnd.log().line("{}: connection refused, {}", Ports.remoteOf(context.channel()), reason);
     }
 
@@ -116,7 +116,7 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
                 && !ended.isSuccess()
                 && !(ended.cause() instanceof ClosedChannelException)
                 && !refused) {
-            note(context, PeerErrorText.words(ended.cause()));
+            note(context, PeerErrorText.describe(ended.cause()));
         }
         context.fireUserEventTriggered(event);
     }
@@ -129,8 +129,8 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (cause instanceof DecoderException) {
-            frontEnd.figures().protocolError();
-            refuse(context, PeerErrorText.words(cause));
+            frontEnd.counters().protocolError();
+            refuse(context, PeerErrorText.describe(cause));
         } else {
             frontEnd.closeAfter(cause, context.channel());
         }

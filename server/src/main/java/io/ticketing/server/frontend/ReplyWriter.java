@@ -7,8 +7,8 @@ import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.Requester;
+import io.ticketing.server.loop.AbstractLockLoop;
 import io.ticketing.server.loop.ConnectionInfo;
-import io.ticketing.server.loop.LockService;
 import io.ticketing.server.loop.NotServed;
 import io.ticketing.server.loop.ReplySink;
 import java.util.List;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class ReplyWriter implements ReplySink {
     private static final int FIRST_BYTES = 512;
 
-    private final LockService loop;
+    private final AbstractLockLoop loop;
     private final Channel channel;
     private final ServerWire wire;
     /** Null if the connection does not use TLS. */
@@ -34,7 +34,7 @@ final class ReplyWriter implements ReplySink {
     private boolean hasReplied;
     private boolean mayHaveServed;
 
-    ReplyWriter(LockService loop, Channel channel, ServerWire wire) {
+    ReplyWriter(AbstractLockLoop loop, Channel channel, ServerWire wire) {
         this.loop = loop;
         this.channel = channel;
         this.wire = wire;
@@ -91,7 +91,7 @@ final class ReplyWriter implements ReplySink {
     }
 
     @Override
-    public void leaderIs(int slot) {
+    public void leaderChanged(int slot) {
         wire.encodeLeader(slot, batch().bytes());
     }
 
@@ -129,7 +129,7 @@ final class ReplyWriter implements ReplySink {
         long recordsBefore = records == null ? 0 : records.begun();
         channel.writeAndFlush(bytes).addListener((ChannelFuture written) -> {
             if (!written.isSuccess()) {
-                giveUp(undelivered(sent, recordsBefore));
+                returnGrants(undelivered(sent, recordsBefore));
             }
             bytes.release();
         });
@@ -152,9 +152,9 @@ final class ReplyWriter implements ReplySink {
         ReplyBatch unsent = batch;
         batch = null;
         if (unsent == null) {
-            giveUp(List.of());
+            returnGrants(List.of());
         } else {
-            giveUp(unsent.undelivered());
+            returnGrants(unsent.undelivered());
             unsent.bytes().release();
         }
     }
@@ -163,7 +163,7 @@ final class ReplyWriter implements ReplySink {
      * Returns grants to the lock table. The connection's waiters are dropped first, so that they do not receive the
      * freed keys.
      */
-    private void giveUp(List<Effect.Granted> undelivered) {
+    private void returnGrants(List<Effect.Granted> undelivered) {
         if (connection != null) {
             loop.disconnect(connection);
         }

@@ -15,7 +15,7 @@ public interface ServerHandshake {
     void writeHello(ByteBuf out);
 
     /** Returns whether the answer proves that the client knows the token. The comparison takes constant time. */
-    boolean isRight(Object answer, byte[] clientToken);
+    boolean verify(Object answer, byte[] clientToken);
 
     /** Writes the message that accepts the client, or nothing if the wire has no such message. */
     void writeAcceptance(ByteBuf out);

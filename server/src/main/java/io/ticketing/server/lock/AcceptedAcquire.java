@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The data that the table keeps for an acquire that holds or waits. There may be millions, so this copies the command's
  * values and keeps none of its objects, which would more than double the memory needed.
  */
-abstract class AcceptedAcquire extends Timed {
+abstract class AcceptedAcquire extends DeadlineItem {
     private final long connection;
     private final long correlation;
     private final long owner;

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 /** Implements rows A1 to A5 of {@code docs/matrix.md}, which define the outcome of an acquire. */
 final class AcquireRules {
     private final LockLimits limits;
-    private final Registry registry;
-    private final HandOver handOver;
+    private final LockTableStore store;
+    private final Handover handover;
     private final Consumer<? super Effect> sink;
 
-    AcquireRules(LockLimits limits, Registry registry, HandOver handOver, Consumer<? super Effect> sink) {
+    AcquireRules(LockLimits limits, LockTableStore store, Handover handover, Consumer<? super Effect> sink) {
         this.limits = limits;
-        this.registry = registry;
-        this.handOver = handOver;
+        this.store = store;
+        this.handover = handover;
         this.sink = sink;
     }
 
@@ -46,7 +46,7 @@ final class AcquireRules {
     private State stateOf(Command.Acquire request, long nowNanos) {
         State state = State.UNREGISTERED;
         for (Key key : request.keys().keys()) {
-            KeyEntry entry = registry.find(key);
+            KeyEntry entry = store.find(key);
             if (entry != null && !entry.isExpired(nowNanos)) {
                 return State.TAKEN;
             }
@@ -66,7 +66,7 @@ final class AcquireRules {
     }
 
     private void registerUnlessFull(Command.Acquire request, long nowNanos) {
-        if (lacksRoomFor(request)) {
+        if (exceedsKeyLimit(request)) {
             a5Busy(request, Limit.KEYS);
         } else {
             a1Register(request, nowNanos);
@@ -74,7 +74,7 @@ final class AcquireRules {
     }
 
     private void takeOverUnlessFull(Command.Acquire request, long nowNanos) {
-        if (lacksRoomFor(request)) {
+        if (exceedsKeyLimit(request)) {
             a5Busy(request, Limit.KEYS);
         } else {
             a2TakeOver(request, nowNanos);
@@ -82,15 +82,15 @@ final class AcquireRules {
     }
 
     private void a1Register(Command.Acquire request, long nowNanos) {
-        List<KeyEntry> entries = registry.register(request.keys());
-        sink.accept(registry.grant(request, entries, MatrixRow.A1, null, 0, nowNanos));
+        List<KeyEntry> entries = store.register(request.keys());
+        sink.accept(store.grant(request, entries, MatrixRow.A1, null, 0, nowNanos));
     }
 
     private void a2TakeOver(Command.Acquire request, long nowNanos) {
         List<KeyEntry> freed = endExpired(request, nowNanos);
-        List<KeyEntry> entries = registry.register(request.keys());
-        sink.accept(registry.grant(request, entries, MatrixRow.A2, null, 0, nowNanos));
-        handOver.offer(freed, MatrixRow.EXPIRY, nowNanos);
+        List<KeyEntry> entries = store.register(request.keys());
+        sink.accept(store.grant(request, entries, MatrixRow.A2, null, 0, nowNanos));
+        handover.offer(freed, MatrixRow.EXPIRY, nowNanos);
     }
 
     private void a3TimeOutAtOnce(Command.Acquire request) {
@@ -98,7 +98,7 @@ final class AcquireRules {
     }
 
     private void a4Queue(Command.Acquire request, long nowNanos) {
-        Waiter waiter = registry.enqueue(request, registry.register(request.keys()), nowNanos);
+        Waiter waiter = store.enqueue(request, store.register(request.keys()), nowNanos);
         sink.accept(new Effect.Queued(
                 request.requester(),
                 request.keys(),
@@ -118,7 +118,7 @@ final class AcquireRules {
         for (Key key : request.keys().keys()) {
             Grant grant = grantOn(key);
             if (grant != null) {
-                registry.end(grant, MatrixRow.EXPIRY, nowNanos);
+                store.end(grant, MatrixRow.EXPIRY, nowNanos);
                 sink.accept(grant.expired(nowNanos));
                 freed.addAll(grant.entries());
             }
@@ -127,7 +127,7 @@ final class AcquireRules {
     }
 
     private @Nullable Grant grantOn(Key key) {
-        KeyEntry entry = registry.find(key);
+        KeyEntry entry = store.find(key);
         return entry == null ? null : entry.grant();
     }
 
@@ -135,15 +135,15 @@ final class AcquireRules {
         if (hasFullQueue(request)) {
             return Optional.of(Limit.WAITERS_PER_KEY);
         }
-        if (registry.waiters() >= limits.waiters()) {
+        if (store.waiters() >= limits.waiters()) {
             return Optional.of(Limit.WAITERS);
         }
-        return lacksRoomFor(request) ? Optional.of(Limit.KEYS) : Optional.empty();
+        return exceedsKeyLimit(request) ? Optional.of(Limit.KEYS) : Optional.empty();
     }
 
     private boolean hasFullQueue(Command.Acquire request) {
         for (Key key : request.keys().keys()) {
-            KeyEntry entry = registry.find(key);
+            KeyEntry entry = store.find(key);
             if (entry != null && entry.waiterCount() >= limits.waitersPerKey()) {
                 return true;
             }
@@ -151,15 +151,15 @@ final class AcquireRules {
         return false;
     }
 
-    private boolean lacksRoomFor(Command.Acquire request) {
-        if (registry.keys() + request.keys().size() <= limits.keys()) {
+    private boolean exceedsKeyLimit(Command.Acquire request) {
+        if (store.keys() + request.keys().size() <= limits.keys()) {
             return false;
         }
         int needed = 0;
         for (Key key : request.keys().keys()) {
-            needed += registry.find(key) == null ? 1 : 0;
+            needed += store.find(key) == null ? 1 : 0;
         }
         // A new leader may inherit more keys than its limit allows. A request that adds no key is still served.
-        return needed > 0 && registry.keys() + needed > limits.keys();
+        return needed > 0 && store.keys() + needed > limits.keys();
     }
 }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A min-heap of items ordered by deadline. Each item stores its index, so it can be removed without a search. This
  * class is not thread-safe.
  */
-final class DeadlineHeap<T extends Timed> {
+final class DeadlineHeap<T extends DeadlineItem> {
     /** The deadline that means "never". */
     static final long NEVER = Long.MAX_VALUE;
 
@@ -33,7 +33,7 @@ final class DeadlineHeap<T extends Timed> {
         if (!item.isPending() || index >= items.size() || items.get(index) != item) {
             return false;
         }
-        item.heapIndex = Timed.IN_NO_HEAP;
+        item.heapIndex = DeadlineItem.IN_NO_HEAP;
         T last = items.removeLast();
         if (index < items.size()) {
             if (isBefore(last, item)) {
@@ -99,7 +99,7 @@ final class DeadlineHeap<T extends Timed> {
         return earliest;
     }
 
-    private static boolean isBefore(Timed one, Timed other) {
+    private static boolean isBefore(DeadlineItem one, DeadlineItem other) {
         return one.endNanos() == other.endNanos()
                 ? Long.compareUnsigned(one.order(), other.order()) < 0
                 : one.endNanos() < other.endNanos();

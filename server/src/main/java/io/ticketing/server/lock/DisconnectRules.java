@@ -9,13 +9,13 @@ import java.util.function.Consumer;
  * Handles the waiters and undelivered grants of a closed connection. See "published clients" in {@code docs/wire.md}.
  */
 final class DisconnectRules {
-    private final Registry registry;
-    private final HandOver handOver;
+    private final LockTableStore store;
+    private final Handover handover;
     private final Consumer<? super Effect> sink;
 
-    DisconnectRules(Registry registry, HandOver handOver, Consumer<? super Effect> sink) {
-        this.registry = registry;
-        this.handOver = handOver;
+    DisconnectRules(LockTableStore store, Handover handover, Consumer<? super Effect> sink) {
+        this.store = store;
+        this.handover = handover;
         this.sink = sink;
     }
 
@@ -25,15 +25,15 @@ final class DisconnectRules {
      */
     void dropWaiters(long connection, long nowNanos) {
         List<KeyEntry> left = new ArrayList<>();
-        for (Waiter waiter : registry.waitersOf(connection)) {
-            registry.dequeue(waiter, MatrixRow.DISCONNECT, nowNanos);
-            tellDropped(waiter, nowNanos);
+        for (Waiter waiter : store.waitersOf(connection)) {
+            store.dequeue(waiter, MatrixRow.DISCONNECT, nowNanos);
+            emitDropped(waiter, nowNanos);
             left.addAll(waiter.entries());
         }
-        handOver.offer(left, MatrixRow.DISCONNECT, nowNanos);
+        handover.offer(left, MatrixRow.DISCONNECT, nowNanos);
     }
 
-    private void tellDropped(Waiter waiter, long nowNanos) {
+    private void emitDropped(Waiter waiter, long nowNanos) {
         Command.Acquire request = waiter.request();
         sink.accept(new Effect.WaiterDropped(
                 request.requester(), request.keys(), request.owner(), waiter.waitedNanos(nowNanos)));
@@ -43,14 +43,14 @@ final class DisconnectRules {
      * Releases a grant that could not be delivered, if it is still current. A reclaimed grant stays, because the client may be
      * working under the grant that it replaced; see {@link ReclaimRules}.
      */
-    void giveBack(Command.ReturnGrant undelivered, long nowNanos) {
-        Grant grant = registry.findGrant(undelivered.keys(), undelivered.fencingToken());
+    void returnGrant(Command.ReturnGrant undelivered, long nowNanos) {
+        Grant grant = store.findGrant(undelivered.keys(), undelivered.fencingToken());
         if (undelivered.reclaimed() && grant instanceof InheritedGrant unheard) {
             unheard.setHolderSeen(false);
         } else if (grant != null) {
-            registry.end(grant, MatrixRow.DISCONNECT, nowNanos);
+            store.end(grant, MatrixRow.DISCONNECT, nowNanos);
             sink.accept(new Effect.GrantReturned(grant.keys(), grant.owner(), grant.token()));
-            handOver.offer(grant.entries(), MatrixRow.DISCONNECT, nowNanos);
+            handover.offer(grant.entries(), MatrixRow.DISCONNECT, nowNanos);
         }
     }
 }

@@ -11,15 +11,15 @@ final class ExpiryRules {
      * The maximum number of leases that one command expires, so that requests do not wait behind a million expiries.
      * The remaining leases are due again immediately.
      */
-    static final int MOST_AT_ONCE = 4_096;
+    static final int MAX_AT_ONCE = 4_096;
 
-    private final Registry registry;
-    private final HandOver handOver;
+    private final LockTableStore store;
+    private final Handover handover;
     private final Consumer<? super Effect> sink;
 
-    ExpiryRules(Registry registry, HandOver handOver, Consumer<? super Effect> sink) {
-        this.registry = registry;
-        this.handOver = handOver;
+    ExpiryRules(LockTableStore store, Handover handover, Consumer<? super Effect> sink) {
+        this.store = store;
+        this.handover = handover;
         this.sink = sink;
     }
 
@@ -28,16 +28,16 @@ final class ExpiryRules {
      * offered, so that none of them can be granted a key.
      */
     void endWaits(long nowNanos) {
-        Waiter waiter = registry.pollEndedWait(MatrixRow.A4, nowNanos);
+        Waiter waiter = store.pollEndedWait(MatrixRow.A4, nowNanos);
         if (waiter == null) {
             return;
         }
         List<KeyEntry> left = new ArrayList<>();
-        for (; waiter != null; waiter = registry.pollEndedWait(MatrixRow.A4, nowNanos)) {
+        for (; waiter != null; waiter = store.pollEndedWait(MatrixRow.A4, nowNanos)) {
             a4TimeOut(waiter, nowNanos);
             left.addAll(waiter.entries());
         }
-        handOver.offer(left, MatrixRow.A4, nowNanos);
+        handover.offer(left, MatrixRow.A4, nowNanos);
     }
 
     private void a4TimeOut(Waiter waiter, long nowNanos) {
@@ -52,8 +52,8 @@ final class ExpiryRules {
      */
     void endLeases(long nowNanos) {
         List<KeyEntry> freed = new ArrayList<>();
-        for (int i = 0; i < MOST_AT_ONCE; i++) {
-            Grant grant = registry.firstEndedLease(nowNanos);
+        for (int i = 0; i < MAX_AT_ONCE; i++) {
+            Grant grant = store.firstEndedLease(nowNanos);
             if (grant == null) {
                 break;
             }
@@ -61,24 +61,24 @@ final class ExpiryRules {
                 expire(grant, nowNanos);
                 freed.addAll(grant.entries());
             } else {
-                registry.lapse(grant);
+                store.lapse(grant);
                 sink.accept(new Effect.Lapsed(grant.keys(), grant.owner(), grant.token()));
             }
         }
-        handOver.offer(freed, MatrixRow.EXPIRY, nowNanos);
+        handover.offer(freed, MatrixRow.EXPIRY, nowNanos);
     }
 
     /** Deletes expired keys without waiters. Expired keys with waiters have already been handed over. */
     void sweep(long nowNanos) {
-        for (int i = 0; i < MOST_AT_ONCE && registry.lapsedKeys() > 0; i++) {
-            Grant grant = registry.firstLapsed();
+        for (int i = 0; i < MAX_AT_ONCE && store.lapsedKeys() > 0; i++) {
+            Grant grant = store.firstLapsed();
             expire(grant, nowNanos);
-            handOver.offer(grant.entries(), MatrixRow.EXPIRY, nowNanos);
+            handover.offer(grant.entries(), MatrixRow.EXPIRY, nowNanos);
         }
     }
 
     private void expire(Grant grant, long nowNanos) {
-        registry.end(grant, MatrixRow.EXPIRY, nowNanos);
+        store.end(grant, MatrixRow.EXPIRY, nowNanos);
         sink.accept(grant.expired(nowNanos));
     }
 }

@@ -51,15 +51,15 @@ final class KeyEntry {
         grant = null;
     }
 
-    WaitQueue.Place join(Waiter waiter) {
+    WaitQueue.QueueLink join(Waiter waiter) {
         if (queue == null) {
             queue = new WaitQueue();
         }
         return queue.join(waiter);
     }
 
-    void leave(WaitQueue.Place place) {
-        Objects.requireNonNull(queue).leave(place);
+    void leave(WaitQueue.QueueLink link) {
+        Objects.requireNonNull(queue).leave(link);
         if (queue.isEmpty()) {
             queue = null;
         }

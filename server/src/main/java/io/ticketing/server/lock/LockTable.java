@@ -46,7 +46,7 @@ import java.util.function.Consumer;
  * the table.
  */
 public final class LockTable implements LockState {
-    private final Registry registry;
+    private final LockTableStore store;
     private final AcquireRules acquireRules;
     private final ReclaimRules reclaimRules;
     private final ReleaseRules releaseRules;
@@ -60,7 +60,7 @@ public final class LockTable implements LockState {
      * @param sink receives every effect as it happens
      */
     public LockTable(LockLimits limits, long highestToken, Consumer<? super Effect> sink) {
-        this(limits, new Registry(highestToken, true), sink);
+        this(limits, new LockTableStore(highestToken, true), sink);
     }
 
     /**
@@ -73,18 +73,18 @@ public final class LockTable implements LockState {
      */
     public LockTable(
             LockLimits limits, long highestToken, Collection<InitialHolder> holders, Consumer<? super Effect> sink) {
-        this(limits, new Registry(highestToken, false), sink);
-        holders.forEach(registry::restore);
+        this(limits, new LockTableStore(highestToken, false), sink);
+        holders.forEach(store::restore);
     }
 
-    private LockTable(LockLimits limits, Registry registry, Consumer<? super Effect> sink) {
-        this.registry = registry;
-        HandOver handOver = new HandOver(registry, sink);
-        acquireRules = new AcquireRules(limits, registry, handOver, sink);
-        reclaimRules = new ReclaimRules(registry, sink);
-        releaseRules = new ReleaseRules(registry, handOver, sink);
-        expiryRules = new ExpiryRules(registry, handOver, sink);
-        disconnectRules = new DisconnectRules(registry, handOver, sink);
+    private LockTable(LockLimits limits, LockTableStore store, Consumer<? super Effect> sink) {
+        this.store = store;
+        Handover handover = new Handover(store, sink);
+        acquireRules = new AcquireRules(limits, store, handover, sink);
+        reclaimRules = new ReclaimRules(store, sink);
+        releaseRules = new ReleaseRules(store, handover, sink);
+        expiryRules = new ExpiryRules(store, handover, sink);
+        disconnectRules = new DisconnectRules(store, handover, sink);
     }
 
     /**
@@ -102,7 +102,7 @@ public final class LockTable implements LockState {
             }
             case Command.Release release -> releaseRules.apply(release, nowNanos);
             case Command.Disconnect closed -> disconnectRules.dropWaiters(closed.connection(), nowNanos);
-            case Command.ReturnGrant undelivered -> disconnectRules.giveBack(undelivered, nowNanos);
+            case Command.ReturnGrant undelivered -> disconnectRules.returnGrant(undelivered, nowNanos);
             case Command.Advance() -> expiryRules.endLeases(nowNanos);
             case Command.Sweep() -> {
                 expiryRules.endLeases(nowNanos);
@@ -113,9 +113,9 @@ public final class LockTable implements LockState {
 
     /** Starts the lease of a grant that has been committed. Does nothing if the grant has already ended. */
     public void beginLease(KeySet keys, long fencingToken, long nowNanos) {
-        Grant grant = registry.findGrant(keys, fencingToken);
+        Grant grant = store.findGrant(keys, fencingToken);
         if (grant != null) {
-            registry.beginLease(grant, nowNanos);
+            store.beginLease(grant, nowNanos);
         }
     }
 
@@ -124,52 +124,52 @@ public final class LockTable implements LockState {
      * {@link Long#MAX_VALUE} if there are no deadlines.
      */
     public long nextDeadlineNanos() {
-        return registry.nextDeadlineNanos();
+        return store.nextDeadlineNanos();
     }
 
     /** Returns the number of pending lease and wait deadlines. */
     int deadlineEntries() {
-        return registry.deadlineEntries();
+        return store.deadlineEntries();
     }
 
     @Override
     public int keyCount() {
-        return registry.keys();
+        return store.keys();
     }
 
     @Override
     public int holderCount() {
-        return registry.holders();
+        return store.holders();
     }
 
     @Override
     public int waiterCount() {
-        return registry.waiters();
+        return store.waiters();
     }
 
     @Override
     public long highestToken() {
-        return registry.highestToken();
+        return store.highestToken();
     }
 
     @Override
     public int grantedKeyCount() {
-        return registry.grantedKeys();
+        return store.grantedKeys();
     }
 
     @Override
     public int lapsedCount() {
-        return registry.lapsedKeys();
+        return store.lapsedKeys();
     }
 
     @Override
     public Optional<KeyView> view(Key key) {
-        return Optional.ofNullable(registry.find(key)).map(KeyView::of);
+        return Optional.ofNullable(store.find(key)).map(KeyView::of);
     }
 
     @Override
     public List<WaiterView> queue(Key key, int limit) {
-        KeyEntry entry = registry.find(key);
+        KeyEntry entry = store.find(key);
         return entry == null
                 ? List.of()
                 : entry.waiters(limit).stream().map(WaiterView::of).toList();
@@ -177,21 +177,21 @@ public final class LockTable implements LockState {
 
     @Override
     public List<Key> keys(int shard) {
-        return registry.keysOf(shard);
+        return store.keysOf(shard);
     }
 
     @Override
     public List<Key> contendedKeys(int shard) {
-        return registry.contendedKeysOf(shard);
+        return store.contendedKeysOf(shard);
     }
 
     /** Visits every waiting request once, in no particular order. The visitor must not apply commands. */
     public void forEachWaiting(Consumer<Command.Acquire> visitor) {
-        registry.forEachWaiter(waiter -> visitor.accept(waiter.request()));
+        store.forEachWaiter(waiter -> visitor.accept(waiter.request()));
     }
 
     @Override
     public boolean holdsAny(long connection) {
-        return registry.holdsAny(connection);
+        return store.holdsAny(connection);
     }
 }

@@ -12,11 +12,11 @@ import org.jspecify.annotations.Nullable;
  * grant of a later attempt. So a reclaim must never free the key before the replaced lease would have expired.
  */
 final class ReclaimRules {
-    private final Registry registry;
+    private final LockTableStore store;
     private final Consumer<? super Effect> sink;
 
-    ReclaimRules(Registry registry, Consumer<? super Effect> sink) {
-        this.registry = registry;
+    ReclaimRules(LockTableStore store, Consumer<? super Effect> sink) {
+        this.store = store;
         this.sink = sink;
     }
 
@@ -29,9 +29,9 @@ final class ReclaimRules {
         long leaseNanos = Math.max(request.leaseNanos(), lost.endNanos() - nowNanos);
         Command.Acquire retry = new Command.Acquire(
                 request.requester(), request.keys(), request.owner(), request.waitNanos(), leaseNanos);
-        registry.end(lost, MatrixRow.DISCONNECT, nowNanos);
+        store.end(lost, MatrixRow.DISCONNECT, nowNanos);
         sink.accept(new Effect.GrantReturned(lost.keys(), lost.owner(), lost.token()));
-        sink.accept(registry.grantAgain(retry, lost.entries(), nowNanos));
+        sink.accept(store.grantAgain(retry, lost.entries(), nowNanos));
         return true;
     }
 
@@ -39,7 +39,7 @@ final class ReclaimRules {
         if (!request.mayReclaim() || !request.keys().isSingle()) {
             return null;
         }
-        KeyEntry entry = registry.find(request.keys().first());
+        KeyEntry entry = store.find(request.keys().first());
         return entry != null
                         && entry.grant() instanceof InheritedGrant grant
                         && grant.owner() == request.owner()

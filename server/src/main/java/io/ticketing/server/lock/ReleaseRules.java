@@ -8,19 +8,19 @@ import org.jspecify.annotations.Nullable;
 
 /** Implements rows R1 to R4 of {@code docs/matrix.md}, which define the outcome of a release. */
 final class ReleaseRules {
-    private final Registry registry;
-    private final HandOver handOver;
+    private final LockTableStore store;
+    private final Handover handover;
     private final Consumer<? super Effect> sink;
 
-    ReleaseRules(Registry registry, HandOver handOver, Consumer<? super Effect> sink) {
-        this.registry = registry;
-        this.handOver = handOver;
+    ReleaseRules(LockTableStore store, Handover handover, Consumer<? super Effect> sink) {
+        this.store = store;
+        this.handover = handover;
         this.sink = sink;
     }
 
     /** Answers the request. An expired grant can still be released as long as nothing has taken its keys. */
     void apply(Command.Release request, long nowNanos) {
-        Grant named = registry.findGrant(request.keys(), request.fencingToken());
+        Grant named = store.findGrant(request.keys(), request.fencingToken());
         if (named == null) {
             refuse(request);
         } else if (!isOf(named, request.keys())) {
@@ -50,10 +50,10 @@ final class ReleaseRules {
     }
 
     private void release(Command.Release request, Grant grant, MatrixRow row, long nowNanos) {
-        registry.end(grant, row, nowNanos);
+        store.end(grant, row, nowNanos);
         sink.accept(new Effect.Released(
                 request.requester(), row, request.keys(), grant.owner(), grant.token(), grant.heldNanos(nowNanos)));
-        handOver.offer(grant.entries(), row, nowNanos);
+        handover.offer(grant.entries(), row, nowNanos);
     }
 
     private void refuse(Command.Release request) {
@@ -87,7 +87,7 @@ final class ReleaseRules {
 
     private @Nullable Grant firstHolderOf(KeySet keys) {
         for (Key key : keys.keys()) {
-            KeyEntry entry = registry.find(key);
+            KeyEntry entry = store.find(key);
             if (entry != null && entry.isHeld()) {
                 return entry.grant();
             }

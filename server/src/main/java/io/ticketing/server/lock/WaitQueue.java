@@ -9,39 +9,39 @@ import org.jspecify.annotations.Nullable;
  * without a search.
  */
 final class WaitQueue {
-    private @Nullable Place first;
-    private @Nullable Place last;
+    private @Nullable QueueLink first;
+    private @Nullable QueueLink last;
     private int size;
 
     /** A node of the linked list. */
-    static final class Place {
+    static final class QueueLink {
         private final Waiter waiter;
-        private @Nullable Place before;
-        private @Nullable Place after;
+        private @Nullable QueueLink before;
+        private @Nullable QueueLink after;
 
-        private Place(Waiter waiter) {
+        private QueueLink(Waiter waiter) {
             this.waiter = waiter;
         }
     }
 
     /** Appends the waiter, and returns the node to pass to {@link #leave}. */
-    Place join(Waiter waiter) {
-        Place place = new Place(waiter);
-        place.before = last;
+    QueueLink join(Waiter waiter) {
+        QueueLink link = new QueueLink(waiter);
+        link.before = last;
         if (last == null) {
-            first = place;
+            first = link;
         } else {
-            last.after = place;
+            last.after = link;
         }
-        last = place;
+        last = link;
         size++;
-        return place;
+        return link;
     }
 
     /** Removes a node of this queue. Call it only once per node. */
-    void leave(Place place) {
-        Place before = place.before;
-        Place after = place.after;
+    void leave(QueueLink link) {
+        QueueLink before = link.before;
+        QueueLink after = link.after;
         if (before == null) {
             first = after;
         } else {
@@ -71,8 +71,8 @@ final class WaitQueue {
     /** Returns up to {@code limit} waiters from the head of the queue. */
     List<Waiter> first(int limit) {
         List<Waiter> waiters = new ArrayList<>(Math.min(limit, size));
-        for (Place place = first; place != null && waiters.size() < limit; place = place.after) {
-            waiters.add(place.waiter);
+        for (QueueLink link = first; link != null && waiters.size() < limit; link = link.after) {
+            waiters.add(link.waiter);
         }
         return waiters;
     }

@@ -1,7 +1,7 @@
 package io.ticketing.server.lock;
 
 import io.ticketing.protocol.MatrixRow;
-import io.ticketing.server.lock.WaitQueue.Place;
+import io.ticketing.server.lock.WaitQueue.QueueLink;
 import java.util.Comparator;
 import java.util.List;
 
@@ -10,24 +10,24 @@ final class Waiter extends AcceptedAcquire {
     /** Orders waiters by arrival, which is the order of every queue. */
     static final Comparator<Waiter> BY_ARRIVAL = Comparator.comparingLong(Waiter::order);
 
-    private final Place[] places;
-    private final WaitQueue ofConnection;
-    private final Place connectionPlace;
+    private final QueueLink[] links;
+    private final WaitQueue connectionQueue;
+    private final QueueLink connectionLink;
     private final long arrival;
     private final long queuedNanos;
     private final long waitNanos;
 
     /** Creates the waiter and adds it to the queues of its keys and its connection. */
-    Waiter(Command.Acquire request, List<KeyEntry> entries, WaitQueue ofConnection, long arrival, long queuedNanos) {
+    Waiter(Command.Acquire request, List<KeyEntry> entries, WaitQueue connectionQueue, long arrival, long queuedNanos) {
         super(request, entries);
-        this.ofConnection = ofConnection;
+        this.connectionQueue = connectionQueue;
         this.arrival = arrival;
         this.queuedNanos = queuedNanos;
         this.waitNanos = request.waitNanos();
-        this.places = new Place[entries.size()];
-        this.connectionPlace = ofConnection.join(this);
-        for (int i = 0; i < places.length; i++) {
-            places[i] = entries.get(i).join(this);
+        this.links = new QueueLink[entries.size()];
+        this.connectionLink = connectionQueue.join(this);
+        for (int i = 0; i < links.length; i++) {
+            links[i] = entries.get(i).join(this);
             entries.get(i).changed(MatrixRow.A4, queuedNanos);
         }
     }
@@ -37,8 +37,8 @@ final class Waiter extends AcceptedAcquire {
     }
 
     /** Returns the queue of all waiters on this waiter's connection. */
-    WaitQueue ofConnection() {
-        return ofConnection;
+    WaitQueue connectionQueue() {
+        return connectionQueue;
     }
 
     long queuedNanos() {
@@ -83,10 +83,10 @@ final class Waiter extends AcceptedAcquire {
 
     /** Removes the waiter from all its queues. */
     void leave(MatrixRow row, long nowNanos) {
-        ofConnection.leave(connectionPlace);
-        for (int i = 0; i < places.length; i++) {
+        connectionQueue.leave(connectionLink);
+        for (int i = 0; i < links.length; i++) {
             KeyEntry entry = entries().get(i);
-            entry.leave(places[i]);
+            entry.leave(links[i]);
             entry.changed(row, nowNanos);
         }
     }

@@ -13,16 +13,16 @@ import org.jspecify.annotations.Nullable;
  * can see the holder's address. Use it only on the loop thread.
  *
  * <p>Whenever the number of closed connections has doubled, those that hold no lock are removed. So there are at most
- * twice as many closed connections as holders, or {@value #DEPARTED_AT_LEAST} if that is more.
+ * twice as many closed connections as holders, or {@value #MIN_PRUNE_SIZE} if that is more.
  */
 public final class ConnectionDirectory {
     /** Closed connections are not pruned until there are this many. */
-    public static final int DEPARTED_AT_LEAST = 1_024;
+    public static final int MIN_PRUNE_SIZE = 1_024;
 
     private final LongPredicate holdsAny;
     private final LongObjectHashMap<OpenConnection> open = new LongObjectHashMap<>();
     private LongObjectHashMap<ConnectionInfo> departed = new LongObjectHashMap<>();
-    private int pruneAt = DEPARTED_AT_LEAST;
+    private int pruneAt = MIN_PRUNE_SIZE;
     private long lastNumber;
 
     /**
@@ -61,7 +61,7 @@ public final class ConnectionDirectory {
             }
         });
         departed = holding;
-        pruneAt = Math.max(DEPARTED_AT_LEAST, 2 * holding.size());
+        pruneAt = Math.max(MIN_PRUNE_SIZE, 2 * holding.size());
     }
 
     /** Returns the open connection with this number, or null if it has closed. */

@@ -31,13 +31,13 @@ public final class ReplyRouter {
     }
 
     /** Tells one connection which node is the leader. */
-    public void leaderIs(int slot, ConnectionInfo connection) {
-        write(connection.number(), sink -> sink.leaderIs(slot));
+    public void leaderChanged(int slot, ConnectionInfo connection) {
+        write(connection.number(), sink -> sink.leaderChanged(slot));
     }
 
     /** Tells every connection which node is the leader. */
-    public void leaderIs(int slot) {
-        connections.forEachOpen(connection -> leaderIs(slot, connection));
+    public void leaderChanged(int slot) {
+        connections.forEachOpen(connection -> leaderChanged(slot, connection));
     }
 
     private boolean write(long number, Consumer<ReplySink> writer) {

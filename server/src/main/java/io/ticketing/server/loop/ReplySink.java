@@ -22,7 +22,7 @@ public interface ReplySink {
     default void mayHaveServed() {}
 
     /** Buffers a notification that the leader has changed. */
-    void leaderIs(int slot);
+    void leaderChanged(int slot);
 
     /**
      * Sends the buffered replies. It is called once for each batch of commands that produced a reply for this

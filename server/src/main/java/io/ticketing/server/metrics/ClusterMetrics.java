@@ -1,15 +1,15 @@
 package io.ticketing.server.metrics;
 
-import static io.ticketing.server.metrics.Families.by;
+import static io.ticketing.server.metrics.MetricsBuilder.by;
 
 import io.ticketing.observer.proto.FollowerLag;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.server.raft.DiskState;
 import io.ticketing.server.raft.NodeHealth;
+import io.ticketing.server.raft.RaftLogStatistics;
 import io.ticketing.server.raft.RaftNode;
 import io.ticketing.server.raft.RaftStatus.Follower;
-import io.ticketing.server.raft.StoredLog;
 import java.util.List;
 
 /**
@@ -22,14 +22,14 @@ final class ClusterMetrics {
 
     private ClusterMetrics() {}
 
-    static void ofPlace(NodeFigures place, Families out) {
+    static void addRaftState(NodeFigures place, MetricsBuilder out) {
         if (place.getRole() == Role.ROLE_SINGLE) {
             return;
         }
         out.gauge(
                 "ticketing_cluster_role",
                 "1 for this node's current Raft role, 0 for the other roles.",
-                by("role", ROLES, ClusterMetrics::word, role -> role == place.getRole() ? 1 : 0));
+                by("role", ROLES, ClusterMetrics::labelValue, role -> role == place.getRole() ? 1 : 0));
         out.gauge("ticketing_cluster_term", "The current Raft term.", place.getTerm());
         out.gauge(
                 "ticketing_cluster_leader_slot",
@@ -47,19 +47,19 @@ final class ClusterMetrics {
                 by("slot", place.getFollowersList(), FollowerLag::getSlot, FollowerLag::getEntries));
     }
 
-    private static String word(Role role) {
-        return Families.word(role).substring("role_".length());
+    private static String labelValue(Role role) {
+        return MetricsBuilder.labelValue(role).substring("role_".length());
     }
 
-    static void ofLog(RaftNode node, long wallMillis, Families out) {
+    static void addLog(RaftNode node, long wallMillis, MetricsBuilder out) {
         NodeHealth health = node.health();
         if (!node.isOfSingleServer()) {
-            ofMembers(health, out);
+            addMembers(health, out);
         }
-        ofDisk(health.disk(), node.onDisk(), wallMillis, out);
+        addDisk(health.disk(), node.logStatistics(), wallMillis, out);
     }
 
-    private static void ofMembers(NodeHealth health, Families out) {
+    private static void addMembers(NodeHealth health, MetricsBuilder out) {
         out.gauge("ticketing_cluster_members", "The number of cluster members.", health.members());
         out.gauge(
                 "ticketing_cluster_voters",
@@ -71,7 +71,7 @@ final class ClusterMetrics {
                 by("slot", health.status().followers(), Follower::slot, one -> one.sinceContactMillis() / 1e3));
     }
 
-    private static void ofDisk(DiskState disk, StoredLog log, long wallMillis, Families out) {
+    private static void addDisk(DiskState disk, RaftLogStatistics log, long wallMillis, MetricsBuilder out) {
         out.gauge(
                 "ticketing_cluster_flush_seconds",
                 "The duration of the latest test flush on this node's disk.",

@@ -26,7 +26,7 @@ record Health(List<String> reasons, List<String> warnings) {
                 Stream.concat(warnings.stream(), other.warnings.stream()).toList());
     }
 
-    boolean isWell() {
+    boolean isHealthy() {
         return reasons.isEmpty();
     }
 }

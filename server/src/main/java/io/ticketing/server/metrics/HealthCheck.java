@@ -43,7 +43,7 @@ final class HealthCheck {
             case SERVING -> {}
         }
         newest.ifPresentOrElse(
-                sample -> judge(sample.place(), before.map(Sample::place), reasons),
+                sample -> judge(sample.raftState(), before.map(Sample::raftState), reasons),
                 () -> reasons.add("The lock loop has not been sampled yet."));
         return new Health(reasons);
     }

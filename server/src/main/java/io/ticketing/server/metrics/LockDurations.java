@@ -21,10 +21,10 @@ final class LockDurations {
     private LockDurations() {}
 
     /** Returns an empty histogram that covers one millisecond up to the longest lease that a client can request. */
-    static Buckets buckets() {
+    static DurationHistogram buckets() {
         LongStream seconds =
                 LongStream.concat(LongStream.of(LONG_BOUNDS_SECONDS), LongStream.of(WireLimits.MAX_SECONDS));
-        return new Buckets(LongStream.concat(
+        return new DurationHistogram(LongStream.concat(
                         LongStream.of(SHORT_BOUNDS_MILLIS).map(TimeUnit.MILLISECONDS::toMicros),
                         seconds.map(TimeUnit.SECONDS::toMicros))
                 .toArray());

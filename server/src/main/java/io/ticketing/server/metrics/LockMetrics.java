@@ -1,6 +1,6 @@
 package io.ticketing.server.metrics;
 
-import static io.ticketing.server.metrics.Families.by;
+import static io.ticketing.server.metrics.MetricsBuilder.by;
 
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.ticketing.protocol.MatrixRow;
@@ -9,9 +9,9 @@ import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.LockState;
 import io.ticketing.server.loop.ConnectionInfo;
 import io.ticketing.server.loop.EnumCounts;
-import io.ticketing.server.loop.FrontEndFigures;
+import io.ticketing.server.loop.FrontEndCounters;
 import io.ticketing.server.loop.LockWatcher;
-import io.ticketing.server.observer.FiguresSource;
+import io.ticketing.server.observer.StatisticsSource;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -29,7 +29,7 @@ final class LockMetrics implements LockWatcher {
      */
     private static final long PROBE_TOKEN = -1L;
 
-    private final FiguresSource figures;
+    private final StatisticsSource figures;
     private final EnumCounts<GrantCause> grants = new EnumCounts<>(GrantCause.class);
     private final EnumCounts<MatrixRow> refusals = new EnumCounts<>(MatrixRow.class);
     private final EnumCounts<Effect.Limit> busy = new EnumCounts<>(Effect.Limit.class);
@@ -37,10 +37,10 @@ final class LockMetrics implements LockWatcher {
     private long handOvers;
     private long releases;
     private long expiries;
-    private final Buckets answering =
-            new Buckets(1, 10, 100, 500, 1_000, 2_500, 5_000, 10_000, 25_000, 50_000, 100_000, 250_000, 1_000_000);
-    private final Buckets waiting = LockDurations.buckets();
-    private final Buckets holding = LockDurations.buckets();
+    private final DurationHistogram answering = new DurationHistogram(
+            1, 10, 100, 500, 1_000, 2_500, 5_000, 10_000, 25_000, 50_000, 100_000, 250_000, 1_000_000);
+    private final DurationHistogram waiting = LockDurations.buckets();
+    private final DurationHistogram holding = LockDurations.buckets();
 
     /** Why a key was granted. */
     enum GrantCause {
@@ -56,7 +56,7 @@ final class LockMetrics implements LockWatcher {
         OTHER
     }
 
-    LockMetrics(FiguresSource figures) {
+    LockMetrics(StatisticsSource figures) {
         this.figures = figures;
     }
 
@@ -137,28 +137,28 @@ final class LockMetrics implements LockWatcher {
 
     /** Returns an immutable snapshot of the metrics, which other threads may read. */
     List<MetricSnapshot> read() {
-        Families out = new Families();
-        ofKeys(figures.loop().state(), out);
-        ofRequests(out);
-        ofConnections(figures.frontEnds(), out);
+        MetricsBuilder out = new MetricsBuilder();
+        addKeys(figures.loop().state(), out);
+        addRequests(out);
+        addConnections(figures.frontEnds(), out);
         return out.all();
     }
 
-    private void ofKeys(LockState state, Families out) {
+    private void addKeys(LockState state, MetricsBuilder out) {
         out.gauge("ticketing_keys", "Keys that are held, expired or reserved.", state.keyCount());
         out.gauge("ticketing_holders", "Current grants. A grant of a key set counts once.", state.holderCount());
         out.gauge("ticketing_waiters", "Waiting requests. Always 0 on a follower.", state.waiterCount());
         out.counter(
                 "ticketing_grants",
                 "Grants, by the reason why the key was available.",
-                by("cause", List.of(GrantCause.values()), Families::word, grants::of));
+                by("cause", List.of(GrantCause.values()), MetricsBuilder::labelValue, grants::of));
         out.counter("ticketing_hand_overs", "Grants to a waiter.", handOvers);
         out.counter("ticketing_releases", "Releases with the current token.", releases);
         out.counter("ticketing_expiries", "Grants that ended because their lease expired.", expiries);
         out.histogram("ticketing_hold_seconds", "The time from a grant to its release.", holding);
     }
 
-    private void ofRequests(Families out) {
+    private void addRequests(MetricsBuilder out) {
         out.counter(
                 "ticketing_rows",
                 "How often each row of the specification was applied. A4 counts when the wait begins.",
@@ -170,7 +170,7 @@ final class LockMetrics implements LockWatcher {
         out.counter(
                 "ticketing_busy",
                 "Busy replies (B), by the limit that was reached.",
-                by("limit", List.of(Effect.Limit.values()), Families::word, busy::of));
+                by("limit", List.of(Effect.Limit.values()), MetricsBuilder::labelValue, busy::of));
         out.histogram(
                 "ticketing_request_seconds",
                 "The time from a request reaching the lock table to its reply, for requests that were not queued. It"
@@ -182,7 +182,7 @@ final class LockMetrics implements LockWatcher {
                 waiting);
     }
 
-    private void ofConnections(FrontEndFigures seen, Families out) {
+    private void addConnections(FrontEndCounters seen, MetricsBuilder out) {
         out.gauge(
                 "ticketing_connections",
                 "Client connections that have completed their handshake.",

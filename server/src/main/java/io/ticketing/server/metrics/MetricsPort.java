@@ -21,30 +21,31 @@ public final class MetricsPort implements AutoCloseable {
     /** Further connections are closed immediately. */
     static final int MAX_CONNECTIONS = 64;
     /** A connection is closed after this time, whether or not it has been answered. */
-    static final long LONGEST_SECONDS = 10;
+    static final long CONNECTION_TIMEOUT_SECONDS = 10;
 
     private static final long SAMPLE_EVERY_MILLIS = 1_000;
-    private static final int LONGEST_LINE_BYTES = 1_024;
-    private static final int LONGEST_HEADERS_BYTES = 8 * 1_024;
-    private static final int LONGEST_BODY_BYTES = 1_024;
+    private static final int MAX_LINE_BYTES = 1_024;
+    private static final int MAX_HEADERS_BYTES = 8 * 1_024;
+    private static final int MAX_BODY_BYTES = 1_024;
 
     private final Ports ports = new Ports("ticketing-metrics");
     private final EventLoop thread = ports.thread();
     private final ServerReport report;
-    private final Pages pages;
+    private final HttpPages pages;
     private final ChannelGroup connections = ports.connections();
     private volatile Optional<HostPort> address = Optional.empty();
 
     public MetricsPort(ServerReport report, Clocks clocks) {
         this.report = report;
-        this.pages = new Pages(report, clocks.nanoTime());
+        this.pages = new HttpPages(report, clocks.nanoTime());
     }
 
     /** Opens the port and starts collecting metrics. */
     public void open(HostPort asked) throws IOException {
         address = Optional.of(ports.open(asked, "the metrics port", "--metrics HOST:PORT", this::prepare));
         report.sampler.start();
-        var _ = thread.scheduleAtFixedRate(report.sampler::ask, 0, SAMPLE_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = thread.scheduleAtFixedRate(
+                report.sampler::requestSample, 0, SAMPLE_EVERY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void prepare(Channel channel) {
@@ -56,14 +57,14 @@ public final class MetricsPort implements AutoCloseable {
         Runnable hangUp = () -> {
             var _ = channel.close();
         };
-        var limit = thread.schedule(hangUp, LONGEST_SECONDS, TimeUnit.SECONDS);
+        var limit = thread.schedule(hangUp, CONNECTION_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         channel.closeFuture().addListener(_ -> limit.cancel(false));
         channel.pipeline()
                 .addLast(
                         new HttpServerCodec(new HttpDecoderConfig()
-                                .setMaxInitialLineLength(LONGEST_LINE_BYTES)
-                                .setMaxHeaderSize(LONGEST_HEADERS_BYTES)),
-                        new HttpObjectAggregator(LONGEST_BODY_BYTES, true),
+                                .setMaxInitialLineLength(MAX_LINE_BYTES)
+                                .setMaxHeaderSize(MAX_HEADERS_BYTES)),
+                        new HttpObjectAggregator(MAX_BODY_BYTES, true),
                         new PageHandler(pages));
     }
 
@@ -74,12 +75,12 @@ public final class MetricsPort implements AutoCloseable {
 
     /** Records that the server now serves clients. */
     public void serving() {
-        report.become(ServerPhase.SERVING);
+        report.setPhase(ServerPhase.SERVING);
     }
 
     /** Makes the readiness check fail from now on, so that no more clients are sent to the stopping server. */
     public void stopping() {
-        report.become(ServerPhase.STOPPING);
+        report.setPhase(ServerPhase.STOPPING);
     }
 
     @Override

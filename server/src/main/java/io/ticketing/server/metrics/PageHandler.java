@@ -15,15 +15,15 @@ import io.netty.handler.codec.http.HttpVersion;
 
 /** Answers one HTTP request and closes the connection. */
 final class PageHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
-    private final Pages pages;
+    private final HttpPages pages;
 
-    PageHandler(Pages pages) {
+    PageHandler(HttpPages pages) {
         this.pages = pages;
     }
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
-        Pages.Page page = pageFor(request);
+        HttpPages.Page page = pageFor(request);
         FullHttpResponse response = responseOf(page);
         if (request.method().equals(HttpMethod.HEAD)) {
             response = response.replace(Unpooled.EMPTY_BUFFER);
@@ -31,12 +31,12 @@ final class PageHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
         var _ = context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
     }
 
-    private Pages.Page pageFor(FullHttpRequest request) {
+    private HttpPages.Page pageFor(FullHttpRequest request) {
         if (request.decoderResult().isFailure()) {
-            return Pages.Page.text(HttpResponseStatus.BAD_REQUEST, "This is not a valid HTTP request.\n");
+            return HttpPages.Page.text(HttpResponseStatus.BAD_REQUEST, "This is not a valid HTTP request.\n");
         }
         if (!request.method().equals(HttpMethod.GET) && !request.method().equals(HttpMethod.HEAD)) {
-            return Pages.Page.text(HttpResponseStatus.METHOD_NOT_ALLOWED, "Only GET and HEAD are supported.\n");
+            return HttpPages.Page.text(HttpResponseStatus.METHOD_NOT_ALLOWED, "Only GET and HEAD are supported.\n");
         }
         String accept = request.headers().get(HttpHeaderNames.ACCEPT, "");
         return pages.at(pathOf(request.uri()), accept);
@@ -47,7 +47,7 @@ final class PageHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
         return query < 0 ? uri : uri.substring(0, query);
     }
 
-    private static FullHttpResponse responseOf(Pages.Page page) {
+    private static FullHttpResponse responseOf(HttpPages.Page page) {
         FullHttpResponse response =
                 new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, page.status(), Unpooled.wrappedBuffer(page.body()));
         response.headers()

@@ -8,6 +8,6 @@ import java.util.List;
  * The values that were read from the lock loop at one instant. Immutable.
  *
  * @param atNanos the time of the sample on the loop's clock
- * @param place the node's role, term, leader and log indexes
+ * @param raftState the node's role, term, leader and log indexes
  */
-record Sample(long atNanos, List<MetricSnapshot> locks, NodeFigures place) {}
+record Sample(long atNanos, List<MetricSnapshot> locks, NodeFigures raftState) {}

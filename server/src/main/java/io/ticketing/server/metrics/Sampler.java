@@ -1,7 +1,7 @@
 package io.ticketing.server.metrics;
 
-import io.ticketing.server.loop.LockService;
-import io.ticketing.server.observer.FiguresSource;
+import io.ticketing.server.loop.AbstractLockLoop;
+import io.ticketing.server.observer.StatisticsSource;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
  * loop that hangs. This class is thread-safe.
  */
 final class Sampler {
-    private final LockService loop;
-    private final FiguresSource figures;
+    private final AbstractLockLoop loop;
+    private final StatisticsSource figures;
     private final LockMetrics locks;
     private final AtomicBoolean asked = new AtomicBoolean();
-    private volatile Kept kept = new Kept(null, null);
+    private volatile RecentSamples samples = new RecentSamples(null, null);
 
-    private record Kept(@Nullable Sample newest, @Nullable Sample before) {}
+    private record RecentSamples(@Nullable Sample newest, @Nullable Sample before) {}
 
-    Sampler(FiguresSource figures) {
+    Sampler(StatisticsSource figures) {
         this.loop = figures.loop();
         this.figures = figures;
         this.locks = new LockMetrics(figures);
@@ -31,26 +31,26 @@ final class Sampler {
     }
 
     /** Requests a sample without waiting for it, unless a request is already pending. */
-    void ask() {
+    void requestSample() {
         if (asked.compareAndSet(false, true)) {
             loop.execute(() -> {
                 asked.set(false);
-                kept = new Kept(read(), kept.newest());
+                samples = new RecentSamples(read(), samples.newest());
             });
         }
     }
 
     private Sample read() {
-        return new Sample(loop.nowNanos(), locks.read(), figures.place().build());
+        return new Sample(loop.nowNanos(), locks.read(), figures.raftState().build());
     }
 
     Optional<Sample> newest() {
-        return Optional.ofNullable(kept.newest());
+        return Optional.ofNullable(samples.newest());
     }
 
     /** Returns the second-newest sample. */
     Optional<Sample> before() {
-        return Optional.ofNullable(kept.before());
+        return Optional.ofNullable(samples.before());
     }
 
     /** Returns the age of the newest sample. */

@@ -9,9 +9,9 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.ticketing.server.certificate.CertificateDates;
-import io.ticketing.server.certificate.CertificateWatch;
+import io.ticketing.server.certificate.CertificateMonitor;
 import io.ticketing.server.loop.Clocks;
-import io.ticketing.server.observer.FiguresSource;
+import io.ticketing.server.observer.StatisticsSource;
 import io.ticketing.server.raft.RaftNode;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class ServerReport {
     final Sampler sampler;
     private final IntSupplier observers;
     private final Supplier<Optional<RaftNode>> log;
-    private final CertificateWatch expiry;
+    private final CertificateMonitor expiry;
     private final Clocks clocks;
     private final String version;
     private final long startedNanos;
@@ -40,10 +40,10 @@ public final class ServerReport {
      * is open.
      */
     public ServerReport(
-            FiguresSource figures,
+            StatisticsSource figures,
             IntSupplier observers,
             Supplier<Optional<RaftNode>> log,
-            CertificateWatch expiry,
+            CertificateMonitor expiry,
             Clocks clocks,
             String version) {
         this.sampler = new Sampler(figures);
@@ -60,7 +60,7 @@ public final class ServerReport {
         ProcessMetrics.builder().register(jvm);
     }
 
-    void become(ServerPhase next) {
+    void setPhase(ServerPhase next) {
         phase = next;
     }
 
@@ -71,28 +71,28 @@ public final class ServerReport {
 
     Health ready() {
         return HealthCheck.ready(phase, live(), sampler.before(), sampler.newest())
-                .and(HealthCheck.node(log.get().map(RaftNode::findings).orElse(List.of())))
+                .and(HealthCheck.node(log.get().map(RaftNode::problems).orElse(List.of())))
                 .and(HealthCheck.certificates(expiry.notices()));
     }
 
     MetricSnapshots metrics() {
-        Families out = new Families();
-        ofServer(ready(), out);
-        ofCertificates(out);
+        MetricsBuilder out = new MetricsBuilder();
+        addServer(ready(), out);
+        addCertificates(out);
         sampler.newest().ifPresent(sample -> {
             sample.locks().forEach(out::add);
-            ClusterMetrics.ofPlace(sample.place(), out);
+            ClusterMetrics.addRaftState(sample.raftState(), out);
         });
         long wallMillis = clocks.wall().millis();
-        log.get().ifPresent(node -> ClusterMetrics.ofLog(node, wallMillis, out));
+        log.get().ifPresent(node -> ClusterMetrics.addLog(node, wallMillis, out));
         jvm.scrape().forEach(out::add);
         return new MetricSnapshots(out.all());
     }
 
-    private void ofServer(Health ready, Families out) {
+    private void addServer(Health ready, MetricsBuilder out) {
         out.info("ticketing_build", "The server's version.", Labels.of("version", version));
-        out.gauge("ticketing_live", "1 if the liveness check passes, otherwise 0.", live().isWell() ? 1 : 0);
-        out.gauge("ticketing_ready", "1 if the readiness check passes, otherwise 0.", ready.isWell() ? 1 : 0);
+        out.gauge("ticketing_live", "1 if the liveness check passes, otherwise 0.", live().isHealthy() ? 1 : 0);
+        out.gauge("ticketing_ready", "1 if the readiness check passes, otherwise 0.", ready.isHealthy() ? 1 : 0);
         out.gauge(
                 "ticketing_warnings",
                 "How many warnings /health/ready lists.",
@@ -104,12 +104,12 @@ public final class ServerReport {
                 sampler.ageNanos().map(nanos -> nanos / 1e9).orElse(Double.NaN));
     }
 
-    private void ofCertificates(Families out) {
+    private void addCertificates(MetricsBuilder out) {
         // Labels must be unique, but private certificate authorities often reuse subjects and serial numbers.
         Map<Labels, Long> ends = new HashMap<>();
         for (CertificateDates one : expiry.dates()) {
-            Labels labels =
-                    Labels.of("use", Families.word(one.use()), "subject", one.subject(), "serial", one.serial());
+            Labels labels = Labels.of(
+                    "use", MetricsBuilder.labelValue(one.use()), "subject", one.subject(), "serial", one.serial());
             ends.merge(labels, one.end().getEpochSecond(), Math::min);
         }
         if (!ends.isEmpty()) {

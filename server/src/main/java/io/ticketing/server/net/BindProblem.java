@@ -18,7 +18,7 @@ public final class BindProblem {
     private BindProblem() {}
 
     /**
-     * Returns the exception to throw. It is a {@link TransientFailure} if the host name does not resolve or the address
+     * Returns the exception to throw. It is a {@link TransientStartException} if the host name does not resolve or the address
      * is not assigned to this machine, as happens while a network comes up. This may briefly bind a free port on the
      * same address.
      *
@@ -28,7 +28,9 @@ public final class BindProblem {
     public static IOException of(String what, HostPort address, String option, Throwable failure) {
         Reason reason = reason(address, failure);
         String sentence = "Cannot open " + what + " on " + address + ": " + reason.text() + " with " + option + ".";
-        return reason.isTransient() ? new TransientFailure(sentence, failure) : new IOException(sentence, failure);
+        return reason.isTransient()
+                ? new TransientStartException(sentence, failure)
+                : new IOException(sentence, failure);
     }
 
     private record Reason(String text, boolean isTransient) {}

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * first, and discards input for a moment.
  */
 public final class LingeringClose {
-    private static final long MOMENT_MILLIS = 1_000;
+    private static final long LINGER_MILLIS = 1_000;
 
     private LingeringClose() {}
 
@@ -30,7 +30,7 @@ public final class LingeringClose {
         Runnable hangUp = () -> {
             var _ = channel.close();
         };
-        var close = channel.eventLoop().schedule(hangUp, MOMENT_MILLIS, TimeUnit.MILLISECONDS);
+        var close = channel.eventLoop().schedule(hangUp, LINGER_MILLIS, TimeUnit.MILLISECONDS);
         channel.closeFuture().addListener(_ -> close.cancel(false));
     }
 

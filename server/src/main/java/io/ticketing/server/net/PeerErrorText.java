@@ -7,7 +7,7 @@ public final class PeerErrorText {
     private PeerErrorText() {}
 
     /** Describes an exception from a channel's pipeline. */
-    public static String words(Throwable cause) {
+    public static String describe(Throwable cause) {
         return cause.getCause() instanceof SSLException || cause instanceof SSLException
                 ? "the TLS handshake failed"
                 : String.valueOf(cause.getMessage());

@@ -8,7 +8,7 @@ import org.slf4j.Logger;
  * of suppressed lines. This class is not thread-safe.
  */
 public final class RateLimitedLog {
-    private static final int LINES_A_SECOND = 10;
+    private static final int MAX_LINES_PER_SECOND = 10;
     private static final long SECOND_NANOS = 1_000_000_000L;
 
     private final Logger log;
@@ -26,7 +26,7 @@ public final class RateLimitedLog {
     /** Logs a line unless the limit for the current second has been reached. */
     public void line(String format, Object... arguments) {
         startSecondIfDue();
-        if (linesThisSecond >= LINES_A_SECOND) {
+        if (linesThisSecond >= MAX_LINES_PER_SECOND) {
             leftOut++;
             return;
         }

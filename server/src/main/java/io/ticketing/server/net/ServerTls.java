@@ -23,13 +23,13 @@ import org.slf4j.LoggerFactory;
  */
 public final class ServerTls implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServerTls.class);
-    private static final long LOOK_EVERY_SECONDS = 1;
+    private static final long CHECK_INTERVAL_SECONDS = 1;
 
     private final TlsFiles files;
     private final ScheduledExecutorService watcher = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("ticketing-certificate").factory());
     private List<?> seen;
-    private boolean isTakenUp = true;
+    private boolean isReloaded = true;
     private volatile InUse inUse;
 
     private record InUse(List<X509Certificate> chain, SslContext context) {}
@@ -55,14 +55,14 @@ public final class ServerTls implements AutoCloseable {
     public void watch(Runnable afterLook) {
         Runnable look = () -> {
             try {
-                lookAgain();
+                checkForRenewal();
                 afterLook.run();
             } catch (RuntimeException | OutOfMemoryError failed) {
                 // An exception would silently cancel all later checks, and the certificate would eventually expire.
                 LOG.warn("cannot check for a renewed certificate: {}", failed.toString());
             }
         };
-        var _ = watcher.scheduleWithFixedDelay(look, 0, LOOK_EVERY_SECONDS, TimeUnit.SECONDS);
+        var _ = watcher.scheduleWithFixedDelay(look, 0, CHECK_INTERVAL_SECONDS, TimeUnit.SECONDS);
     }
 
     private static InUse load(TlsFiles files) throws IOException {
@@ -78,18 +78,18 @@ public final class ServerTls implements AutoCloseable {
      * Reloads changed files once they have stayed the same for two checks in a row, so that half-written files are not
      * loaded.
      */
-    void lookAgain() {
+    void checkForRenewal() {
         List<?> now = files.changeTimes();
         if (!now.equals(seen)) {
             seen = now;
-            isTakenUp = false;
-        } else if (!isTakenUp) {
-            isTakenUp = true;
-            takeUp();
+            isReloaded = false;
+        } else if (!isReloaded) {
+            isReloaded = true;
+            reload();
         }
     }
 
-    private void takeUp() {
+    private void reload() {
         try {
             inUse = load(files);
             LOG.info("the renewed certificate in {} is in use", files.certificate());
@@ -110,7 +110,7 @@ public final class ServerTls implements AutoCloseable {
     public void secure(Channel channel) {
         SslHandler handler = inUse.context().newHandler(channel.alloc());
         handler.setHandshakeTimeoutMillis(0);
-        channel.pipeline().addFirst(handler, new TlsClosing(handler));
+        channel.pipeline().addFirst(handler, new TlsCloseHandler(handler));
     }
 
     @Override

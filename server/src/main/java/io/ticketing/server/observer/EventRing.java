@@ -28,7 +28,7 @@ final class EventRing implements LockWatcher {
     @Override
     public void onCommand(Command command, long nowNanos) {
         switch (command) {
-            case Command.Request request -> put(new RingEntry.Asked(++lastSequence, nowNanos, request));
+            case Command.Request request -> put(new RingEntry.RequestReceived(++lastSequence, nowNanos, request));
             case Command.Disconnect _, Command.ReturnGrant _, Command.Advance _, Command.Sweep _ -> {}
         }
     }
@@ -37,7 +37,7 @@ final class EventRing implements LockWatcher {
     public void onEffect(Effect effect, long nowNanos) {
         switch (effect) {
             case Effect.Reply _, Effect.Queued _, Effect.Expired _, Effect.WaiterDropped _, Effect.GrantReturned _ ->
-                put(new RingEntry.Happened(++lastSequence, nowNanos, effect));
+                put(new RingEntry.EffectProduced(++lastSequence, nowNanos, effect));
             case Effect.Lapsed _ -> {}
         }
     }

@@ -32,7 +32,7 @@ final class EventRound {
      */
     @SuppressWarnings(
             "ArrayRecordComponent") // The array is never compared or changed, and a ByteString would be copied for each
-                                    // subscriber.
+    // subscriber.
     record Slice(long first, long next, byte[] encoded) {}
 
     /**
@@ -97,7 +97,7 @@ final class EventRound {
         EventBatch.Builder batch = EventBatch.newBuilder();
         entries.stream()
                 .map(translator::translate)
-                .filter(start.selection()::passes)
+                .filter(start.selection()::matches)
                 .forEach(batch::addEvents);
         return new Slice(next - entries.size(), next, batch.build().toByteArray());
     }

@@ -14,13 +14,13 @@ record EventSelection(Set<Row> rows, Set<ByteString> keys, ByteString keyPrefix)
                 new HashSet<>(filter.getRowsList()), new HashSet<>(filter.getKeysList()), filter.getKeyPrefix());
     }
 
-    boolean passes(Event event) {
+    boolean matches(Event event) {
         return (rows.isEmpty() || rows.contains(event.getRow()))
                 && ((keys.isEmpty() && keyPrefix.isEmpty())
-                        || event.getKeysList().stream().anyMatch(this::passes));
+                        || event.getKeysList().stream().anyMatch(this::matches));
     }
 
-    private boolean passes(ByteString key) {
+    private boolean matches(ByteString key) {
         return (keys.isEmpty() || keys.contains(key)) && key.startsWith(keyPrefix);
     }
 }

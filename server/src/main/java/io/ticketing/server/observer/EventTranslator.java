@@ -26,13 +26,13 @@ final class EventTranslator {
         Event.Builder event =
                 Event.newBuilder().setSequence(recorded.sequence()).setMonotonicNanos(recorded.atNanos());
         switch (recorded) {
-            case RingEntry.Asked asked -> asked(asked.command(), event);
-            case RingEntry.Happened happened -> happened(happened.effect(), event);
+            case RingEntry.RequestReceived received -> addRequest(received.command(), event);
+            case RingEntry.EffectProduced produced -> addEffect(produced.effect(), event);
         }
         return event.build();
     }
 
-    private void asked(Command.Request request, Event.Builder event) {
+    private void addRequest(Command.Request request, Event.Builder event) {
         keys(request.keys(), event);
         from(request.requester(), event);
         switch (request) {
@@ -46,7 +46,7 @@ final class EventTranslator {
         }
     }
 
-    private void happened(Effect effect, Event.Builder event) {
+    private void addEffect(Effect effect, Event.Builder event) {
         event.setRow(MessageEncoder.row(effect.row()));
         keys(effect.keys(), event);
         switch (effect) {

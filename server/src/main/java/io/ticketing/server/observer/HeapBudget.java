@@ -1,6 +1,6 @@
 package io.ticketing.server.observer;
 
-import io.ticketing.server.loop.HeapRoom;
+import io.ticketing.server.loop.HeapEstimator;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -17,10 +17,10 @@ final class HeapBudget {
      */
     static final int FEW_KEYS = 100;
 
-    private final HeapRoom heap;
+    private final HeapEstimator heap;
     private final Mirror mirror;
 
-    HeapBudget(HeapRoom heap, Mirror mirror) {
+    HeapBudget(HeapEstimator heap, Mirror mirror) {
         this.heap = heap;
         this.mirror = mirror;
     }
@@ -29,7 +29,7 @@ final class HeapBudget {
      * Returns the subscribers that do not fit into the heap, each with a message for the user. Earlier subscribers have
      * priority.
      */
-    Map<Subscriber, String> beyond(Collection<Subscriber> subscribers) {
+    Map<Subscriber, String> subscribersToRefuse(Collection<Subscriber> subscribers) {
         Map<Subscriber, String> refused = new LinkedHashMap<>();
         if (allFit(subscribers)) {
             return refused;

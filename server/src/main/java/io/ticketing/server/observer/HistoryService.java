@@ -2,8 +2,8 @@ package io.ticketing.server.observer;
 
 import io.netty.channel.Channel;
 import io.ticketing.observer.proto.ReadHistory;
-import io.ticketing.server.loop.LockService;
-import io.ticketing.server.past.PastLimits;
+import io.ticketing.server.history.HistoryLimits;
+import io.ticketing.server.loop.AbstractLockLoop;
 import java.util.Set;
 
 /**
@@ -11,18 +11,19 @@ import java.util.Set;
  * on the observers' loop.
  */
 final class HistoryService {
-    private final LockService lockLoop;
+    private final AbstractLockLoop lockLoop;
     private final StateReader reader;
-    private final PastWriter writer;
-    private final PastSampler sampler;
+    private final HistoryWriter writer;
+    private final HistorySampler sampler;
     private boolean isWaitingForLockLoop;
     private boolean stopped;
 
-    HistoryService(LockService lockLoop, StateReader reader, EventRing ring, PastWriter writer, PastLimits limits) {
+    HistoryService(
+            AbstractLockLoop lockLoop, StateReader reader, EventRing ring, HistoryWriter writer, HistoryLimits limits) {
         this.lockLoop = lockLoop;
         this.reader = reader;
         this.writer = writer;
-        this.sampler = new PastSampler(lockLoop, ring, writer, limits);
+        this.sampler = new HistorySampler(lockLoop, ring, writer, limits);
     }
 
     void start() {

@@ -5,8 +5,8 @@ import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Subscribe;
 import io.ticketing.observer.proto.WatchQueues;
 import io.ticketing.protocol.Key;
-import io.ticketing.server.loop.HeapRoom;
-import io.ticketing.server.loop.LockService;
+import io.ticketing.server.loop.AbstractLockLoop;
+import io.ticketing.server.loop.HeapEstimator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class LiveObservers {
     /** This many ticks are skipped after a tick in which the server was too busy for its observers to follow. */
-    static final int RESTING_TICKS = 3;
+    static final int SKIPPED_TICKS = 3;
 
     private static final long HEARTBEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(ObserverHub.HEARTBEAT_MILLIS);
 
-    private final LockService lockLoop;
+    private final AbstractLockLoop lockLoop;
     private final StateReader reader;
     private final EventRing ring;
     private final ConnectionNames names;
@@ -34,18 +34,19 @@ final class LiveObservers {
     private final HeapBudget budget;
     private final Map<Channel, Subscriber> subscribers = new LinkedHashMap<>();
     private volatile int observers;
-    private boolean asked;
+    private boolean isWaitingForLockLoop;
     private KeyScope scope = KeyScope.NONE;
     private boolean areEventsDue;
     private boolean queuesChanged;
     private boolean stopped;
-    private int restingTicks;
+    private int ticksToSkip;
     private long epoch;
     private long newestEvent;
     private long servedNanos;
     private @Nullable Runnable onFinalStateSent;
 
-    LiveObservers(LockService lockLoop, StateReader reader, EventRing ring, ConnectionNames names, HeapRoom heap) {
+    LiveObservers(
+            AbstractLockLoop lockLoop, StateReader reader, EventRing ring, ConnectionNames names, HeapEstimator heap) {
         this.lockLoop = lockLoop;
         this.reader = reader;
         this.ring = ring;
@@ -63,8 +64,8 @@ final class LiveObservers {
     void tick(Set<Long> changedSeries) {
         reportFinalStateSent();
         mirror.seriesChanged(changedSeries);
-        if (restingTicks > 0) {
-            restingTicks--;
+        if (ticksToSkip > 0) {
+            ticksToSkip--;
             newestEvent = ring.published();
         } else {
             areEventsDue = true;
@@ -87,7 +88,7 @@ final class LiveObservers {
         subscribers.values().stream()
                 .filter(subscriber -> subscriber.state.isSubscribed())
                 .toList()
-                .forEach(subscriber -> refuse(subscriber, HeapRoom.EXHAUSTED_BY_SHOWING));
+                .forEach(subscriber -> refuse(subscriber, HeapEstimator.EXHAUSTED_BY_SHOWING));
         mirrorIfWanted();
     }
 
@@ -189,7 +190,7 @@ final class LiveObservers {
     }
 
     private void askForSubscribers() {
-        if (subscribers.isEmpty() || asked || stopped) {
+        if (subscribers.isEmpty() || isWaitingForLockLoop || stopped) {
             return;
         }
         if (queuesChanged) {
@@ -199,7 +200,7 @@ final class LiveObservers {
         }
         boolean frozen = onFinalStateSent != null;
         long askedEpoch = epoch;
-        reader.read(feed, () -> asked = false, reading -> {
+        reader.read(feed, () -> isWaitingForLockLoop = false, reading -> {
             if (askedEpoch == epoch) {
                 serve(reading.batch(), reading.figures(), frozen);
             } else {
@@ -207,7 +208,7 @@ final class LiveObservers {
                 mirror.connectionsClosed(reading.batch().closed());
             }
         });
-        asked = true;
+        isWaitingForLockLoop = true;
     }
 
     private Map<Key, Integer> watchedQueues() {
@@ -221,13 +222,13 @@ final class LiveObservers {
     private void serve(RowBatch batch, NodeFigures.Builder read, boolean frozen) {
         servedNanos = lockLoop.nowNanos();
         mirror.apply(batch);
-        budget.beyond(subscribers.values()).forEach(this::refuse);
+        budget.subscribersToRefuse(subscribers.values()).forEach(this::refuse);
         if (!batch.complete()) {
             // Let the lock loop read the next batch while this batch is being sent.
             askForSubscribers();
         }
         if (!frozen) {
-            sendFigures(read, servedNanos);
+            sendStatistics(read, servedNanos);
         }
         EventRound events = areEventsDue ? nextEventRound() : null;
         areEventsDue = false;
@@ -253,7 +254,7 @@ final class LiveObservers {
         EventRound round = new EventRound(ring, new EventTranslator(names), (int) readers, newestEvent);
         newestEvent = round.newest();
         if (round.isOverloaded() && subscribers.values().stream().noneMatch(each -> each.needsEveryTick(round))) {
-            restingTicks = RESTING_TICKS;
+            ticksToSkip = SKIPPED_TICKS;
         }
         return round;
     }
@@ -262,10 +263,10 @@ final class LiveObservers {
         subscribers.values().forEach(subscriber -> subscriber.state.changed(key));
     }
 
-    private void sendFigures(NodeFigures.Builder read, long nowNanos) {
+    private void sendStatistics(NodeFigures.Builder read, long nowNanos) {
         for (Subscriber subscriber : subscribers.values()) {
-            if (subscriber.wantsFigures(nowNanos)) {
-                subscriber.sendFigures(read, nowNanos);
+            if (subscriber.wantsStatistics(nowNanos)) {
+                subscriber.sendStatistics(read, nowNanos);
             }
         }
     }

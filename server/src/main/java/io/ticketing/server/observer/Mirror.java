@@ -119,7 +119,7 @@ final class Mirror {
     }
 
     /** Returns whether the shards that have been read contain all keys of this scope, and also the given keys. */
-    boolean follows(KeyScope wanted, Set<Key> keys) {
+    boolean covers(KeyScope wanted, Set<Key> keys) {
         return scope.includes(wanted) && (scope.isAll() || watched.containsAll(keys));
     }
 

@@ -78,7 +78,7 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
         if (request.hasHello()) {
             hello(context, request.getHello());
         } else if (welcomed && request.hasReadHistory()) {
-            readPast(context, request.getReadHistory());
+            readHistory(context, request.getReadHistory());
         } else if (welcomed) {
             serve(context, request);
         } else {
@@ -95,7 +95,7 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
         }
     }
 
-    private void readPast(ChannelHandlerContext context, ReadHistory wanted) {
+    private void readHistory(ChannelHandlerContext context, ReadHistory wanted) {
         if (hasReadHistory || hub.history().isEmpty()) {
             malformed(
                     context,
@@ -223,7 +223,7 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (!ended) {
             ended = true;
-            log.line("observer {}: closed: {}", Ports.remoteOf(context.channel()), PeerErrorText.words(cause));
+            log.line("observer {}: closed: {}", Ports.remoteOf(context.channel()), PeerErrorText.describe(cause));
         }
         var _ = context.close();
     }

@@ -3,11 +3,11 @@ package io.ticketing.server.observer;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.server.history.HistoryLimits;
+import io.ticketing.server.history.HistoryStore;
+import io.ticketing.server.loop.AbstractLockLoop;
 import io.ticketing.server.loop.Clocks;
-import io.ticketing.server.loop.HeapRoom;
-import io.ticketing.server.loop.LockService;
-import io.ticketing.server.past.PastLimits;
-import io.ticketing.server.past.ServerPast;
+import io.ticketing.server.loop.HeapEstimator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -27,9 +27,9 @@ final class ObserverHub implements StateReader {
     static final int RING_EVENTS = 1 << 16;
 
     private final Executor observersLoop;
-    private final LockService lockLoop;
+    private final AbstractLockLoop lockLoop;
     private final Clocks clocks;
-    private final FiguresSource figures;
+    private final StatisticsSource figures;
     private final EventRing ring;
     private final ConnectionNames names = new ConnectionNames();
     private final LiveObservers live;
@@ -41,10 +41,10 @@ final class ObserverHub implements StateReader {
 
     ObserverHub(
             Executor observersLoop,
-            LockService lockLoop,
+            AbstractLockLoop lockLoop,
             Clocks clocks,
-            FiguresSource figures,
-            HeapRoom heap,
+            StatisticsSource figures,
+            HeapEstimator heap,
             int ringEvents) {
         this.observersLoop = observersLoop;
         this.lockLoop = lockLoop;
@@ -65,9 +65,9 @@ final class ObserverHub implements StateReader {
     }
 
     /** Starts keeping the history, which is written on the given thread. */
-    void keepPast(ServerPast kept, Executor thread, Signal.Connected welcome, PastLimits limits) {
+    void keepHistory(HistoryStore kept, Executor thread, Signal.Connected welcome, HistoryLimits limits) {
         HistoryService service =
-                new HistoryService(lockLoop, this, ring, new PastWriter(kept, thread, welcome, names), limits);
+                new HistoryService(lockLoop, this, ring, new HistoryWriter(kept, thread, welcome, names), limits);
         history = Optional.of(service);
         service.start();
     }
@@ -118,7 +118,7 @@ final class ObserverHub implements StateReader {
             NodeFigures.Builder read =
                     figures.read().setChanges(batch.changes()).setClock(clock());
             long published = ring.published();
-            Runnable answering = () -> answer.accept(new Reading(batch, withOwnFigures(read), published));
+            Runnable answering = () -> answer.accept(new Reading(batch, withObserverStatistics(read), published));
             try {
                 observersLoop.execute(() -> {
                     arrived.run();
@@ -130,7 +130,7 @@ final class ObserverHub implements StateReader {
         });
     }
 
-    private NodeFigures.Builder withOwnFigures(NodeFigures.Builder read) {
+    private NodeFigures.Builder withObserverStatistics(NodeFigures.Builder read) {
         return read.setObservers(live.subscriberCount())
                 .setHistoryMillis(history.map(HistoryService::ageMillis).orElse(0L));
     }

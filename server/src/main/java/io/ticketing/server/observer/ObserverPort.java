@@ -10,14 +10,14 @@ import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.ObserverRequest;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.protocol.HostPort;
+import io.ticketing.server.history.HistoryLimits;
+import io.ticketing.server.history.HistoryStore;
 import io.ticketing.server.loop.Clocks;
-import io.ticketing.server.loop.HeapRoom;
+import io.ticketing.server.loop.HeapEstimator;
 import io.ticketing.server.net.Ports;
 import io.ticketing.server.net.RateLimitedLog;
 import io.ticketing.server.net.ServerTls;
 import io.ticketing.server.observer.ObserverConnection.ServerStops;
-import io.ticketing.server.past.PastLimits;
-import io.ticketing.server.past.ServerPast;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -45,7 +45,7 @@ public final class ObserverPort implements AutoCloseable {
      * Writes and sends the history. The thread starts with its first task. Tasks after shutdown are dropped, because
      * their observers are gone.
      */
-    private final ExecutorService pastThread = new ThreadPoolExecutor(
+    private final ExecutorService historyThread = new ThreadPoolExecutor(
             1,
             1,
             0,
@@ -54,7 +54,7 @@ public final class ObserverPort implements AutoCloseable {
             Thread.ofPlatform().name("ticketing-history").daemon().factory(),
             new ThreadPoolExecutor.DiscardPolicy());
 
-    private volatile Optional<ServerPast> past = Optional.empty();
+    private volatile Optional<HistoryStore> history = Optional.empty();
     private final ObserverHub hub;
     private final ObserverToken token;
     private final Optional<ServerTls> tls;
@@ -64,7 +64,7 @@ public final class ObserverPort implements AutoCloseable {
 
     /** Creates a port that is not open yet. */
     public ObserverPort(
-            FiguresSource figures, Clocks clocks, HeapRoom heap, ObserverToken token, Optional<ServerTls> tls) {
+            StatisticsSource figures, Clocks clocks, HeapEstimator heap, ObserverToken token, Optional<ServerTls> tls) {
         this.hub = new ObserverHub(thread, figures.loop(), clocks, figures, heap, ObserverHub.RING_EVENTS);
         this.token = token;
         this.tls = tls;
@@ -85,11 +85,11 @@ public final class ObserverPort implements AutoCloseable {
     }
 
     /** Starts keeping a history, unless the port is closed or the limits give the history no memory. */
-    public void keepPast(PastLimits limits, Welcome welcome) {
+    public void keepHistory(HistoryLimits limits, Welcome welcome) {
         address.filter(_ -> limits.memoryBytes() > 0).ifPresent(own -> {
-            ServerPast kept = new ServerPast(limits);
-            past = Optional.of(kept);
-            thread.execute(() -> hub.keepPast(kept, pastThread, new Signal.Connected(own, welcome), limits));
+            HistoryStore kept = new HistoryStore(limits);
+            history = Optional.of(kept);
+            thread.execute(() -> hub.keepHistory(kept, historyThread, new Signal.Connected(own, welcome), limits));
         });
     }
 
@@ -146,10 +146,10 @@ public final class ObserverPort implements AutoCloseable {
     public void close() {
         thread.submit(this::announceStop).awaitUninterruptibly();
         ports.close();
-        past.ifPresent(kept -> pastThread.execute(kept::close));
-        pastThread.shutdown();
+        history.ifPresent(kept -> historyThread.execute(kept::close));
+        historyThread.shutdown();
         try {
-            var _ = pastThread.awaitTermination(LAST_WRITE_SECONDS, TimeUnit.SECONDS);
+            var _ = historyThread.awaitTermination(LAST_WRITE_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
         }

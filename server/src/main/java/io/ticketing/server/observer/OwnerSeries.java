@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class OwnerSeries {
     /** Far more than the number of clients that connect between two ticks. */
-    private static final int MOST_CHANGED = 16_384;
+    private static final int MAX_CHANGED = 16_384;
 
     private final Map<Long, Long> connectionOfSeries = new ConcurrentHashMap<>();
     private final LongObjectHashMap<Long> seriesOfConnection = new LongObjectHashMap<>();
@@ -47,7 +47,7 @@ final class OwnerSeries {
     }
 
     private void noteChange(long series) {
-        if (changed.size() < MOST_CHANGED) {
+        if (changed.size() < MAX_CHANGED) {
             changed.add(series);
         }
     }

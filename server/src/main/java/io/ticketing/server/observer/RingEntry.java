@@ -11,8 +11,8 @@ sealed interface RingEntry {
     long atNanos();
 
     /** A request that the lock loop received. */
-    record Asked(long sequence, long atNanos, Command.Request command) implements RingEntry {}
+    record RequestReceived(long sequence, long atNanos, Command.Request command) implements RingEntry {}
 
     /** An outcome that the lock table produced. */
-    record Happened(long sequence, long atNanos, Effect effect) implements RingEntry {}
+    record EffectProduced(long sequence, long atNanos, Effect effect) implements RingEntry {}
 }

@@ -46,7 +46,7 @@ final class Selection {
         return contendedOnly ? KeyScope.CONTENDED : KeyScope.beginningWith(prefix);
     }
 
-    boolean passes(KeySnapshot row, long nowNanos) {
+    boolean matches(KeySnapshot row, long nowNanos) {
         return KeyScope.startsWith(row.key(), prefix)
                 && (!contendedOnly || row.view().waiters() > 0)
                 && (!expiredOnly || row.view().isExpired(nowNanos));
@@ -55,7 +55,7 @@ final class Selection {
     /** Returns the first matching keys in the requested order. Ties are broken by key, so that the window is stable. */
     Set<Key> window(Stream<KeySnapshot> rows, long nowNanos) {
         return FirstFew.of(
-                        rows.filter(row -> passes(row, nowNanos)),
+                        rows.filter(row -> matches(row, nowNanos)),
                         firstCount,
                         comparator().thenComparing(KeySnapshot::key))
                 .stream()

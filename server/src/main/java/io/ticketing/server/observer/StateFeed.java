@@ -8,8 +8,8 @@ import io.ticketing.server.lock.KeyMap;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.lock.KeyView.WaiterView;
 import io.ticketing.server.lock.LockState;
+import io.ticketing.server.loop.AbstractLockLoop;
 import io.ticketing.server.loop.ConnectionInfo;
-import io.ticketing.server.loop.LockService;
 import io.ticketing.server.loop.LockWatcher;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -38,15 +38,15 @@ final class StateFeed implements LockWatcher {
     static final int SLICE_KEYS = 2_000;
 
     /** The approximate number of prefix comparisons per batch. */
-    private static final int SLICE_LOOKS = 10 * SLICE_KEYS;
+    private static final int SLICE_COMPARISONS = 10 * SLICE_KEYS;
 
-    private static final int MOST_DIRTY = 65_536;
+    private static final int MAX_DIRTY = 65_536;
     /** Reading one key costs about as much as tracking this many changes. */
-    private static final int NOTES_FOR_A_READ = 4;
+    private static final int NOTES_PER_READ = 4;
 
-    private final LockService loop;
+    private final AbstractLockLoop loop;
     private final int perSecond;
-    private final int mostKeys;
+    private final int maxKeys;
     private final LinkedHashSet<Key> dirty = new LinkedHashSet<>();
     private Set<Long> closed = new HashSet<>();
     private Map<Key, Integer> watchedQueues = Map.of();
@@ -55,7 +55,7 @@ final class StateFeed implements LockWatcher {
 
     private boolean active;
     private KeyScope scope = KeyScope.NONE;
-    /** Whether the table has more than {@link #mostKeys} keys. */
+    /** Whether the table has more than {@link #maxKeys} keys. */
     private boolean isTooLarge;
 
     private long changes;
@@ -66,7 +66,7 @@ final class StateFeed implements LockWatcher {
     private long rereadNanos;
 
     /** Creates a feed without limits on its rate or on the number of keys. */
-    StateFeed(LockService loop) {
+    StateFeed(AbstractLockLoop loop) {
         this(loop, Integer.MAX_VALUE, Integer.MAX_VALUE);
     }
 
@@ -74,12 +74,12 @@ final class StateFeed implements LockWatcher {
      * Creates a bounded feed.
      *
      * @param perSecond the approximate number of keys to read per second, assuming two requests per second
-     * @param mostKeys if the table is larger than this, only keys with waiters are read, and at most this many
+     * @param maxKeys if the table is larger than this, only keys with waiters are read, and at most this many
      */
-    StateFeed(LockService loop, int perSecond, int mostKeys) {
+    StateFeed(AbstractLockLoop loop, int perSecond, int maxKeys) {
         this.loop = loop;
         this.perSecond = perSecond;
-        this.mostKeys = mostKeys;
+        this.maxKeys = maxKeys;
     }
 
     @Override
@@ -104,7 +104,7 @@ final class StateFeed implements LockWatcher {
     private void note(KeySet keys) {
         changes++;
         if (active && !hasLostTrack) {
-            hasLostTrack = isTooLarge || --notesLeft < 0 || dirty.size() >= MOST_DIRTY;
+            hasLostTrack = isTooLarge || --notesLeft < 0 || dirty.size() >= MAX_DIRTY;
             if (hasLostTrack) {
                 dirty.clear();
             } else {
@@ -174,7 +174,7 @@ final class StateFeed implements LockWatcher {
         plan(keyCount, nowNanos);
         Map<Key, KeySnapshot> rows = new LinkedHashMap<>();
         List<Integer> shards = new ArrayList<>();
-        while (isRereading() && rows.size() < SLICE_KEYS && shards.size() < mostShards(keyCount)) {
+        while (isRereading() && rows.size() < SLICE_KEYS && shards.size() < maxShards(keyCount)) {
             shards.add(nextShard);
             takeShard().forEach(key -> read(key, rows, nowNanos));
         }
@@ -200,15 +200,15 @@ final class StateFeed implements LockWatcher {
     }
 
     /** Limits the shards per batch, because skipping the keys that do not match a prefix also takes time. */
-    private int mostShards(int keyCount) {
-        if (!looksAtEveryKey()) {
+    private int maxShards(int keyCount) {
+        if (!scansEveryKey()) {
             return KeyMap.SHARDS;
         }
         int looksInAShard = (keyCount / KeyMap.SHARDS + 1) * scope.prefixes().size();
-        return 1 + SLICE_LOOKS / looksInAShard;
+        return 1 + SLICE_COMPARISONS / looksInAShard;
     }
 
-    private boolean looksAtEveryKey() {
+    private boolean scansEveryKey() {
         return !isTooLarge && !scope.prefixes().isEmpty();
     }
 
@@ -222,9 +222,9 @@ final class StateFeed implements LockWatcher {
     }
 
     private void plan(int keyCount, long nowNanos) {
-        notesLeft = Math.min(perSecond / 2, KeyMap.SHARDS + (long) NOTES_FOR_A_READ * keyCount);
+        notesLeft = Math.min(perSecond / 2, KeyMap.SHARDS + (long) NOTES_PER_READ * keyCount);
         // Use hysteresis, so that a table whose size stays near the limit is not reread at every request.
-        boolean isTooLargeNow = keyCount > (isTooLarge ? mostKeys - mostKeys / 10 : mostKeys);
+        boolean isTooLargeNow = keyCount > (isTooLarge ? maxKeys - maxKeys / 10 : maxKeys);
         boolean isRereadDue = hasLostTrack
                 && !isRereading()
                 && nowNanos - rereadNanos >= TimeUnit.SECONDS.toNanos(1) / perSecond * rereadKeys;
@@ -248,7 +248,7 @@ final class StateFeed implements LockWatcher {
 
     private List<Key> takeShard() {
         List<Key> keys = wantedKeys(nextShard);
-        int taken = isTooLarge ? Math.min(keys.size(), mostKeys - rereadKeys) : keys.size();
+        int taken = isTooLarge ? Math.min(keys.size(), maxKeys - rereadKeys) : keys.size();
         nextShard++;
         rereadKeys += taken;
         return keys.subList(0, taken);
@@ -261,7 +261,7 @@ final class StateFeed implements LockWatcher {
         }
         List<Key> keys =
                 new ArrayList<>(scope.includesContended() ? loop.state().contendedKeys(shard) : List.of());
-        if (looksAtEveryKey()) {
+        if (scansEveryKey()) {
             loop.state().keys(shard).stream().filter(scope::hasByPrefix).forEach(keys::add);
         }
         watchedQueues.keySet().stream()

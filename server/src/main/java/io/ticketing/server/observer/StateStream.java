@@ -35,14 +35,14 @@ final class StateStream {
      */
     private static final int FRAME_BYTES = ObserverFrames.MAX_REPLY_BYTES / 4;
 
-    private static final int FRAMES_A_TICK = 50;
+    private static final int FRAMES_PER_TICK = 50;
     /** The minimum interval between two computations of the window, each of which scans all keys. */
     private static final long WINDOW_EVERY_NANOS = 200_000_000L;
     /**
      * Lengthens that interval for large tables, to 2 s for a million keys, so that the thread stays available for other
      * observers.
      */
-    private static final long WINDOW_NANOS_A_KEY = 2_000;
+    private static final long WINDOW_NANOS_PER_KEY = 2_000;
 
     private final Channel channel;
     private final Mirror mirror;
@@ -63,7 +63,7 @@ final class StateStream {
      */
     private boolean windowDue;
 
-    private long windowNanosAKey = WINDOW_NANOS_A_KEY;
+    private long windowNanosPerKey = WINDOW_NANOS_PER_KEY;
     private long windowChosenNanos;
     private long generation;
     private boolean subscribed;
@@ -130,7 +130,7 @@ final class StateStream {
     /** Removes all delays between deltas. */
     void sendWithoutPauses() {
         deltasEveryNanos = 0;
-        windowNanosAKey = 0;
+        windowNanosPerKey = 0;
         deltaDueNanos = Long.MIN_VALUE;
     }
 
@@ -181,7 +181,7 @@ final class StateStream {
     }
 
     private boolean canBeginSnapshot() {
-        return mirror.follows(selection.scope(), watchedQueues.keySet())
+        return mirror.covers(selection.scope(), watchedQueues.keySet())
                 && (mirror.isComplete() || !selection.isWindow());
     }
 
@@ -196,12 +196,12 @@ final class StateStream {
 
     private boolean belongs(KeySnapshot row, long nowNanos) {
         return watchedQueues.containsKey(row.key())
-                || (selection.isWindow() ? windowKeys.contains(row.key()) : selection.passes(row, nowNanos));
+                || (selection.isWindow() ? windowKeys.contains(row.key()) : selection.matches(row, nowNanos));
     }
 
     private boolean sendSnapshot(long nowNanos) {
         int frames = 0;
-        while (snapshotRunning && frames < FRAMES_A_TICK && channel.isWritable() && fillPart(nowNanos)) {
+        while (snapshotRunning && frames < FRAMES_PER_TICK && channel.isWritable() && fillPart(nowNanos)) {
             sendPart(nowNanos);
             frames++;
         }
@@ -249,11 +249,11 @@ final class StateStream {
             return false;
         }
         deltaDueNanos = nowNanos + deltasEveryNanos;
-        if (windowDue && nowNanos - windowChosenNanos >= windowNanosAKey * mirror.keysInAll()) {
+        if (windowDue && nowNanos - windowChosenNanos >= windowNanosPerKey * mirror.keysInAll()) {
             moveWindow(nowNanos);
         }
         boolean sent = false;
-        for (int i = 0; i < FRAMES_A_TICK && !pending.isEmpty() && channel.isWritable(); i++) {
+        for (int i = 0; i < FRAMES_PER_TICK && !pending.isEmpty() && channel.isWritable(); i++) {
             sent |= sendDelta(nowNanos);
         }
         return sent;

@@ -64,7 +64,7 @@ final class StateTranslator {
                 .setOwner(holder.owner())
                 .setConnection(names.isOpen(connection) ? connection : 0)
                 .setLeaseMillis(holder.leaseNanos() / NANOS_PER_MILLI)
-                .setLeaseRemainingMillis(ahead(holder.leaseEndNanos(), nowNanos))
+                .setLeaseRemainingMillis(remainingMillis(holder.leaseEndNanos(), nowNanos))
                 .setHeldMillis(age(holder.grantedNanos(), nowNanos));
         ConnectionInfo info = isInherited ? names.find(connection) : row.holderConnection();
         if (info != null && (!isInherited || shown.getConnection() != 0)) {
@@ -91,7 +91,7 @@ final class StateTranslator {
                 .setOwner(view.owner())
                 .setConnection(view.requester().connection())
                 .setWaitedMillis(age(view.queuedNanos(), nowNanos))
-                .setWaitRemainingMillis(ahead(view.waitEndNanos(), nowNanos))
+                .setWaitRemainingMillis(remainingMillis(view.waitEndNanos(), nowNanos))
                 .setLeaseMillis(view.leaseNanos() / NANOS_PER_MILLI);
         if (!view.keys().isSingle()) {
             view.keys().keys().forEach(key -> waiter.addSetKeys(MessageEncoder.bytes(key)));
@@ -111,7 +111,7 @@ final class StateTranslator {
     }
 
     /** Returns the remaining milliseconds, rounded up so that a lease that has not ended never shows 0. */
-    private static long ahead(long untilNanos, long nowNanos) {
+    private static long remainingMillis(long untilNanos, long nowNanos) {
         return (Math.max(0, untilNanos - nowNanos) + NANOS_PER_MILLI - 1) / NANOS_PER_MILLI;
     }
 }

@@ -29,7 +29,7 @@ final class Subscriber {
     private Map<Key, Integer> watchedQueues = Map.of();
     private long figuresEveryNanos;
     private long figuresDueNanos;
-    private long spokeNanos;
+    private long lastSentNanos;
     private @Nullable ChannelFuture finalFigures;
 
     Subscriber(Channel channel, Mirror mirror, EventRing ring, ConnectionNames names, Supplier<Clock> clock) {
@@ -81,11 +81,11 @@ final class Subscriber {
         return watchedQueues;
     }
 
-    boolean wantsFigures(long nowNanos) {
+    boolean wantsStatistics(long nowNanos) {
         return figuresEveryNanos > 0 && nowNanos >= figuresDueNanos && channel.isWritable();
     }
 
-    void sendFigures(NodeFigures.Builder figures, long nowNanos) {
+    void sendStatistics(NodeFigures.Builder figures, long nowNanos) {
         figuresDueNanos = nowNanos + figuresEveryNanos;
         var _ = write(figures);
     }
@@ -130,10 +130,10 @@ final class Subscriber {
         boolean isTableFirst = state.lacksSnapshot() && events.canWait();
         spoke |= round != null && !isTableFirst && events.send(round);
         if (spoke) {
-            spokeNanos = nowNanos;
-        } else if (nowNanos - spokeNanos >= heartbeatNanos && channel.isWritable()) {
+            lastSentNanos = nowNanos;
+        } else if (nowNanos - lastSentNanos >= heartbeatNanos && channel.isWritable()) {
             sendHeartbeat();
-            spokeNanos = nowNanos;
+            lastSentNanos = nowNanos;
         }
     }
 

@@ -39,7 +39,7 @@ public final class ClusterAdmin implements AutoCloseable {
         this.cluster = cluster;
         this.security = security;
         this.refusals = refusals;
-        this.peers = Peers.mapOf(cluster, security);
+        this.peers = RaftPeers.mapOf(cluster, security);
     }
 
     /**
@@ -52,31 +52,31 @@ public final class ClusterAdmin implements AutoCloseable {
         return new ClusterAdmin(cluster, RaftTls.of(cluster, refusals), refusals);
     }
 
-    Survey survey() {
-        return surveyorOf(peers).discover(Peers.slotsOf(cluster), _ -> true);
+    ClusterStatus pollStatus() {
+        return statusClientOf(peers).discover(RaftPeers.slotsOf(cluster), _ -> true);
     }
 
-    private Surveyor surveyorOf(PeerMap nodes) {
-        return new Surveyor(nodes, Peers.groupIdOf(cluster), System::nanoTime);
+    private ClusterStatusClient statusClientOf(PeerMap nodes) {
+        return new ClusterStatusClient(nodes, RaftPeers.groupIdOf(cluster), System::nanoTime);
     }
 
     /**
      * Returns the members in slot order, as reported by the nodes that answer. The list is empty if no node answers.
      */
     public List<Member> list() {
-        Survey survey = survey();
+        ClusterStatus status = pollStatus();
         List<Member> members = new ArrayList<>();
-        survey.members()
+        status.members()
                 .forEach((slot, peer) -> members.add(new Member(
                         slot,
                         peer.getAddress(),
-                        survey.node(slot).map(SurveyedNode::role),
-                        survey.votersAmong(Set.of(slot)) > 0)));
+                        status.node(slot).map(PeerStatus::role),
+                        status.votersAmong(Set.of(slot)) > 0)));
         return members;
     }
 
     /** Returns the problem to report when {@link #list} is empty. */
-    public Problem whyNobodyAnswers() {
+    public Problem unreachableProblem() {
         return refusals.latest().map(Problem::verbatim).orElse(Problem.of("members.silent"));
     }
 
@@ -90,10 +90,13 @@ public final class ClusterAdmin implements AutoCloseable {
      * the transfer.
      */
     public MembershipOutcome transferTo(int slot, Runnable asking) {
-        return change(survey -> MemberChecks.ofTransfer(slot, survey), leader -> leader.slot() == slot, (leader, _) -> {
-            asking.run();
-            return leader.transferTo(Peers.idOf(slot));
-        });
+        return change(
+                status -> MembershipValidator.ofTransfer(slot, status),
+                leader -> leader.slot() == slot,
+                (leader, _) -> {
+                    asking.run();
+                    return leader.transferTo(RaftPeers.idOf(slot));
+                });
     }
 
     /**
@@ -102,12 +105,12 @@ public final class ClusterAdmin implements AutoCloseable {
      */
     public MembershipOutcome remove(int slot) {
         return change(
-                survey -> MemberChecks.ofRemoval(slot, survey),
+                status -> MembershipValidator.ofRemoval(slot, status),
                 leader -> !leader.members().containsKey(slot),
                 (leader, before) -> leader.setMembers(
                         before,
                         before.stream()
-                                .filter(peer -> Peers.slotOf(peer.getId()) != slot)
+                                .filter(peer -> RaftPeers.slotOf(peer.getId()) != slot)
                                 .toList()));
     }
 
@@ -115,17 +118,17 @@ public final class ClusterAdmin implements AutoCloseable {
      * Adds a node in a free slot. The node must already be running, and must have started with an empty data directory.
      */
     public MembershipOutcome add(int slot, HostPort raft) {
-        RaftPeer added = Peers.peer(slot, raft);
+        RaftPeer added = RaftPeers.peer(slot, raft);
         return change(
-                survey -> MemberChecks.ofAddition(slot, raft, whoIsAt(added), survey),
+                status -> MembershipValidator.ofAddition(slot, raft, statusAt(added), status),
                 leader -> leader.members().containsKey(slot),
                 (leader, before) -> leader.setMembers(
                         before, Stream.concat(before.stream(), Stream.of(added)).toList()));
     }
 
-    private Optional<SurveyedNode> whoIsAt(RaftPeer peer) {
+    private Optional<PeerStatus> statusAt(RaftPeer peer) {
         try (PeerMap one = new PeerMap(List.of(peer), true, security)) {
-            return surveyorOf(one).askAtAddressOf(Peers.slotOf(peer.getId()));
+            return statusClientOf(one).pollAtAddressOf(RaftPeers.slotOf(peer.getId()));
         } catch (IOException notClosed) {
             return Optional.empty();
         }
@@ -140,20 +143,20 @@ public final class ClusterAdmin implements AutoCloseable {
      * leader's status shows whether the change was made or must be requested again.
      */
     private MembershipOutcome change(
-            Function<Survey, Optional<Problem>> refusal, Predicate<SurveyedNode> isDone, Request request) {
+            Function<ClusterStatus, Optional<Problem>> refusal, Predicate<PeerStatus> isDone, Request request) {
         long endNanos = System.nanoTime() + TIMEOUT_NANOS;
         boolean wasAsked = false;
         do {
-            Survey survey = survey();
-            Optional<SurveyedNode> leader = survey.leader().filter(SurveyedNode::isSettled);
-            if (survey.nodes().isEmpty() && !wasAsked) {
-                return new MembershipOutcome.Failed(whyNobodyAnswers());
+            ClusterStatus status = pollStatus();
+            Optional<PeerStatus> leader = status.leader().filter(PeerStatus::isSettled);
+            if (status.nodes().isEmpty() && !wasAsked) {
+                return new MembershipOutcome.Failed(unreachableProblem());
             }
             if (leader.isPresent()) {
                 if (wasAsked && isDone.test(leader.get())) {
                     return new MembershipOutcome.Done();
                 }
-                Optional<MembershipOutcome> outcome = refusal.apply(survey)
+                Optional<MembershipOutcome> outcome = refusal.apply(status)
                         .<MembershipOutcome>map(MembershipOutcome.Failed::new)
                         .or(() -> ask(leader.get(), request));
                 if (outcome.isPresent()) {
@@ -167,15 +170,15 @@ public final class ClusterAdmin implements AutoCloseable {
     }
 
     /** Sends the request to the leader. Returns empty if the outcome is unknown. */
-    private Optional<MembershipOutcome> ask(SurveyedNode leader, Request request) {
-        RemoteLeader remote = new RemoteLeader(peers, Peers.groupIdOf(cluster), Peers.idOf(leader.slot()));
+    private Optional<MembershipOutcome> ask(PeerStatus leader, Request request) {
+        RemoteLeader remote = new RemoteLeader(peers, RaftPeers.groupIdOf(cluster), RaftPeers.idOf(leader.slot()));
         try {
             return request.send(remote, List.copyOf(leader.members().values()))
                     ? Optional.of(new MembershipOutcome.Done())
                     : Optional.empty();
         } catch (IOException failure) {
             // Nodes send exceptions as text, not as serialized objects.
-            return OpeningFailure.rootOf(failure).contains(ReconfigurationTimeoutException.class.getName())
+            return LogOpenErrors.rootMessage(failure).contains(ReconfigurationTimeoutException.class.getName())
                     ? Optional.of(new MembershipOutcome.Failed(
                             Problem.verbatim("The leader and the new node cannot reach each other, so nothing was"
                                     + " changed. Check the"

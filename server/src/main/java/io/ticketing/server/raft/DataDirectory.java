@@ -5,7 +5,7 @@ import io.ticketing.file.UnreadableText;
 import io.ticketing.file.WholeFile;
 import io.ticketing.protocol.IdentityFingerprint;
 import io.ticketing.server.config.ClusterConfig;
-import io.ticketing.server.net.TransientFailure;
+import io.ticketing.server.net.TransientStartException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -26,7 +26,7 @@ public final class DataDirectory implements AutoCloseable {
     private static final String OWNER = "node.txt";
     private static final String SINGLE_SERVER = "a single server";
     private static final Pattern ADDRESS_NAME = Pattern.compile(".+-\\d{3,5}");
-    private static final int MOST_OWNER_BYTES = 64 << 10;
+    private static final int MAX_OWNER_BYTES = 64 << 10;
 
     private final FileChannel channel;
 
@@ -38,7 +38,7 @@ public final class DataDirectory implements AutoCloseable {
      * Creates the directory if necessary, locks it, and checks that it belongs to this node.
      *
      * @throws IOException with a message for the user if the directory is in use, belongs to another node, or is not
-     *     writable. It is a {@link TransientFailure} if the disk is full, read-only or not mounted.
+     *     writable. It is a {@link TransientStartException} if the disk is full, read-only or not mounted.
      */
     public static DataDirectory open(ClusterConfig cluster) throws IOException {
         Path directory = cluster.dataDirectory();
@@ -66,7 +66,7 @@ public final class DataDirectory implements AutoCloseable {
         if (forbidden.isPresent()) {
             throw Files.isRegularFile(directory)
                     ? new IOException(forbidden.get())
-                    : new TransientFailure(forbidden.get(), null);
+                    : new TransientStartException(forbidden.get(), null);
         }
         try {
             Files.createDirectories(directory);
@@ -77,7 +77,7 @@ public final class DataDirectory implements AutoCloseable {
                             + ". Make the server's user the owner of the data directory.",
                     denied);
         } catch (IOException failed) {
-            throw OpeningFailure.ofUnwritableDisk(directory, failed);
+            throw LogOpenErrors.ofUnwritableDisk(directory, failed);
         }
     }
 
@@ -107,7 +107,7 @@ public final class DataDirectory implements AutoCloseable {
         try {
             checkOwner(directory, ownerOf(cluster));
             checkLock(directory);
-            NodeEnd.checkNotRemoved(NodeFiles.of(cluster));
+            FatalErrorHandler.checkNotRemoved(NodeFiles.of(cluster));
             return Optional.empty();
         } catch (IOException refused) {
             return Optional.of(String.valueOf(refused.getMessage()));
@@ -155,7 +155,7 @@ public final class DataDirectory implements AutoCloseable {
         Path within = cluster.dataDirectory().relativize(NodeFiles.of(cluster).directory());
         try {
             return readOwner(directory.resolve(OWNER)).equals(ownerOf(cluster).strip())
-                    && new StoredData(new NodeFiles(directory.resolve(within))).hasData();
+                    && new StorageValidator(new NodeFiles(directory.resolve(within))).hasData();
         } catch (IOException ofNoNode) {
             return false;
         }
@@ -212,7 +212,7 @@ public final class DataDirectory implements AutoCloseable {
         return cluster.isSingleServer()
                 ? SINGLE_SERVER + "\n"
                 : "slot " + cluster.slot() + " of cluster "
-                        + Peers.groupIdOf(cluster).getUuid() + "\n";
+                        + RaftPeers.groupIdOf(cluster).getUuid() + "\n";
     }
 
     private static void claim(Path directory, String owner) throws IOException {
@@ -221,7 +221,7 @@ public final class DataDirectory implements AutoCloseable {
             try {
                 WholeFile.write(file, owner);
             } catch (IOException failed) {
-                throw OpeningFailure.ofUnwritableDisk(directory, failed);
+                throw LogOpenErrors.ofUnwritableDisk(directory, failed);
             }
         }
         checkOwner(directory, owner);
@@ -258,7 +258,7 @@ public final class DataDirectory implements AutoCloseable {
 
     private static String readOwner(Path file) throws IOException {
         try {
-            return TextFile.read(file, MOST_OWNER_BYTES).strip();
+            return TextFile.read(file, MAX_OWNER_BYTES).strip();
         } catch (UnreadableText damaged) {
             throw new IOException(
                     damaged.sentence(file.toString())

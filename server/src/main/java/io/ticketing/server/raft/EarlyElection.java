@@ -26,34 +26,34 @@ final class EarlyElection {
     /** The first pause between checks whether the other nodes have also found the port closed. It doubles each time. */
     private static final long FIRST_PAUSE_MILLIS = 5;
 
-    private static final long LONGEST_PAUSE_MILLIS = 80;
+    private static final long MAX_PAUSE_MILLIS = 80;
 
     private final int slot;
     private final RaftServer.Division division;
     private final StatusReader status;
-    private final Surveyor surveyor;
-    private final Participation participation;
-    private final AtomicInteger doubts = new AtomicInteger();
+    private final ClusterStatusClient statusClient;
+    private final RaftSafetyRules safetyRules;
+    private final AtomicInteger pendingChecks = new AtomicInteger();
 
-    EarlyElection(RaftServer.Division division, Surveyor surveyor, Participation participation) {
-        this.slot = Peers.slotOf(division.getId());
+    EarlyElection(RaftServer.Division division, ClusterStatusClient statusClient, RaftSafetyRules safetyRules) {
+        this.slot = RaftPeers.slotOf(division.getId());
         this.division = division;
         this.status = new StatusReader(division);
-        this.surveyor = surveyor;
-        this.participation = participation;
+        this.statusClient = statusClient;
+        this.safetyRules = safetyRules;
     }
 
     /**
      * Checks whether the leader has exited. The first caller blocks and also handles any calls that arrive meanwhile;
      * those callers return immediately.
      */
-    void consider() {
-        if (doubts.getAndIncrement() > 0) {
+    void checkLeader() {
+        if (pendingChecks.getAndIncrement() > 0) {
             return;
         }
-        for (int open = 1; open > 0; open = doubts.addAndGet(-open)) {
+        for (int open = 1; open > 0; open = pendingChecks.addAndGet(-open)) {
             try {
-                succeedIfEnded(status.leaderSlot(), status.term());
+                electIfLeaderExited(status.leaderSlot(), status.term());
             } catch (IOException | RuntimeException failed) {
                 LOG.debug("No early election: {}", failed.toString());
             } catch (InterruptedException ending) {
@@ -66,35 +66,35 @@ final class EarlyElection {
      * Polls the other nodes until this node or another one starts an election, the leader is heard from again, or the
      * election timeout passes.
      */
-    private void succeedIfEnded(int leader, long term) throws IOException, InterruptedException {
-        long heard = participation.messages();
+    private void electIfLeaderExited(int leader, long term) throws IOException, InterruptedException {
+        long heard = safetyRules.activityCount();
         long pauseMillis = FIRST_PAUSE_MILLIS;
-        while (follows(leader, term) && surveyor.isPortClosed(leader) && participation.messages() == heard) {
-            participation.leaderHasEnded();
+        while (follows(leader, term) && statusClient.isPortClosed(leader) && safetyRules.activityCount() == heard) {
+            safetyRules.leaderHasEnded();
             Set<Integer> members = status.members().keySet();
             List<Integer> others = members.stream()
                     .filter(member -> member != slot && member != leader)
                     .toList();
-            Survey survey = surveyor.askWithin(others, LONGEST_PAUSE_MILLIS);
+            ClusterStatus survey = statusClient.pollWithin(others, MAX_PAUSE_MILLIS);
             TermIndex last = status.lastEntry();
             // A node that has not noticed the closed port yet may be about to, and could then become a candidate too.
-            boolean hasWaitedEnough = pauseMillis == LONGEST_PAUSE_MILLIS
+            boolean hasWaitedEnough = pauseMillis == MAX_PAUSE_MILLIS
                     || survey.nodes().stream().allMatch(node -> node.report().leaderHasEnded());
             if (hasWaitedEnough
-                    && participation.messages() == heard
-                    && Successor.isNextAfterEnd(slot, term, last.getIndex(), members.size(), survey)) {
-                stand(leader, term, last);
+                    && safetyRules.activityCount() == heard
+                    && SuccessorSelector.isNextAfterEnd(slot, term, last.getIndex(), members.size(), survey)) {
+                startElection(leader, term, last);
                 return;
             }
             Thread.sleep(pauseMillis);
-            pauseMillis = Math.min(2 * pauseMillis, LONGEST_PAUSE_MILLIS);
+            pauseMillis = Math.min(2 * pauseMillis, MAX_PAUSE_MILLIS);
         }
     }
 
     private boolean follows(int leader, long term) {
         return leader >= 0
                 && leader != slot
-                && participation.votes()
+                && safetyRules.isVoter()
                 && !status.isLeftOut()
                 && status.leaderSlot() == leader
                 && status.term() == term;
@@ -104,8 +104,8 @@ final class EarlyElection {
      * Starts an election by simulating a leadership transfer from the old leader. Ratis rejects the request if the
      * current term is no longer the term of the last entry.
      */
-    private void stand(int leader, long term, TermIndex last) throws IOException {
-        participation.beforeVoting(term);
+    private void startElection(int leader, long term, TermIndex last) throws IOException {
+        safetyRules.beforeVoting(term);
         LOG.info("the process of the leader at slot {} has exited; this node starts an election", leader);
         RaftGroupIdProto.Builder group = RaftGroupIdProto.newBuilder()
                 .setId(division.getMemberId().getGroupId().toByteString());
@@ -113,7 +113,7 @@ final class EarlyElection {
                 .startLeaderElection(StartLeaderElectionRequestProto.newBuilder()
                         .setServerRequest(RaftRpcRequestProto.newBuilder()
                                 .setRaftGroupId(group)
-                                .setRequestorId(Peers.idOf(leader).toByteString())
+                                .setRequestorId(RaftPeers.idOf(leader).toByteString())
                                 .setReplyId(division.getId().toByteString()))
                         .setLeaderLastEntry(last.toProto())
                         .build());

@@ -17,23 +17,23 @@ final class HealthProblemLog {
     private static final long AGAIN_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     private final Map<String, Long> dueNanos = new HashMap<>();
-    private final Map<String, String> told = new HashMap<>();
+    private final Map<String, String> logged = new HashMap<>();
 
-    void tell(List<HealthProblem> findings, long nowNanos) {
+    void update(List<HealthProblem> findings, long nowNanos) {
         dueNanos.keySet()
                 .retainAll(findings.stream().map(HealthProblem::subject).toList());
-        for (String subject : List.copyOf(told.keySet())) {
+        for (String subject : List.copyOf(logged.keySet())) {
             if (!dueNanos.containsKey(subject)) {
-                told.remove(subject);
+                logged.remove(subject);
                 LOG.info("the warning about {} no longer applies", subject);
             }
         }
         for (HealthProblem finding : findings) {
             String wording = finding.sentence().replaceAll("\\d+", "");
             boolean isDue = nowNanos - dueNanos.computeIfAbsent(finding.subject(), _ -> nowNanos + LASTING_NANOS) >= 0;
-            if (isDue || !told.getOrDefault(finding.subject(), wording).equals(wording)) {
+            if (isDue || !logged.getOrDefault(finding.subject(), wording).equals(wording)) {
                 dueNanos.put(finding.subject(), nowNanos + AGAIN_NANOS);
-                told.put(finding.subject(), wording);
+                logged.put(finding.subject(), wording);
                 LOG.warn("{}", finding.sentence());
             }
         }

@@ -2,7 +2,7 @@ package io.ticketing.server.raft;
 
 import io.ticketing.server.replica.EntryCodec;
 import io.ticketing.server.replica.LogEntry;
-import io.ticketing.server.replica.NewerFormat;
+import io.ticketing.server.replica.NewerFormatException;
 import io.ticketing.server.replica.Replica;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,7 +31,7 @@ import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Ratis state machine. It applies committed entries to the replica and reports them to {@link RaftEvents}. Ratis
+ * The Ratis state machine. It applies committed entries to the replica and reports them to {@link RaftEventListener}. Ratis
  * calls it on its own threads.
  */
 final class LockStateMachine extends BaseStateMachine {
@@ -41,40 +41,40 @@ final class LockStateMachine extends BaseStateMachine {
             task -> Thread.ofPlatform().name("ticketing-snapshot").daemon().start(task);
 
     private final Replica replica;
-    private final RaftEvents events;
-    private final Leadership leadership;
+    private final RaftEventListener listener;
+    private final LeadershipTracker leadership;
     private final LongSupplier nanoTime;
     private final MemberAddresses addresses;
     private final String adviceAfterDamage;
-    private final Snapshots snapshots;
-    private final SnapshotSchedule schedule = new SnapshotSchedule();
+    private final SnapshotStore store;
+    private final SnapshotPolicy policy = new SnapshotPolicy();
 
     LockStateMachine(
             Replica replica,
-            RaftEvents events,
-            Leadership leadership,
+            RaftEventListener listener,
+            LeadershipTracker leadership,
             MemberAddresses addresses,
             String adviceAfterDamage,
             LongSupplier nanoTime) {
         this.addresses = addresses;
         this.adviceAfterDamage = adviceAfterDamage;
         this.replica = replica;
-        this.events = events;
+        this.listener = listener;
         this.leadership = leadership;
         this.nanoTime = nanoTime;
-        this.snapshots = new Snapshots(OWN_THREAD, nanoTime);
+        this.store = new SnapshotStore(OWN_THREAD, nanoTime);
     }
 
     @Override
     public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage storage) throws IOException {
         super.initialize(server, groupId, storage);
-        snapshots.open(storage);
-        getLifeCycle().startAndTransition(() -> snapshots.load().ifPresent(this::load), IOException.class);
+        store.open(storage);
+        getLifeCycle().startAndTransition(() -> store.load().ifPresent(this::load), IOException.class);
     }
 
-    private void load(Snapshots.Loaded snapshot) {
+    private void load(SnapshotStore.Loaded snapshot) {
         replica.load(snapshot.copy());
-        schedule.begun();
+        policy.begun();
         setLastAppliedTermIndex(snapshot.at());
     }
 
@@ -82,19 +82,19 @@ final class LockStateMachine extends BaseStateMachine {
     @Override
     public void pause() {
         try {
-            snapshots.flushIncoming();
+            store.flushIncoming();
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
-        snapshots.awaitWriter();
+        store.awaitWriter();
         getLifeCycle().transition(LifeCycle.State.PAUSING);
         getLifeCycle().transition(LifeCycle.State.PAUSED);
     }
 
     @Override
     public void reinitialize() throws IOException {
-        load(snapshots.load().orElseThrow(() -> new IOException("The snapshot received from the leader is missing.")));
-        events.replaced();
+        load(store.load().orElseThrow(() -> new IOException("The snapshot received from the leader is missing.")));
+        listener.snapshotInstalled();
         if (getLifeCycleState() == LifeCycle.State.PAUSED) {
             getLifeCycle().startAndTransition(() -> {});
         }
@@ -106,9 +106,9 @@ final class LockStateMachine extends BaseStateMachine {
         LogEntry entry = decoded(proto);
         boolean counted = replica.apply(entry, proto.getIndex(), nanoTime.getAsLong());
         updateLastAppliedTermIndex(proto.getTerm(), proto.getIndex());
-        events.applied(entry, proto.getIndex(), counted);
-        schedule.applied(proto.getSerializedSize());
-        if (schedule.isDue(snapshots.latestBytes()) && !snapshots.isWriting()) {
+        listener.applied(entry, proto.getIndex(), counted);
+        policy.applied(proto.getSerializedSize());
+        if (policy.isDue(store.latestBytes()) && !store.isWriting()) {
             // Use a separate thread: the request needs Ratis' monitor, and pause() holds that monitor while it waits
             // for the snapshot writer.
             var _ = beginSnapshot().whenCompleteAsync((_, _) -> askForSnapshot(), OWN_THREAD);
@@ -117,8 +117,8 @@ final class LockStateMachine extends BaseStateMachine {
     }
 
     private CompletionStage<?> beginSnapshot() {
-        schedule.begun();
-        return snapshots.begin(getLastAppliedTermIndex(), replica::copy);
+        policy.begun();
+        return store.begin(getLastAppliedTermIndex(), replica::copy);
     }
 
     /**
@@ -142,8 +142,8 @@ final class LockStateMachine extends BaseStateMachine {
             return EntryCodec.decode(
                     proto.getStateMachineLogEntry().getLogData().toByteArray());
         } catch (IOException unreadable) {
-            events.broken("Entry " + proto.getIndex() + " of the log cannot be read: " + unreadable.getMessage()
-                    + (unreadable instanceof NewerFormat ? "" : " " + adviceAfterDamage));
+            listener.broken("Entry " + proto.getIndex() + " of the log cannot be read: " + unreadable.getMessage()
+                    + (unreadable instanceof NewerFormatException ? "" : " " + adviceAfterDamage));
             throw new UncheckedIOException(unreadable);
         }
     }
@@ -151,14 +151,14 @@ final class LockStateMachine extends BaseStateMachine {
     @Override
     public void notifyTermIndexUpdated(long term, long index) {
         super.notifyTermIndexUpdated(term, index);
-        replica.passed(index);
+        replica.skipTo(index);
     }
 
     @Override
     public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
         super.notifyConfigurationChanged(term, index, configuration);
         addresses.add(configuration.getPeersList());
-        snapshots.membersAre(LogEntryProto.newBuilder()
+        store.setConfiguration(LogEntryProto.newBuilder()
                 .setTerm(term)
                 .setIndex(index)
                 .setConfigurationEntry(configuration)
@@ -174,26 +174,26 @@ final class LockStateMachine extends BaseStateMachine {
         if (getServer().join().getLifeCycleState().isClosingOrClosed()) {
             beginSnapshot().toCompletableFuture().join();
         }
-        if (!snapshots.isWriting()) {
-            snapshots.finish();
+        if (!store.isWriting()) {
+            store.finish();
         }
-        SnapshotInfo newest = snapshots.latest();
+        SnapshotInfo newest = store.latest();
         return newest == null ? RaftLog.INVALID_LOG_INDEX : newest.getIndex();
     }
 
     @Override
     public void close() {
-        snapshots.awaitWriter();
+        store.awaitWriter();
     }
 
     @Override
     public StateMachineStorage getStateMachineStorage() {
-        return snapshots.storage();
+        return store.storage();
     }
 
     @Override
     public @Nullable SnapshotInfo getLatestSnapshot() {
-        return snapshots.latest();
+        return store.latest();
     }
 
     @Override
@@ -208,12 +208,12 @@ final class LockStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId self, RaftPeerId leader) {
-        leadership.leaderIs(Peers.slotOf(leader));
+        leadership.leaderChanged(RaftPeers.slotOf(leader));
     }
 
     @Override
     public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
-        events.broken("The log cannot be written: " + OpeningFailure.rootOf(cause)
+        listener.broken("The log cannot be written: " + LogOpenErrors.rootMessage(cause)
                 + ". Check that the disk is healthy and has free space, then start the server again.");
     }
 }

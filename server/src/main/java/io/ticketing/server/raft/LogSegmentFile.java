@@ -48,7 +48,7 @@ record LogSegmentFile(Path path, long first, OptionalLong last) {
      * after it is completely on disk.
      *
      * @return the index of the last entry, or {@code first - 1} if there is none
-     * @throws DamagedData if an entry is corrupt
+     * @throws CorruptDataException if an entry is corrupt
      */
     long check() throws IOException {
         byte[] bytes = Files.readAllBytes(path);
@@ -84,9 +84,9 @@ record LogSegmentFile(Path path, long first, OptionalLong last) {
     }
 
     /** Accepts a new segment whose header was not completely written, provided that nothing follows the header. */
-    private long empty(SegmentEntries frames, int begun) throws DamagedData {
+    private long empty(SegmentEntries frames, int begun) throws CorruptDataException {
         if (!frames.isUnwrittenFrom(begun)) {
-            throw new DamagedData(path, "is damaged: it does not start with a valid log header");
+            throw new CorruptDataException(path, "is damaged: it does not start with a valid log header");
         }
         return counted(first - 1);
     }
@@ -110,7 +110,7 @@ record LogSegmentFile(Path path, long first, OptionalLong last) {
 
     private void cut(SegmentEntries frames, int at, long index) throws IOException {
         if (last.isPresent() || !frames.isTorn(at)) {
-            throw new DamagedData(path, "is damaged: entry " + index + " at byte " + at + " is corrupt");
+            throw new CorruptDataException(path, "is damaged: entry " + index + " at byte " + at + " is corrupt");
         }
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
             channel.truncate(at);
@@ -122,9 +122,9 @@ record LogSegmentFile(Path path, long first, OptionalLong last) {
                 at);
     }
 
-    private long counted(long index) throws DamagedData {
+    private long counted(long index) throws CorruptDataException {
         if (last.isPresent() && last.getAsLong() != index) {
-            throw new DamagedData(
+            throw new CorruptDataException(
                     path,
                     "is damaged: it ends after entry " + index
                             + ", which is not the last entry that its name promises");

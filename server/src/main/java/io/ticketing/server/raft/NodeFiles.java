@@ -14,7 +14,7 @@ import org.apache.ratis.util.FileUtils;
 record NodeFiles(Path directory) {
     static NodeFiles of(ClusterConfig cluster) {
         return new NodeFiles(RaftSettings.directoryOf(cluster)
-                .resolve(Peers.groupIdOf(cluster).getUuid().toString()));
+                .resolve(RaftPeers.groupIdOf(cluster).getUuid().toString()));
     }
 
     Path log() {
@@ -33,7 +33,7 @@ record NodeFiles(Path directory) {
         FileUtils.deleteFully(directory.resolve("tmp"));
     }
 
-    /** Returns a marker file that exists from a start without data until {@link Admission} lets the node vote. */
+    /** Returns a marker file that exists from a start without data until {@link VoterAdmissionPolicy} lets the node vote. */
     Path notAdmitted() {
         return directory.resolve("not-admitted");
     }

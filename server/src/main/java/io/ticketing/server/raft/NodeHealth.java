@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  * @param members the number of members that this node knows of
  * @param unconfigured the slots of members that are missing from this node's settings
  * @param voters the number of voting members that answered the last poll, including this node
- * @param whyNoVote why this node may not vote, or empty if it may
+ * @param nonVoterReason why this node may not vote, or empty if it may
  * @param behindNanos the time since this node last had all committed entries, or {@link Long#MAX_VALUE} if it never had
  */
 public record NodeHealth(
@@ -21,24 +21,24 @@ public record NodeHealth(
         int members,
         List<Integer> unconfigured,
         int voters,
-        Optional<String> whyNoVote,
+        Optional<String> nonVoterReason,
         long behindNanos,
         DiskState disk) {
     private static final long BEHIND_ENTRIES = 10_000;
     private static final long UNUSABLE_FLUSH_MILLIS = 1_000;
 
     /** Returns the current problems. A node counts as unreachable or behind after {@code silenceMillis}. */
-    List<HealthProblem> findings(long silenceMillis) {
+    List<HealthProblem> problems(long silenceMillis) {
         List<HealthProblem> found = new ArrayList<>();
-        whyNoVote.ifPresentOrElse(
+        nonVoterReason.ifPresentOrElse(
                 why -> found.add(new HealthProblem("this node's vote", true, why)),
-                () -> ofMember(silenceMillis, found));
-        status.followers().forEach(follower -> ofFollower(follower, silenceMillis, found));
-        found.addAll(diskFindings());
+                () -> addMemberProblems(silenceMillis, found));
+        status.followers().forEach(follower -> addFollowerProblems(follower, silenceMillis, found));
+        found.addAll(diskProblems());
         return found;
     }
 
-    private void ofMember(long silenceMillis, List<HealthProblem> found) {
+    private void addMemberProblems(long silenceMillis, List<HealthProblem> found) {
         if (status.role() != Role.LEADER && TimeUnit.NANOSECONDS.toMillis(behindNanos) > silenceMillis) {
             found.add(new HealthProblem(
                     "following the leader",
@@ -49,7 +49,7 @@ public record NodeHealth(
             found.add(new HealthProblem(
                     "the voters",
                     false,
-                    voters + " of " + members + " members are reachable and can vote; " + Peers.majorityOf(members)
+                    voters + " of " + members + " members are reachable and can vote; " + RaftPeers.majorityOf(members)
                             + " are needed. See \"ticketing members list\"."));
         }
         if (!unconfigured.isEmpty()) {
@@ -68,7 +68,7 @@ public record NodeHealth(
         }
     }
 
-    private void ofFollower(Follower follower, long silenceMillis, List<HealthProblem> found) {
+    private void addFollowerProblems(Follower follower, long silenceMillis, List<HealthProblem> found) {
         String who = "follower at slot " + follower.slot();
         long lag = status.commitIndex() - follower.matchIndex();
         if (follower.sinceContactMillis() > silenceMillis) {
@@ -86,7 +86,7 @@ public record NodeHealth(
         }
     }
 
-    List<HealthProblem> diskFindings() {
+    List<HealthProblem> diskProblems() {
         List<HealthProblem> found = new ArrayList<>();
         long flushMillis = TimeUnit.NANOSECONDS.toMillis(disk.flushNanos());
         disk.failure()
@@ -101,7 +101,7 @@ public record NodeHealth(
                     flushMillis >= UNUSABLE_FLUSH_MILLIS,
                     "This server's disk takes " + flushMillis + " ms to flush. Check what else is using the disk."));
         }
-        if (disk.freeBytes() < Disk.LOW_BYTES) {
+        if (disk.freeBytes() < DiskMonitor.LOW_BYTES) {
             found.add(new HealthProblem(
                     "free disk space",
                     false,

@@ -8,17 +8,17 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
  * The status that a node reports to its peers in addition to Ratis' own. Later releases may append fields to its
  * encoding.
  *
- * @param votes whether the node may vote; see {@link Admission}
+ * @param isVoter whether the node may vote; see {@link VoterAdmissionPolicy}
  * @param flushNanos the flush latency of its disk, or {@link Long#MAX_VALUE} for an older release that does not report
  *     it
  * @param leaderHasEnded whether it has found the leader's port closed; see {@link EarlyElection}
  */
-record NodeReport(long term, boolean votes, long flushNanos, GrantTimes grantTimes, boolean leaderHasEnded) {
+record NodeReport(long term, boolean isVoter, long flushNanos, GrantTimes grantTimes, boolean leaderHasEnded) {
     ByteString toBytes(long nowNanos) {
         byte[] ages = grantTimes.toAges(nowNanos);
         return ByteString.copyFrom(ByteBuffer.allocate(2 * Long.BYTES + 1 + Integer.BYTES + ages.length + 1)
                 .putLong(term)
-                .put((byte) (votes ? 1 : 0))
+                .put((byte) (isVoter ? 1 : 0))
                 .putLong(flushNanos)
                 .putInt(ages.length)
                 .put(ages)

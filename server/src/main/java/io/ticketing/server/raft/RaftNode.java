@@ -23,14 +23,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This node's Raft server. It is thread-safe, and reports what happens to {@link RaftEvents}.
+ * This node's Raft server. It is thread-safe, and reports what happens to {@link RaftEventListener}.
  *
  * <p>Entries are submitted directly to the Ratis division, which saves a thread switch and half of the work per entry.
  */
 public final class RaftNode implements DecisionLog, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
 
-    private static final long HAND_OVER_MILLIS = 3_000;
+    private static final long TRANSFER_TIMEOUT_MILLIS = 3_000;
 
     private final ClusterConfig cluster;
     private final RaftGroup group;
@@ -38,31 +38,32 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
     private final RaftServer.Division division;
     private final RaftClientAsynchronousProtocol submitter;
     private final StatusReader status;
-    private final NodeParts parts;
-    private final Supervision supervision;
+    private final RaftNodeComponents components;
+    private final NodeMonitor monitor;
     private final ClientId self = ClientId.randomId();
     private final AtomicLong lastCall = new AtomicLong();
 
     /** Wraps a Ratis server that has been started, and lets it take part in its cluster. */
-    RaftNode(ClusterConfig cluster, RaftGroup group, RaftServer server, NodeParts parts) throws IOException {
+    RaftNode(ClusterConfig cluster, RaftGroup group, RaftServer server, RaftNodeComponents components)
+            throws IOException {
         this.cluster = cluster;
         this.group = group;
         this.server = server;
         this.division = server.getDivision(group.getGroupId());
         this.submitter = division instanceof RaftClientAsynchronousProtocol direct ? direct : server;
         this.status = new StatusReader(division);
-        this.parts = parts;
-        this.supervision = new Supervision(cluster, status, parts, slot -> {
-            var _ = handOverTo(slot);
+        this.components = components;
+        this.monitor = new NodeMonitor(cluster, status, components, slot -> {
+            var _ = transferLeadershipTo(slot);
         });
-        EarlyElection early = new EarlyElection(division, parts.surveyor(), parts.participation());
-        parts.participation().begin(status, early::consider);
-        supervision.start();
+        EarlyElection early = new EarlyElection(division, components.statusClient(), components.safetyRules());
+        components.safetyRules().begin(status, early::checkLeader);
+        monitor.start();
     }
 
     @Override
     public void propose(LogEntry entry, Consumer<Failure> failed) {
-        if (!votes()) {
+        if (!isVoter()) {
             failed.accept(Failure.REFUSED);
             return;
         }
@@ -108,26 +109,26 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
         return status.isAlive();
     }
 
-    public StoredLog onDisk() {
-        return status.onDisk();
+    public RaftLogStatistics logStatistics() {
+        return status.logStatistics();
     }
 
     /**
-     * Returns whether this node may vote. A node that started without data may not vote until {@link Admission} allows
+     * Returns whether this node may vote. A node that started without data may not vote until {@link VoterAdmissionPolicy} allows
      * it.
      */
-    public boolean votes() {
-        return parts.participation().votes();
+    public boolean isVoter() {
+        return components.safetyRules().isVoter();
     }
 
     /** Returns the node's health without blocking. */
     public NodeHealth health() {
-        return supervision.health();
+        return monitor.health();
     }
 
     /** Returns the current problems of the node and its cluster without blocking. */
-    public List<HealthProblem> findings() {
-        return supervision.findings(health());
+    public List<HealthProblem> problems() {
+        return monitor.problems(health());
     }
 
     public RaftStatus status() {
@@ -138,22 +139,24 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
      * Transfers leadership to the most up-to-date follower, if this node is the leader and has one. The future
      * completes within a few seconds, with true if the transfer succeeded.
      */
-    public CompletableFuture<Boolean> handOver() {
-        return Successor.of(
-                        status.read(), parts.peers().latest(), cluster.timing().electionTimeoutMaxMillis())
-                .map(this::handOverTo)
+    public CompletableFuture<Boolean> transferLeadership() {
+        return SuccessorSelector.of(
+                        status.read(),
+                        components.peers().latest(),
+                        cluster.timing().electionTimeoutMaxMillis())
+                .map(this::transferLeadershipTo)
                 .orElseGet(() -> CompletableFuture.completedFuture(false));
     }
 
-    private CompletableFuture<Boolean> handOverTo(int slot) {
+    private CompletableFuture<Boolean> transferLeadershipTo(int slot) {
         try {
             return server.transferLeadershipAsync(new TransferLeadershipRequest(
                             self,
                             server.getId(),
                             group.getGroupId(),
                             lastCall.incrementAndGet(),
-                            Peers.idOf(slot),
-                            HAND_OVER_MILLIS))
+                            RaftPeers.idOf(slot),
+                            TRANSFER_TIMEOUT_MILLIS))
                     .handle((reply, broken) -> broken == null && reply.isSuccess());
         } catch (IOException notTaken) {
             return CompletableFuture.completedFuture(false);
@@ -162,12 +165,12 @@ public final class RaftNode implements DecisionLog, AutoCloseable {
 
     @Override
     public void close() {
-        supervision.stop();
+        monitor.stop();
         try {
             server.close();
         } catch (IOException failed) {
             LOG.warn("The replicated log did not close cleanly: {}", failed.getMessage());
         }
-        supervision.close();
+        monitor.close();
     }
 }

@@ -33,7 +33,7 @@ final class RaftSettings {
      * alive. Over a slow link, a larger chunk would cost the leader its majority, and the transfer would restart in the
      * next term.
      */
-    private static final SizeInBytes SNAPSHOT_PART = SizeInBytes.valueOf("128KB");
+    private static final SizeInBytes SNAPSHOT_CHUNK = SizeInBytes.valueOf("128KB");
 
     private static final TimeDuration NEVER = TimeDuration.valueOf(365, TimeUnit.DAYS);
     private static final TimeDuration RETRIES_KNOWN_FOR = TimeDuration.valueOf(5, TimeUnit.SECONDS);
@@ -45,7 +45,7 @@ final class RaftSettings {
 
     static RaftProperties of(ClusterConfig cluster) {
         RaftProperties properties = new RaftProperties();
-        place(cluster, properties);
+        storageAndTransport(cluster, properties);
         timing(cluster.timing(), properties);
         log(properties);
         snapshots(properties);
@@ -60,7 +60,7 @@ final class RaftSettings {
         return cluster.dataDirectory().resolve("raft");
     }
 
-    private static void place(ClusterConfig cluster, RaftProperties properties) {
+    private static void storageAndTransport(ClusterConfig cluster, RaftProperties properties) {
         RaftServerConfigKeys.setStorageDir(
                 properties, List.of(directoryOf(cluster).toFile()));
         RaftConfigKeys.Rpc.setType(properties, SocketRpcType.INSTANCE);
@@ -97,16 +97,16 @@ final class RaftSettings {
         RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SEGMENT);
         RaftServerConfigKeys.Log.setPreallocatedSize(properties, ALLOCATED_AHEAD);
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
-        // With this on, Ratis appends on another thread, outside the monitor that FollowerWrites holds around the
+        // With this on, Ratis appends on another thread, outside the monitor that FollowerWriteLock holds around the
         // append.
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, millis(0));
         RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(properties, true);
-        RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SNAPSHOT_PART);
+        RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(properties, SNAPSHOT_CHUNK);
     }
 
     private static void snapshots(RaftProperties properties) {
-        // The automatic trigger is only for the snapshot at shutdown. SnapshotSchedule decides on all other snapshots.
+        // The automatic trigger is only for the snapshot at shutdown. SnapshotPolicy decides on all other snapshots.
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
         RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, Long.MAX_VALUE);
         RaftServerConfigKeys.Snapshot.setRetentionFileNum(properties, 2);

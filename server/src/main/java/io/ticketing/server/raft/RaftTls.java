@@ -33,7 +33,7 @@ final class RaftTls {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(
-                    new KeyManager[] {new OwnCertificate(tls.own())},
+                    new KeyManager[] {new ReloadingKeyManager(tls.own())},
                     new TrustManager[] {new ExplainingTrust(Authorities.in(tls.authorities()))},
                     null);
             return context;

@@ -13,11 +13,11 @@ import org.slf4j.LoggerFactory;
  */
 final class RefusedPeerLog {
     private static final Logger LOG = LoggerFactory.getLogger(RefusedPeerLog.class);
-    private static final long SAID_AGAIN_NANOS = 600_000_000_000L;
+    private static final long REPEAT_NANOS = 600_000_000_000L;
     private static final int REMEMBERED = 64;
 
     private final LongSupplier nanoTime;
-    private final Map<String, Long> saidAtNanos = new LinkedHashMap<>() {
+    private final Map<String, Long> loggedAtNanos = new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;
 
         @Override
@@ -35,9 +35,9 @@ final class RefusedPeerLog {
     synchronized void add(String sentence) {
         latest = Optional.of(sentence);
         long now = nanoTime.getAsLong();
-        Long before = saidAtNanos.get(sentence);
-        if (before == null || now - before >= SAID_AGAIN_NANOS) {
-            saidAtNanos.put(sentence, now);
+        Long before = loggedAtNanos.get(sentence);
+        if (before == null || now - before >= REPEAT_NANOS) {
+            loggedAtNanos.put(sentence, now);
             LOG.warn("{}", sentence);
         }
     }

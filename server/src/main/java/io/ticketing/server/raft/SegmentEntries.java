@@ -13,7 +13,7 @@ final class SegmentEntries {
 
     private static final int CHECKSUM_BYTES = 4;
     private static final int SECTOR_BYTES = 512;
-    private static final int LONGEST_VARINT_BITS = 28;
+    private static final int MAX_VARINT_SHIFT = 28;
     /** Every entry starts with its term, a protobuf field with this tag. */
     private static final byte FIRST_TAG = 8;
 
@@ -44,7 +44,7 @@ final class SegmentEntries {
      */
     private long claimedEnd(int start) {
         long length = 0;
-        for (int at = start, shift = 0; at < bytes.length && shift <= LONGEST_VARINT_BITS; at++, shift += 7) {
+        for (int at = start, shift = 0; at < bytes.length && shift <= MAX_VARINT_SHIFT; at++, shift += 7) {
             length |= (bytes[at] & 0x7FL) << shift;
             if (bytes[at] >= 0) {
                 return at + 1 + length + CHECKSUM_BYTES;

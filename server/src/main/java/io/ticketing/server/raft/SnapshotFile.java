@@ -1,7 +1,7 @@
 package io.ticketing.server.raft;
 
 import io.ticketing.file.WholeFile;
-import io.ticketing.server.replica.NewerFormat;
+import io.ticketing.server.replica.NewerFormatException;
 import io.ticketing.server.replica.Replica;
 import io.ticketing.server.replica.SnapshotCodec;
 import java.io.EOFException;
@@ -35,17 +35,17 @@ record SnapshotFile(Path path, long index) {
      * Reads the snapshot.
      *
      * @param nowNanos the time to assume for every grant
-     * @throws DamagedData if the file is corrupt
+     * @throws CorruptDataException if the file is corrupt
      */
     Replica.Copy read(long nowNanos) throws IOException {
         try (InputStream in = Files.newInputStream(path)) {
             return SnapshotCodec.read(in, nowNanos);
-        } catch (NewerFormat | FileSystemException noDamage) {
+        } catch (NewerFormatException | FileSystemException noDamage) {
             throw noDamage;
         } catch (EOFException cut) {
-            throw new DamagedData(path, "is damaged: it ends too early");
+            throw new CorruptDataException(path, "is damaged: it ends too early");
         } catch (IOException | RuntimeException unreadable) {
-            throw new DamagedData(path, "cannot be read (" + unreadable.getMessage() + ")");
+            throw new CorruptDataException(path, "cannot be read (" + unreadable.getMessage() + ")");
         }
     }
 
@@ -64,7 +64,7 @@ record SnapshotFile(Path path, long index) {
      */
     void check() throws IOException {
         try (InputStream in = Files.newInputStream(path)) {
-            if (!SnapshotCodec.isSound(in)) {
+            if (!SnapshotCodec.isValid(in)) {
                 // Reading the file throws the specific error: the kind of damage, or a newer format.
                 var _ = read(0);
             }

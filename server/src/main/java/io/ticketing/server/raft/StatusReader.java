@@ -38,10 +38,10 @@ final class StatusReader {
                 role, info.getCurrentTerm(), Math.max(0, commitIndex()), role == Role.LEADER ? followers() : List.of());
     }
 
-    StoredLog onDisk() {
+    RaftLogStatistics logStatistics() {
         RaftLog log = division.getRaftLog();
         TermIndex last = log.getLastEntryTermIndex();
-        return new StoredLog(
+        return new RaftLogStatistics(
                 last == null ? 0 : Math.max(0, last.getIndex() - log.getStartIndex() + 1), snapshotMillis());
     }
 
@@ -57,7 +57,7 @@ final class StatusReader {
 
     /** Returns the members that this node knows of, by slot. */
     Map<Integer, RaftPeer> members() {
-        return Peers.bySlot(division.getRaftConf().getAllPeers());
+        return RaftPeers.bySlot(division.getRaftConf().getAllPeers());
     }
 
     /**
@@ -116,7 +116,7 @@ final class StatusReader {
 
     int leaderSlot() {
         DivisionInfo info = division.getInfo();
-        return Peers.slotOf(info.isAlive() ? info.getLeaderId() : null);
+        return RaftPeers.slotOf(info.isAlive() ? info.getLeaderId() : null);
     }
 
     boolean isAlive() {
@@ -160,6 +160,6 @@ final class StatusReader {
     }
 
     private static int slotOf(ByteString id) {
-        return Peers.slotOf(RaftPeerId.valueOf(id));
+        return RaftPeers.slotOf(RaftPeerId.valueOf(id));
     }
 }

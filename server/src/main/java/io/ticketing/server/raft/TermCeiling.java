@@ -20,17 +20,17 @@ final class TermCeiling {
 
     TermCeiling(Path file) throws IOException {
         this.file = file;
-        this.ceiling = in(file).orElse(-1);
+        this.ceiling = read(file).orElse(-1);
     }
 
     /** Reads the ceiling from the file. Returns empty if the file is missing or damaged. */
-    static OptionalLong in(Path file) throws IOException {
+    static OptionalLong read(Path file) throws IOException {
         String text = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
         return text.matches("\\d{1,18}\n") ? OptionalLong.of(Long.parseLong(text.strip())) : OptionalLong.empty();
     }
 
     /** Raises the ceiling to at least this term. Call it before the node sends any message in that term. */
-    void cover(long term) throws IOException {
+    void raiseToAtLeast(long term) throws IOException {
         if (term > ceiling) {
             raise(term);
         }

@@ -8,35 +8,35 @@ import java.util.Optional;
  * thread-safe.
  */
 final class Watchdog {
-    private final long timeoutLooks;
+    private final long timeoutChecks;
     private long lastMessages;
-    private long idleLooks;
-    private long unstoredLooks;
+    private long idleChecks;
+    private long unstoredChecks;
 
-    Watchdog(long timeoutLooks) {
-        this.timeoutLooks = timeoutLooks;
+    Watchdog(long timeoutChecks) {
+        this.timeoutChecks = timeoutChecks;
     }
 
     /**
      * Performs one check, and returns the reason to stop the node if Ratis is stuck.
      *
      * @param needsLeader whether the node should be hearing from a leader or else starting elections
-     * @param messages the counter from {@link Participation#messages}
+     * @param messages the counter from {@link RaftSafetyRules#activityCount}
      * @param isTermStored whether the node's current term is on disk
      */
-    Optional<String> look(boolean needsLeader, long messages, boolean isTermStored) {
-        idleLooks = needsLeader && messages == lastMessages ? idleLooks + 1 : 0;
-        unstoredLooks = isTermStored ? 0 : unstoredLooks + 1;
+    Optional<String> check(boolean needsLeader, long messages, boolean isTermStored) {
+        idleChecks = needsLeader && messages == lastMessages ? idleChecks + 1 : 0;
+        unstoredChecks = isTermStored ? 0 : unstoredChecks + 1;
         lastMessages = messages;
-        if (unstoredLooks > timeoutLooks) {
+        if (unstoredChecks > timeoutChecks) {
             return failure("This node could not write its term to disk.");
         }
-        return idleLooks > timeoutLooks
+        return idleChecks > timeoutChecks
                 ? failure("This node has no leader and has stopped starting elections.")
                 : Optional.empty();
     }
 
     private static Optional<String> failure(String what) {
-        return Optional.of(what + NodeEnd.AFTER_FAILURE);
+        return Optional.of(what + FatalErrorHandler.AFTER_FAILURE);
     }
 }

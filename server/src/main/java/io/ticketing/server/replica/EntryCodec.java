@@ -27,7 +27,7 @@ public final class EntryCodec {
     private EntryCodec() {}
 
     public static byte[] encode(LogEntry entry) {
-        return Bytes.written(out -> write(entry, out));
+        return ReplicaEncoding.written(out -> write(entry, out));
     }
 
     private static void write(LogEntry entry, DataOutputStream out) throws IOException {
@@ -60,13 +60,13 @@ public final class EntryCodec {
                 out.writeLong(granted.fencingToken());
                 out.writeLong(granted.owner());
                 out.writeLong(granted.leaseNanos());
-                Bytes.writeKeys(granted.keys(), out);
+                ReplicaEncoding.writeKeys(granted.keys(), out);
             }
             case Decision.Ended ended -> {
                 out.writeByte(ENDED);
                 out.writeByte(Objects.checkIndex(CAUSES.indexOf(ended.cause()), CAUSES.size()));
                 out.writeLong(ended.fencingToken());
-                Bytes.writeKeys(ended.keys(), out);
+                ReplicaEncoding.writeKeys(ended.keys(), out);
             }
         }
     }
@@ -74,7 +74,7 @@ public final class EntryCodec {
     /**
      * Decodes an entry.
      *
-     * @throws NewerFormat if a later release wrote the entry
+     * @throws NewerFormatException if a later release wrote the entry
      * @throws IOException if the entry is corrupt
      */
     public static LogEntry decode(byte[] bytes) throws IOException {
@@ -86,17 +86,17 @@ public final class EntryCodec {
     }
 
     private static LogEntry read(ByteBuffer in) throws IOException {
-        int version = Bytes.readUnsignedByte(in);
+        int version = ReplicaEncoding.readUnsignedByte(in);
         if (version > VERSION) {
-            throw new NewerFormat("The log entry", version, VERSION);
+            throw new NewerFormatException("The log entry", version, VERSION);
         }
         if (version != VERSION) {
             throw new IOException("Unknown log entry format " + version + ".");
         }
-        int kind = Bytes.readUnsignedByte(in);
+        int kind = ReplicaEncoding.readUnsignedByte(in);
         LogEntry entry =
                 switch (kind) {
-                    case TAKEOVER -> new LogEntry.Takeover(Bytes.readUnsignedByte(in));
+                    case TAKEOVER -> new LogEntry.Takeover(ReplicaEncoding.readUnsignedByte(in));
                     case DECISIONS -> readDecisions(in);
                     default -> throw new IOException("Unknown log entry kind " + kind + ".");
                 };
@@ -109,7 +109,7 @@ public final class EntryCodec {
     private static LogEntry readDecisions(ByteBuffer in) throws IOException {
         long takeoverIndex = in.getLong();
         long sequence = in.getLong();
-        int count = Bytes.readCount(in);
+        int count = ReplicaEncoding.readCount(in);
         List<Decision> decisions = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             decisions.add(readDecision(in));
@@ -118,7 +118,7 @@ public final class EntryCodec {
     }
 
     private static Decision readDecision(ByteBuffer in) throws IOException {
-        int kind = Bytes.readUnsignedByte(in);
+        int kind = ReplicaEncoding.readUnsignedByte(in);
         return switch (kind) {
             case GRANTED -> readGranted(in);
             case ENDED -> readEnded(in);
@@ -130,15 +130,15 @@ public final class EntryCodec {
         long token = in.getLong();
         long owner = in.getLong();
         long leaseNanos = in.getLong();
-        return new Decision.Granted(Bytes.readKeys(in), token, owner, leaseNanos);
+        return new Decision.Granted(ReplicaEncoding.readKeys(in), token, owner, leaseNanos);
     }
 
     private static Decision readEnded(ByteBuffer in) throws IOException {
-        int cause = Bytes.readUnsignedByte(in);
+        int cause = ReplicaEncoding.readUnsignedByte(in);
         if (cause >= CAUSES.size()) {
             throw new IOException("Unknown cause " + cause + " for the end of a grant.");
         }
         long token = in.getLong();
-        return new Decision.Ended(Bytes.readKeys(in), token, CAUSES.get(cause));
+        return new Decision.Ended(ReplicaEncoding.readKeys(in), token, CAUSES.get(cause));
     }
 }

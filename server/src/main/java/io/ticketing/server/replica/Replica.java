@@ -21,7 +21,7 @@ import java.util.Optional;
  * <p>This class is thread-safe. One thread applies entries, and other threads read between entries.
  */
 public final class Replica implements LockState {
-    private Holders holders = new Holders();
+    private HolderIndex index = new HolderIndex();
     private Progress progress = Progress.NEW;
     private GrantTimes grantTimes = GrantTimes.NONE;
     private long checksum;
@@ -105,7 +105,7 @@ public final class Replica implements LockState {
     }
 
     private void begin(InitialHolder held) {
-        holders.add(held);
+        index.add(held);
         checksum ^= Checksums.of(held);
         raiseTokenTo(held.fencingToken());
     }
@@ -122,7 +122,7 @@ public final class Replica implements LockState {
     }
 
     private void end(Decision.Ended ended) {
-        InitialHolder held = holders.remove(ended.keys().first(), ended.fencingToken());
+        InitialHolder held = index.remove(ended.keys().first(), ended.fencingToken());
         if (held != null) {
             checksum ^= Checksums.of(held);
         }
@@ -143,14 +143,14 @@ public final class Replica implements LockState {
                     + " has a checksum that does not match its holders.");
         }
         synchronized (this) {
-            holders = loaded.holders;
+            index = loaded.index;
             progress = loaded.progress;
             checksum = loaded.checksum;
         }
     }
 
     /** Advances the applied index past an entry that Raft uses internally, such as a configuration change. */
-    public synchronized void passed(long index) {
+    public synchronized void skipTo(long index) {
         progress = new Progress(
                 Math.max(index, progress.appliedIndex()),
                 progress.takeoverIndex(),
@@ -160,7 +160,7 @@ public final class Replica implements LockState {
     }
 
     /** Adds knowledge about grant times, which may include grants that have not been applied yet. */
-    public synchronized void learn(GrantTimes known, long nowNanos) {
+    public synchronized void mergeGrantTimes(GrantTimes known, long nowNanos) {
         grantTimes = grantTimes.with(known, nowNanos);
     }
 
@@ -174,11 +174,11 @@ public final class Replica implements LockState {
 
     /** Returns a consistent copy of the whole state. This is fast even for a large replica. */
     public synchronized Copy copy() {
-        return new Copy(progress, checksum(), holders.copy(grantTimes));
+        return new Copy(progress, checksum(), index.copy(grantTimes));
     }
 
     /** Returns the applied index together with the checksum at that index. */
-    public synchronized IndexedChecksum mark() {
+    public synchronized IndexedChecksum indexedChecksum() {
         return new IndexedChecksum(progress.appliedIndex(), checksum());
     }
 
@@ -189,12 +189,12 @@ public final class Replica implements LockState {
 
     @Override
     public synchronized int keyCount() {
-        return holders.keyCount();
+        return index.keyCount();
     }
 
     @Override
     public synchronized int holderCount() {
-        return holders.size();
+        return index.size();
     }
 
     @Override
@@ -220,7 +220,7 @@ public final class Replica implements LockState {
 
     @Override
     public synchronized Optional<KeyView> view(Key key) {
-        return Optional.ofNullable(holders.of(key))
+        return Optional.ofNullable(index.of(key))
                 .map(grantTimes::dated)
                 .map(held -> new KeyView(key, holderOf(held), 0, 0, held.grantedNanos(), MatrixRow.A1));
     }
@@ -242,7 +242,7 @@ public final class Replica implements LockState {
 
     @Override
     public synchronized List<Key> keys(int shard) {
-        return holders.keys(shard);
+        return index.keys(shard);
     }
 
     @Override

@@ -52,31 +52,31 @@ public final class SnapshotCodec {
         out.writeLong(held.fencingToken());
         out.writeLong(held.owner());
         out.writeLong(held.leaseNanos());
-        Bytes.writeKeys(held.keys(), out);
+        ReplicaEncoding.writeKeys(held.keys(), out);
     }
 
     /**
      * Reads a snapshot.
      *
      * @param nowNanos the time to assume for every grant, since a snapshot stores no grant times
-     * @throws NewerFormat if a later release wrote the snapshot
+     * @throws NewerFormatException if a later release wrote the snapshot
      * @throws IOException if the data is truncated, corrupt or not a snapshot
      */
     public static Replica.Copy read(InputStream source, long nowNanos) throws IOException {
         try {
-            return read(new CheckedWindow(source), nowNanos);
+            return read(new ChecksumReader(source), nowNanos);
         } catch (BufferUnderflowException cut) {
             throw new EOFException("The snapshot ends too early.");
         }
     }
 
-    private static Replica.Copy read(CheckedWindow window, long nowNanos) throws IOException {
-        ByteBuffer in = window.ahead();
+    private static Replica.Copy read(ChecksumReader reader, long nowNanos) throws IOException {
+        ByteBuffer in = reader.ahead();
         long magic = in.getLong();
         // Every format ends with a checksum of all earlier bytes, which distinguishes a newer format from a corrupt
         // version byte.
-        if (magic > MAGIC && magic >>> Byte.SIZE == MAGIC >>> Byte.SIZE && window.endsInChecksum()) {
-            throw new NewerFormat("The snapshot", VERSION + (int) (magic - MAGIC), VERSION);
+        if (magic > MAGIC && magic >>> Byte.SIZE == MAGIC >>> Byte.SIZE && reader.endsInChecksum()) {
+            throw new NewerFormatException("The snapshot", VERSION + (int) (magic - MAGIC), VERSION);
         }
         if (magic != MAGIC) {
             throw new IOException("This is not a snapshot of a Ticketing server.");
@@ -84,12 +84,12 @@ public final class SnapshotCodec {
         Replica.Progress progress =
                 new Replica.Progress(in.getLong(), in.getLong(), in.getLong(), in.getInt(), in.getLong());
         long checksum = in.getLong();
-        int count = Bytes.readCount(in);
+        int count = ReplicaEncoding.readCount(in);
         List<InitialHolder> holders = new ArrayList<>(Math.min(count, MAX_HOLDERS_PLANNED));
         for (int i = 0; i < count; i++) {
-            holders.add(readHeld(window.ahead(), nowNanos));
+            holders.add(readHeld(reader.ahead(), nowNanos));
         }
-        if (!window.checksumFollows()) {
+        if (!reader.checksumFollows()) {
             throw new IOException("The snapshot is damaged: its checksum is wrong.");
         }
         return new Replica.Copy(progress, checksum, holders);
@@ -99,17 +99,17 @@ public final class SnapshotCodec {
      * Returns whether the stream is a snapshot in this release's format with a valid checksum. This is much faster than
      * decoding it.
      */
-    public static boolean isSound(InputStream source) throws IOException {
-        CheckedWindow window = new CheckedWindow(source);
-        ByteBuffer in = window.ahead();
-        return in.remaining() >= Long.BYTES && in.getLong() == MAGIC && window.endsInChecksum();
+    public static boolean isValid(InputStream source) throws IOException {
+        ChecksumReader reader = new ChecksumReader(source);
+        ByteBuffer in = reader.ahead();
+        return in.remaining() >= Long.BYTES && in.getLong() == MAGIC && reader.endsInChecksum();
     }
 
     private static InitialHolder readHeld(ByteBuffer in, long nowNanos) throws IOException {
         long token = in.getLong();
         long owner = in.getLong();
         long leaseNanos = in.getLong();
-        KeySet keys = Bytes.readKeys(in);
+        KeySet keys = ReplicaEncoding.readKeys(in);
         return new InitialHolder(keys, owner, token, nowNanos, leaseNanos);
     }
 }

@@ -40,7 +40,7 @@ public final class WarmUp {
     long run(ServerWire wire) {
         WarmUpClient client = new WarmUpClient(loop, wire);
         client.acquire();
-        tell(() -> loop.leaderIs(ANOTHER));
+        tell(() -> loop.leaderChanged(ANOTHER));
         client.acquire();
         tell(loop::elected);
         client.acquire();

@@ -11,8 +11,8 @@ import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.frontend.ClientConnection;
 import io.ticketing.server.frontend.FrontEndContext;
 import io.ticketing.server.frontend.ServerWire;
-import io.ticketing.server.loop.FrontEndFigures;
-import io.ticketing.server.loop.LockService;
+import io.ticketing.server.loop.AbstractLockLoop;
+import io.ticketing.server.loop.FrontEndCounters;
 import io.ticketing.server.net.RateLimitedLog;
 import java.security.SecureRandom;
 import org.slf4j.helpers.NOPLogger;
@@ -26,14 +26,14 @@ final class WarmUpClient {
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private long lastRequest;
 
-    WarmUpClient(LockService loop, ServerWire wire) {
+    WarmUpClient(AbstractLockLoop loop, ServerWire wire) {
         this.wire = wire;
         FrontEndContext context = new FrontEndContext(
                 loop,
                 LockLimits.DEFAULT,
                 ClientToken.NONE,
                 new SecureRandom(),
-                new FrontEndFigures(),
+                new FrontEndCounters(),
                 new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE),
                 new RateLimitedLog(NOPLogger.NOP_LOGGER, System::nanoTime));
         channel.pipeline().addLast(wire.requestDecoder(), ClientConnection.open(context, wire, channel));

@@ -40,7 +40,7 @@ final class Handshake03 implements ServerHandshake {
     }
 
     @Override
-    public boolean isRight(Object answer, byte[] clientToken) {
+    public boolean verify(Object answer, byte[] clientToken) {
         return Handshake.isRight(((HandshakeLine) answer).bytes(), clientToken, nonce);
     }
 

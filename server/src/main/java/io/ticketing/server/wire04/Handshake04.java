@@ -37,7 +37,7 @@ final class Handshake04 implements ServerHandshake {
     }
 
     @Override
-    public boolean isRight(Object answer, byte[] clientToken) {
+    public boolean verify(Object answer, byte[] clientToken) {
         return Handshake.isRight(((HandshakeBytes) answer).bytes(), clientToken, identity.fingerprint(), hello);
     }
 

@@ -71,11 +71,11 @@ class CertificateExpiryTest {
     @Test
     void theLogTellsDailyFromTwoWeeksAheadHourlyOnTheLastDayAndDailyAfterIt() {
         Clocks clocks = new Clocks(() -> Duration.between(end, now).toNanos(), () -> now);
-        CertificateWatch watch = new CertificateWatch(() -> List.of(own.getCertificate()), List.of(), clocks);
+        CertificateMonitor monitor = new CertificateMonitor(() -> List.of(own.getCertificate()), List.of(), clocks);
         try (LogLines log = new LogLines()) {
             for (int minutes = -20 * 24 * 60; minutes < 3 * 24 * 60; minutes += 20) {
                 now = end.plus(Duration.ofMinutes(minutes));
-                watch.logDue();
+                monitor.logDue();
             }
             assertThat(log.lines()).hasSize(13 + 24 + 3);
             assertThat(log.lines().getFirst()).contains("expires on " + end + ", in less than 14 days");

@@ -17,13 +17,13 @@ class BatchingPolicyTest {
 
     @Test
     void aFewAnswersAreNotWorthAWait() {
-        batching.answered(BatchingPolicy.WORTHWHILE_ANSWERS - 1, 0, nowNanos);
+        batching.onReplies(BatchingPolicy.WORTHWHILE_ANSWERS - 1, 0, nowNanos);
         assertThat(batching.isDone(nowNanos)).isTrue();
     }
 
     @Test
     void itIsDoneWhenAsManyAskAsWereAnswered() {
-        batching.answered(MANY, 0, nowNanos);
+        batching.onReplies(MANY, 0, nowNanos);
         ask(MANY - 1);
         assertThat(batching.isDone(nowNanos)).isFalse();
         ask(1);
@@ -32,18 +32,19 @@ class BatchingPolicyTest {
 
     @Test
     void itIsDoneAfterAMomentHoweverFewCame() {
-        batching.answered(MANY, 0, nowNanos);
-        assertThat(batching.isDone(nowNanos + BatchingPolicy.MOMENT_NANOS - 1)).isFalse();
-        assertThat(batching.untilNanos()).isEqualTo(nowNanos + BatchingPolicy.MOMENT_NANOS);
-        assertThat(batching.isDone(nowNanos + BatchingPolicy.MOMENT_NANOS)).isTrue();
+        batching.onReplies(MANY, 0, nowNanos);
+        assertThat(batching.isDone(nowNanos + BatchingPolicy.MIN_LINGER_NANOS - 1))
+                .isFalse();
+        assertThat(batching.untilNanos()).isEqualTo(nowNanos + BatchingPolicy.MIN_LINGER_NANOS);
+        assertThat(batching.isDone(nowNanos + BatchingPolicy.MIN_LINGER_NANOS)).isTrue();
     }
 
     @Test
     void theMomentIsAsLongAsTheLastEntryTookWithinItsBounds() {
-        batching.answered(MANY, 2_000_000, nowNanos);
+        batching.onReplies(MANY, 2_000_000, nowNanos);
         assertThat(batching.untilNanos()).isEqualTo(nowNanos + 2_000_000);
-        batching.answered(MANY, 300_000_000, nowNanos);
-        assertThat(batching.untilNanos()).isEqualTo(nowNanos + BatchingPolicy.LONGEST_MOMENT_NANOS);
+        batching.onReplies(MANY, 300_000_000, nowNanos);
+        assertThat(batching.untilNanos()).isEqualTo(nowNanos + BatchingPolicy.MAX_LINGER_NANOS);
     }
 
     @Test
@@ -60,7 +61,7 @@ class BatchingPolicyTest {
     void itWaitsAlwaysAgainOnceItPays() {
         waits(1_000, 1);
         for (int i = 0; i < 65; i++) {
-            batching.answered(MANY, 0, nowNanos);
+            batching.onReplies(MANY, 0, nowNanos);
             ask(MANY);
             batching.isDone(nowNanos);
         }
@@ -71,10 +72,10 @@ class BatchingPolicyTest {
     private int waits(int entries, int comingBack) {
         int waits = 0;
         for (int i = 0; i < entries; i++) {
-            batching.answered(MANY, 0, nowNanos);
+            batching.onReplies(MANY, 0, nowNanos);
             ask(comingBack);
             waits += batching.isDone(nowNanos) ? 0 : 1;
-            nowNanos += BatchingPolicy.MOMENT_NANOS;
+            nowNanos += BatchingPolicy.MIN_LINGER_NANOS;
             batching.isDone(nowNanos);
         }
         return waits;
@@ -82,7 +83,7 @@ class BatchingPolicyTest {
 
     private void ask(int requests) {
         for (int i = 0; i < requests; i++) {
-            batching.asked();
+            batching.onRequest();
         }
     }
 }

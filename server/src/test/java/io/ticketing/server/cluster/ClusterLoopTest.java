@@ -22,9 +22,9 @@ class ClusterLoopTest {
 
     @Test
     void aFollowerSendsClientsToTheLeader() {
-        Bench node = new Bench();
+        ClusterLoopFixture node = new ClusterLoopFixture();
         node.acquire("a", 0, 5);
-        node.loop.leaderIs(2);
+        node.loop.leaderChanged(2);
         node.release("a", 1);
 
         assertThat(node.told).containsExactly("1 NoLeader", "leader 2", "2 Moved 2 R");
@@ -33,8 +33,8 @@ class ClusterLoopTest {
 
     @Test
     void aNewConnectionIsToldWhoLeads() {
-        Bench node = new Bench();
-        node.loop.leaderIs(0);
+        ClusterLoopFixture node = new ClusterLoopFixture();
+        node.loop.leaderChanged(0);
         node.told.clear();
         node.loop.connect(new HostPort("127.0.0.1", 2), WireVersion.V0_4, node);
 
@@ -45,8 +45,8 @@ class ClusterLoopTest {
 
     @Test
     void moreWaitersThanTheLogHasRoomForDecisionsAreAllQueuedAndMayAllGiveUpWithoutHoldingUpARelease() {
-        int waiters = 3 * LeaderTerm.MOST_WAITING;
-        Bench node = Bench.leading();
+        int waiters = 3 * LeaderTerm.MAX_WAITING;
+        ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 60);
         node.commit();
         node.acquire("on-its-way", 0, 60);
@@ -63,8 +63,8 @@ class ClusterLoopTest {
 
     @Test
     void aLogThatTakesNothingMakesAcquiresBusyWhenItsRoomIsTaken() {
-        Bench node = Bench.leading();
-        IntStream.rangeClosed(0, LeaderTerm.MOST_WAITING).forEach(i -> node.acquire("k" + i, 0, 60));
+        ClusterLoopFixture node = ClusterLoopFixture.leading();
+        IntStream.rangeClosed(0, LeaderTerm.MAX_WAITING).forEach(i -> node.acquire("k" + i, 0, 60));
         assertThat(node.told).isEmpty();
 
         node.acquire("one-more", 0, 60);
@@ -74,7 +74,7 @@ class ClusterLoopTest {
 
     @Test
     void waitersThatComeAndGoForEverWhileTheLogTakesNothingAreBoundedToo() {
-        Bench node = Bench.leading();
+        ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 60);
         for (int i = 0; i < 200_000 && node.told.isEmpty(); i++) {
             node.acquire("a", 1, 60);
@@ -86,7 +86,7 @@ class ClusterLoopTest {
 
     @Test
     void aLeaderThatRanOutOfMemoryProposesNothingOfWhatItWasDecidingAndSendsItsClientsElsewhere() {
-        Bench node = Bench.leading();
+        ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.loop.apply(node.acquire(node.client, "a", 0, 60));
 
         node.loop.ranOutOfMemory(new OutOfMemoryError("Java heap space"));
@@ -102,7 +102,7 @@ class ClusterLoopTest {
 
     @Test
     void aLeaderDecidesOnceItsTakeOverIsApplied() {
-        Bench node = new Bench();
+        ClusterLoopFixture node = new ClusterLoopFixture();
         node.loop.leaderReady();
         assertThat(node.loop.isLeading()).isFalse();
         node.takeOver();
@@ -110,12 +110,14 @@ class ClusterLoopTest {
 
         assertThat(node.loop.isLeading()).isTrue();
         assertThat(node.told).containsExactly("leader 1");
-        assertThat(node.deciding()).containsExactly(new Decision.Granted(Bench.key("a"), 1, 7, 5 * Bench.SECOND));
+        assertThat(node.deciding())
+                .containsExactly(
+                        new Decision.Granted(ClusterLoopFixture.key("a"), 1, 7, 5 * ClusterLoopFixture.SECOND));
     }
 
     @Test
     void whatIsAskedOfANodeThatWasElectedWaitsUntilItLeads() {
-        Bench node = new Bench();
+        ClusterLoopFixture node = new ClusterLoopFixture();
         node.loop.elected();
         node.acquire("a", 0, 5);
         node.loop.leaderReady();
@@ -126,20 +128,20 @@ class ClusterLoopTest {
 
         assertThat(node.deciding())
                 .containsExactly(
-                        new Decision.Granted(Bench.key("a"), 1, 7, 5 * Bench.SECOND),
-                        new Decision.Granted(Bench.key("b"), 2, 7, 5 * Bench.SECOND));
+                        new Decision.Granted(ClusterLoopFixture.key("a"), 1, 7, 5 * ClusterLoopFixture.SECOND),
+                        new Decision.Granted(ClusterLoopFixture.key("b"), 2, 7, 5 * ClusterLoopFixture.SECOND));
     }
 
     @Test
     void whatWaitedForANodeThatDoesNotLeadAfterAllIsSentElsewhere() {
-        Bench overtaken = new Bench();
+        ClusterLoopFixture overtaken = new ClusterLoopFixture();
         overtaken.loop.elected();
         overtaken.acquire("a", 0, 5);
-        overtaken.loop.leaderIs(2);
-        Bench cutOff = new Bench();
+        overtaken.loop.leaderChanged(2);
+        ClusterLoopFixture cutOff = new ClusterLoopFixture();
         cutOff.loop.elected();
         cutOff.acquire("a", 0, 5);
-        cutOff.loop.leaderIs(-1);
+        cutOff.loop.leaderChanged(-1);
 
         assertThat(overtaken.told).containsExactly("leader 2", "1 Moved 2");
         assertThat(cutOff.told).containsExactly("1 NoLeader");
@@ -147,7 +149,7 @@ class ClusterLoopTest {
 
     @Test
     void aTakeOverIsFollowedAtOnceByAnEntryFromWhichFollowersHearThatItIsCommitted() {
-        Bench node = new Bench();
+        ClusterLoopFixture node = new ClusterLoopFixture();
         node.loop.leaderReady();
         node.commit();
 
@@ -160,7 +162,7 @@ class ClusterLoopTest {
 
     @Test
     void aTakeOverThatFailedIsTriedAgain() {
-        Bench node = new Bench();
+        ClusterLoopFixture node = new ClusterLoopFixture();
         node.loop.leaderReady();
         node.fail();
         node.thread.advanceSeconds(0.05);
@@ -172,7 +174,7 @@ class ClusterLoopTest {
 
     @Test
     void aTakeOverThatComesAfterLeadershipWasLostBeginsNothing() {
-        Bench node = new Bench();
+        ClusterLoopFixture node = new ClusterLoopFixture();
         node.loop.leaderReady();
         node.loop.notLeader();
         node.commit();
@@ -182,11 +184,11 @@ class ClusterLoopTest {
 
     @Test
     void aTermDoesNotBeginOnAReplicaThatIsFurther() {
-        Bench node = new Bench();
+        ClusterLoopFixture node = new ClusterLoopFixture();
         node.loop.leaderReady();
         node.loop.leaderReady();
-        Bench.Applied first = node.apply(node.proposed.remove().entry());
-        Bench.Applied second = node.apply(node.proposed.remove().entry());
+        ClusterLoopFixture.Applied first = node.apply(node.proposed.remove().entry());
+        ClusterLoopFixture.Applied second = node.apply(node.proposed.remove().entry());
 
         node.tell(first);
         assertThat(node.loop.isLeading()).isFalse();
@@ -196,7 +198,7 @@ class ClusterLoopTest {
 
     @Test
     void aNewLeaderKeepsHoldersForAWholeLeaseFromWhenItLearntOfThem() {
-        Bench node = new Bench();
+        ClusterLoopFixture node = new ClusterLoopFixture();
         node.commit(new LogEntry.Takeover(2));
         node.thread.advanceSeconds(100);
         node.commit(granted(1, "a", 1, 5));
@@ -211,7 +213,7 @@ class ClusterLoopTest {
         node.thread.advanceSeconds(0.99);
         assertThat(node.proposed).isEmpty();
         node.thread.advanceSeconds(0.02);
-        assertThat(node.deciding()).containsExactly(new Decision.Ended(Bench.key("a"), 1, Cause.EXPIRED));
+        assertThat(node.deciding()).containsExactly(new Decision.Ended(ClusterLoopFixture.key("a"), 1, Cause.EXPIRED));
         node.commit();
         node.acquire("a", 0, 5);
         node.commit();
@@ -220,14 +222,17 @@ class ClusterLoopTest {
 
     private static LogEntry granted(long sequence, String key, long token, long leaseSeconds) {
         return new LogEntry.Decisions(
-                1, sequence, List.of(new Decision.Granted(Bench.key(key), token, 9, leaseSeconds * Bench.SECOND)));
+                1,
+                sequence,
+                List.of(new Decision.Granted(
+                        ClusterLoopFixture.key(key), token, 9, leaseSeconds * ClusterLoopFixture.SECOND)));
     }
 
     // ---- leading
 
     @Test
     void nothingIsAnsweredBeforeItIsApplied() {
-        Bench node = Bench.leading();
+        ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 5);
         assertThat(node.told).isEmpty();
         node.commit();
@@ -237,7 +242,7 @@ class ClusterLoopTest {
 
     @Test
     void refusalsToo() {
-        Bench node = Bench.leading();
+        ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.release("a", 9);
         assertThat(node.told).isEmpty();
         assertThat(node.deciding()).isEmpty();
@@ -248,7 +253,7 @@ class ClusterLoopTest {
 
     @Test
     void whoQueuesNeedsNoEntry() {
-        Bench node = Bench.leading();
+        ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 5);
         node.commit();
         node.acquire("a", 5, 5);
@@ -258,7 +263,7 @@ class ClusterLoopTest {
 
     @Test
     void whatIsDecidedWhileAnEntryIsOnItsWayGoesIntoTheNext() {
-        Bench node = Bench.leading();
+        ClusterLoopFixture node = ClusterLoopFixture.leading();
         for (String key : List.of("a", "b", "c", "d", "e")) {
             node.acquire(key, 0, 5);
         }
@@ -273,17 +278,17 @@ class ClusterLoopTest {
 
     @Test
     void aGrantWhoseConnectionHasClosedIsGivenBack() {
-        Bench node = Bench.leading();
+        ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 5);
         node.loop.disconnect(node.client);
         node.commit();
 
-        assertThat(node.deciding()).containsExactly(new Decision.Ended(Bench.key("a"), 1, Cause.RETURNED));
+        assertThat(node.deciding()).containsExactly(new Decision.Ended(ClusterLoopFixture.key("a"), 1, Cause.RETURNED));
     }
 
     @Test
     void waitersOfAClosedConnectionAreForgotten() {
-        Bench node = Bench.leading();
+        ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 5);
         node.commit();
         ConnectionInfo other = node.loop.connect(new HostPort("127.0.0.1", 2), WireVersion.V0_4, node);
@@ -291,12 +296,12 @@ class ClusterLoopTest {
         node.loop.disconnect(other);
         node.release("a", 1);
 
-        assertThat(node.deciding()).containsExactly(new Decision.Ended(Bench.key("a"), 1, Cause.RELEASED));
+        assertThat(node.deciding()).containsExactly(new Decision.Ended(ClusterLoopFixture.key("a"), 1, Cause.RELEASED));
     }
 
     @Test
     void whileTheLogDoesNotKeepUpAcquiresAreToldThatItIsBusyAndReleasesAreTakenForLonger() {
-        Bench node = Bench.leading();
+        ClusterLoopFixture node = ClusterLoopFixture.leading();
         for (int i = 0; i < 20_000; i++) {
             node.acquire("k" + i, 0, 5);
         }
@@ -311,7 +316,7 @@ class ClusterLoopTest {
 
     @Test
     void aLeaseBeginsWhenItsGrantIsCertain() {
-        Bench node = Bench.leading();
+        ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 5);
         node.acquire("a", 60, 5);
         node.thread.advanceSeconds(6);
@@ -323,13 +328,13 @@ class ClusterLoopTest {
 
         assertThat(node.deciding())
                 .containsExactly(
-                        new Decision.Ended(Bench.key("a"), 1, Cause.EXPIRED),
-                        new Decision.Granted(Bench.key("a"), 2, 7, 5 * Bench.SECOND));
+                        new Decision.Ended(ClusterLoopFixture.key("a"), 1, Cause.EXPIRED),
+                        new Decision.Granted(ClusterLoopFixture.key("a"), 2, 7, 5 * ClusterLoopFixture.SECOND));
     }
 
     @Test
     void leasesThatEndTogetherGoInEntriesThatTheLogTakesAndKeepNobodyWaiting() {
-        Bench node = Bench.leading();
+        ClusterLoopFixture node = ClusterLoopFixture.leading();
         for (int i = 0; i < 50_000; i++) {
             node.acquire("k" + i, 0, 5);
             node.commitAll();
@@ -351,11 +356,11 @@ class ClusterLoopTest {
 
     @Test
     void aLeaderWhoseLogNeverCatchesUpStillEndsLeases() {
-        Bench node = Bench.leading();
+        ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("dead", 0, 1);
         node.commitAll();
         node.acquire("dead", 60, 60);
-        IntStream.range(0, LeaderTerm.MOST_WAITING * 3 / 4).forEach(i -> node.acquire("k" + i, 0, 60));
+        IntStream.range(0, LeaderTerm.MAX_WAITING * 3 / 4).forEach(i -> node.acquire("k" + i, 0, 60));
 
         node.thread.advanceSeconds(2);
 
@@ -364,7 +369,7 @@ class ClusterLoopTest {
 
     @Test
     void refusalsForPipeliningAreBoundedAsWell() {
-        Bench node = Bench.leading();
+        ClusterLoopFixture node = ClusterLoopFixture.leading();
         for (int i = 0; i < 20_000; i++) {
             node.loop.refuse(node.acquire(node.client, "a", 0, 5), Limit.PIPELINED_PER_CONNECTION);
             node.loop.flush();
@@ -380,7 +385,7 @@ class ClusterLoopTest {
 
     @Test
     void whoWaitsAndWhatWasNotProposedIsToldToAskElsewhere() {
-        Bench node = Bench.leading();
+        ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 5);
         node.commitAll();
         node.acquire("a", 5, 5);
@@ -394,7 +399,7 @@ class ClusterLoopTest {
 
     @Test
     void whatWasProposedIsAnsweredWhenItTurnsOutToHaveHappened() {
-        Bench node = Bench.leading();
+        ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 5);
         node.loop.notLeader();
         assertThat(node.told).isEmpty();
@@ -405,12 +410,12 @@ class ClusterLoopTest {
 
     @Test
     void whatWasProposedIsToldToAskElsewhereOnceAnotherLeaderHasTakenOver() {
-        Bench node = Bench.leading();
+        ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 5);
         node.commit();
         node.release("a", 1);
         node.loop.notLeader();
-        node.loop.leaderIs(2);
+        node.loop.leaderChanged(2);
         assertThat(node.told).doesNotContain("2 Moved 2 R");
         node.commit(new LogEntry.Takeover(2));
 
@@ -419,7 +424,7 @@ class ClusterLoopTest {
 
     @Test
     void aTakeOverSettlesWhatIsOnItsWayThoughNobodyToldTheLeaderBefore() {
-        Bench node = Bench.leading();
+        ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 5);
         node.commit(new LogEntry.Takeover(2));
 
@@ -429,7 +434,7 @@ class ClusterLoopTest {
 
     @Test
     void aSecondTakeOverOfItsOwnDoesToo() {
-        Bench node = new Bench();
+        ClusterLoopFixture node = new ClusterLoopFixture();
         node.loop.leaderReady();
         node.loop.leaderReady();
         node.commit();
@@ -443,7 +448,7 @@ class ClusterLoopTest {
 
     @Test
     void whenNobodyTellsForTenSecondsTheOutcomeIsUnknown() {
-        Bench node = Bench.leading();
+        ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 5);
         node.loop.notLeader();
         node.thread.advanceSeconds(9.9);
@@ -456,17 +461,17 @@ class ClusterLoopTest {
 
     @Test
     void aSnapshotLeavesWhatIsInDoubtUnknown() {
-        Bench node = Bench.leading();
+        ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 5);
         node.loop.notLeader();
-        node.loop.replaced();
+        node.loop.snapshotInstalled();
 
         assertThat(node.told).containsExactly("1 Indeterminate");
     }
 
     @Test
     void anEntryThatMayBeMissingEndsTheTermAndBeginsAnother() {
-        Bench node = Bench.leading();
+        ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 5);
         LogEntry missing = node.fail();
         assertThat(node.loop.isLeading()).isFalse();
@@ -481,7 +486,7 @@ class ClusterLoopTest {
 
     @Test
     void whatTheLogRefusedIsAnsweredAtOnce() {
-        Bench node = Bench.leading();
+        ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 5);
         node.fail(DecisionLog.Failure.REFUSED);
 
@@ -490,7 +495,7 @@ class ClusterLoopTest {
 
     @Test
     void aFailureThatComesAfterItsTermChangesNothing() {
-        Bench node = Bench.leading();
+        ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 5);
         Consumer<DecisionLog.Failure> failed = node.proposed.element().failed();
         node.loop.notLeader();
@@ -508,15 +513,15 @@ class ClusterLoopTest {
 
     @Test
     void aReclaimIsOneEntryOfOrdinaryDecisionsAndIsAnsweredWhenThatIsCommitted() {
-        Bench node = Bench.followingAGrant();
+        ClusterLoopFixture node = ClusterLoopFixture.followingAGrant();
         node.lead();
         node.retry(node.client, "a");
         node.loop.flush();
 
         assertThat(node.deciding())
                 .containsExactly(
-                        new Decision.Ended(Bench.key("a"), 1, Cause.RETURNED),
-                        new Decision.Granted(Bench.key("a"), 2, 7, 5 * Bench.SECOND));
+                        new Decision.Ended(ClusterLoopFixture.key("a"), 1, Cause.RETURNED),
+                        new Decision.Granted(ClusterLoopFixture.key("a"), 2, 7, 5 * ClusterLoopFixture.SECOND));
         assertThat(node.told).isEmpty();
         node.commit();
         assertThat(node.told).containsExactly("1 Granted 2");
@@ -525,7 +530,7 @@ class ClusterLoopTest {
 
     @Test
     void aRetryThatArrivesBeforeTheNewLeaderServesReclaimsOnceItDoes() {
-        Bench node = Bench.followingAGrant();
+        ClusterLoopFixture node = ClusterLoopFixture.followingAGrant();
         node.loop.elected();
         node.retry(node.client, "a");
         node.loop.leaderReady();
@@ -536,7 +541,7 @@ class ClusterLoopTest {
 
     @Test
     void aReclaimedGrantCanBeReclaimedAfterTheNextFailover() {
-        Bench node = Bench.followingAGrant();
+        ClusterLoopFixture node = ClusterLoopFixture.followingAGrant();
         node.lead();
         node.retry(node.client, "a");
         node.loop.flush();
@@ -553,7 +558,7 @@ class ClusterLoopTest {
 
     @Test
     void aReclaimThatTheLogLosesLeavesTheOldGrantForTheNextRetry() {
-        Bench node = Bench.followingAGrant();
+        ClusterLoopFixture node = ClusterLoopFixture.followingAGrant();
         node.lead();
         node.retry(node.client, "a");
         node.loop.flush();
@@ -571,7 +576,7 @@ class ClusterLoopTest {
 
     @Test
     void anAbandonedAttemptThatArrivesLateDoesNotFreeTheKeyUnderItsHolder() {
-        Bench node = Bench.followingAGrant();
+        ClusterLoopFixture node = ClusterLoopFixture.followingAGrant();
         node.lead();
         node.acquire("a", 60, 5);
         ConnectionInfo abandoned = node.loop.connect(new HostPort("127.0.0.1", 2), WireVersion.V0_3, node);
@@ -592,7 +597,7 @@ class ClusterLoopTest {
 
     @Test
     void norDoesItWhenItsNodeLearnsOnlyInItsNextTermThatTheReplyWasNotDelivered() {
-        Bench node = Bench.followingAGrant();
+        ClusterLoopFixture node = ClusterLoopFixture.followingAGrant();
         node.lead();
         ConnectionInfo abandoned = node.loop.connect(new HostPort("127.0.0.1", 2), WireVersion.V0_3, node);
         node.retry(abandoned, "a");
@@ -609,17 +614,18 @@ class ClusterLoopTest {
 
     @Test
     void aReclaimIsNotSplitBetweenTwoEntries() {
-        Bench node = Bench.followingAGrant();
+        ClusterLoopFixture node = ClusterLoopFixture.followingAGrant();
         node.lead();
         IntStream.range(1, Batch.FULL_KEYS).forEach(i -> node.loop.apply(node.acquire(node.client, "k" + i, 0, 5)));
         node.retry(node.client, "a");
         node.loop.flush();
 
         assertThat(node.deciding().getLast())
-                .isEqualTo(new Decision.Granted(Bench.key("a"), Batch.FULL_KEYS + 1, 7, 5 * Bench.SECOND));
+                .isEqualTo(new Decision.Granted(
+                        ClusterLoopFixture.key("a"), Batch.FULL_KEYS + 1, 7, 5 * ClusterLoopFixture.SECOND));
     }
 
-    private static List<Long> tokensInTheLog(Bench node) {
+    private static List<Long> tokensInTheLog(ClusterLoopFixture node) {
         return node.replica.copy().holders().stream()
                 .map(InitialHolder::fencingToken)
                 .toList();
@@ -629,7 +635,7 @@ class ClusterLoopTest {
 
     @Test
     void aLoopThatHasStoppedDecidesNothing() {
-        Bench node = Bench.leading();
+        ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 5);
         node.commit();
         node.loop.stop();
@@ -642,7 +648,7 @@ class ClusterLoopTest {
 
     @Test
     void aLeaderThatStopsTellsWhoWaitsThatNothingWasDone() {
-        Bench node = Bench.leading();
+        ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 5);
         node.acquire("a", 60, 5);
         node.acquire("b", 0, 5);
@@ -655,7 +661,7 @@ class ClusterLoopTest {
 
     @Test
     void watchersSeeALeadersTableAndAFollowersReplica() {
-        Bench node = Bench.leading();
+        ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 5);
         assertThat(node.loop.state().keyCount()).isEqualTo(1);
         assertThat(node.replica.keyCount()).isZero();
@@ -666,8 +672,8 @@ class ClusterLoopTest {
 
     @Test
     void theReturnOfAGrantThatNoLeaderGaveIsNothing() {
-        Bench node = new Bench();
-        node.loop.apply(new Command.ReturnGrant(Bench.key("a"), 1));
+        ClusterLoopFixture node = new ClusterLoopFixture();
+        node.loop.apply(new Command.ReturnGrant(ClusterLoopFixture.key("a"), 1));
         node.loop.flush();
 
         assertThat(node.told).isEmpty();

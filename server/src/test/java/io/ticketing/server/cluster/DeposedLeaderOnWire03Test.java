@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  * Tests deposing the leader while a client waits for the inherited key "a" on a connection that has had no reply yet.
  */
 class DeposedLeaderOnWire03Test {
-    private final Bench node = Bench.followingAGrant();
+    private final ClusterLoopFixture node = ClusterLoopFixture.followingAGrant();
     private final EmbeddedChannel channel = new EmbeddedChannel();
 
     @BeforeEach

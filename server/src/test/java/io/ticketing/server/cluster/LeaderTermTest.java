@@ -51,7 +51,7 @@ class LeaderTermTest {
 
     @Test
     void theEntryThatSpreadsTheTakeOverIsTheFirstAndDecidesNothing() {
-        term.spreadTakeover(0);
+        term.announceTakeover(0);
         acquire("a", 0);
         assertThat(proposed).containsExactly(new LogEntry.Decisions(6, 1, List.of()));
         term.applied(1, 0);
@@ -91,8 +91,8 @@ class LeaderTermTest {
         answerEight();
         acquire("again", 0);
         assertThat(proposed).hasSize(2);
-        assertThat(term.flushAgainNanos()).isEqualTo(BatchingPolicy.MOMENT_NANOS);
-        term.flush(BatchingPolicy.MOMENT_NANOS);
+        assertThat(term.flushAgainNanos()).isEqualTo(BatchingPolicy.MIN_LINGER_NANOS);
+        term.flush(BatchingPolicy.MIN_LINGER_NANOS);
 
         assertThat(proposed).hasSize(3);
         assertThat(term.flushAgainNanos()).isEqualTo(Long.MAX_VALUE);

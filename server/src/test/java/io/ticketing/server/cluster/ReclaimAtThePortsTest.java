@@ -33,7 +33,7 @@ class ReclaimAtThePortsTest {
     private static final Options RECLAIMING = new Options(WaitZero.SPECIFICATION, Retry.RECLAIM);
     private static final Acquire RETRY = new Acquire(10, 5, 7, Key.of("a"));
 
-    private final Bench node = Bench.followingAGrant();
+    private final ClusterLoopFixture node = ClusterLoopFixture.followingAGrant();
     private final EmbeddedChannel channel = new EmbeddedChannel();
 
     @AfterEach
@@ -94,16 +94,17 @@ class ReclaimAtThePortsTest {
     @Test
     void aRequestOfWire04DoesNotReclaimEvenIfItsMadeUpOwnerMatches() {
         connect(new ServerWire04(Identity.single()));
-        channel.writeInbound(new io.ticketing.wire.v04.request.Acquire(1, 0, 5, Bench.key("b")));
+        channel.writeInbound(new io.ticketing.wire.v04.request.Acquire(1, 0, 5, ClusterLoopFixture.key("b")));
         long nextOwner = ((Decision.Granted) node.deciding().getFirst()).owner() + 1;
         node.commitAll();
         node.loop.notLeader();
         node.commit(new LogEntry.Takeover(0));
-        Decision inherited = new Decision.Granted(Bench.key("c"), 3, nextOwner, 5 * Bench.SECOND);
+        Decision inherited =
+                new Decision.Granted(ClusterLoopFixture.key("c"), 3, nextOwner, 5 * ClusterLoopFixture.SECOND);
         node.commit(new LogEntry.Decisions(node.replica.progress().takeoverIndex(), 1, List.of(inherited)));
         node.lead();
 
-        assertThat(tokensAfter(new io.ticketing.wire.v04.request.Acquire(2, 10, 5, Bench.key("c"))))
+        assertThat(tokensAfter(new io.ticketing.wire.v04.request.Acquire(2, 10, 5, ClusterLoopFixture.key("c"))))
                 .containsExactlyInAnyOrder(1L, 2L, 3L);
         assertThat(node.loop.state().waiterCount()).isOne();
     }

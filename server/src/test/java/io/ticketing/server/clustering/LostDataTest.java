@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.ticketing.server.raft.ClusterAdmin;
+import io.ticketing.server.raft.GenerationBootstrap;
 import io.ticketing.server.raft.MembershipOutcome;
-import io.ticketing.server.raft.NewGeneration;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,8 +73,8 @@ final class LostDataTest {
                 .containsOnly(0L);
 
         cluster.stop(2);
-        try (NewGeneration generation = NewGeneration.recovering(cluster.placeOf(2))) {
-            generation.write(generation.known().holders(), 1L << 60);
+        try (GenerationBootstrap generation = GenerationBootstrap.recovering(cluster.placeOf(2))) {
+            generation.write(generation.recoveredState().holders(), 1L << 60);
         }
         cluster.start(2);
         assertThat(cluster.acquire("other")).isEqualTo((1L << 60) + 1);
@@ -91,14 +91,16 @@ final class LostDataTest {
 
     @Test
     void noNewGenerationIsBegunBesideOneThatRuns() throws IOException {
-        assertThatThrownBy(() -> NewGeneration.recovering(cluster.placeOf(0))).hasMessageContaining("in use");
+        assertThatThrownBy(() -> GenerationBootstrap.recovering(cluster.placeOf(0)))
+                .hasMessageContaining("in use");
         cluster.stop(0);
         cluster.awaitLeader();
-        assertThatThrownBy(() -> NewGeneration.recovering(cluster.placeOf(0))).hasMessageContaining("has a leader");
-        assertThatThrownBy(() -> NewGeneration.founding(cluster.placeOf(0)))
+        assertThatThrownBy(() -> GenerationBootstrap.recovering(cluster.placeOf(0)))
+                .hasMessageContaining("has a leader");
+        assertThatThrownBy(() -> GenerationBootstrap.founding(cluster.placeOf(0)))
                 .hasMessageContaining("has data of a cluster");
         cluster.empty(0);
-        assertThatThrownBy(() -> NewGeneration.recovering(cluster.placeOf(0)))
+        assertThatThrownBy(() -> GenerationBootstrap.recovering(cluster.placeOf(0)))
                 .hasMessageContaining("no data to recover");
     }
 
@@ -112,7 +114,7 @@ final class LostDataTest {
         cluster.awaitPage(1, READY, "has not heard from the nodes at slots [2]");
 
         cluster.stop(0);
-        try (NewGeneration generation = NewGeneration.founding(cluster.placeOf(0))) {
+        try (GenerationBootstrap generation = GenerationBootstrap.founding(cluster.placeOf(0))) {
             generation.write(List.of(), 0);
         }
         cluster.start(0);

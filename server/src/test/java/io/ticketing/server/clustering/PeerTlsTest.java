@@ -75,7 +75,7 @@ final class PeerTlsTest {
             try (ClusterAdmin members =
                     ClusterAdmin.of(ClusterConfigs.withPeerTls(cluster.placeOf(0), Optional.empty()))) {
                 assertThat(members.list()).isEmpty();
-                assertThat(members.whyNobodyAnswers().toString()).contains("--raft-tls-ca");
+                assertThat(members.unreachableProblem().toString()).contains("--raft-tls-ca");
             }
             // A node closes the connection before it logs the reason.
             await().atMost(TestCluster.PATIENCE).untilAsserted(() -> assertThat(refusals("does not use TLS"))
@@ -83,7 +83,7 @@ final class PeerTlsTest {
             try (ClusterAdmin members = ClusterAdmin.of(
                     ClusterConfigs.withPeerTls(cluster.placeOf(0), Optional.of(ofAnotherAuthority())))) {
                 assertThat(members.list()).isEmpty();
-                assertThat(members.whyNobodyAnswers().toString())
+                assertThat(members.unreachableProblem().toString())
                         .startsWith("The node at 127.0.0.1:")
                         .contains("an untrusted authority");
             }

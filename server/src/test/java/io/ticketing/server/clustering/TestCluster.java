@@ -261,7 +261,7 @@ final class TestCluster implements AutoCloseable {
 
     /** Returns the status that the node would send to an observer. */
     NodeFigures figures(int slot) {
-        return onLoop(slot, server -> server.place().build());
+        return onLoop(slot, server -> server.raftState().build());
     }
 
     <T> T onLoop(int slot, Function<TicketingServer, T> question) {

@@ -188,7 +188,8 @@ final class ThreeNodesTest {
     }
 
     private long term() {
-        return cluster.onLoop(cluster.awaitLeader(), server -> server.place().getTerm());
+        return cluster.onLoop(
+                cluster.awaitLeader(), server -> server.raftState().getTerm());
     }
 
     private boolean isFoundByAnAcquire(TicketingClient client, String heldKey, long heldToken) {

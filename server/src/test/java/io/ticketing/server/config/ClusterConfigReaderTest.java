@@ -50,9 +50,9 @@ class ClusterConfigReaderTest {
                 .orElseThrow();
 
         assertThat(cluster.self().raft()).isEqualTo(local(5426));
-        assertThat(cluster.logFromHere(0)).isEqualTo(local(1));
-        assertThat(cluster.logFromHere(1)).isEqualTo(local(5426));
-        assertThat(cluster.logFromHere(2)).isEqualTo(local(3));
+        assertThat(cluster.raftAddressToDial(0)).isEqualTo(local(1));
+        assertThat(cluster.raftAddressToDial(1)).isEqualTo(local(5426));
+        assertThat(cluster.raftAddressToDial(2)).isEqualTo(local(3));
     }
 
     @Test

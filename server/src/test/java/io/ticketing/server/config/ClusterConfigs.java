@@ -29,11 +29,11 @@ public final class ClusterConfigs {
 
     /** Returns a copy for a node that waits to be added. */
     public static ClusterConfig joining(ClusterConfig node) {
-        return copy(node, node.timing(), node.peerTls(), node.logsVia(), true);
+        return copy(node, node.timing(), node.peerTls(), node.raftVia(), true);
     }
 
     public static ClusterConfig withPeerTls(ClusterConfig node, Optional<PeerTls> tls) {
-        return copy(node, node.timing(), tls, node.logsVia(), node.joins());
+        return copy(node, node.timing(), tls, node.raftVia(), node.joins());
     }
 
     /** Returns a copy that dials the other nodes at these addresses. */
@@ -42,7 +42,7 @@ public final class ClusterConfigs {
     }
 
     public static ClusterConfig withTiming(ClusterConfig node, ClusterTiming timing) {
-        return copy(node, timing, node.peerTls(), node.logsVia(), node.joins());
+        return copy(node, timing, node.peerTls(), node.raftVia(), node.joins());
     }
 
     private static ClusterConfig copy(

@@ -64,7 +64,7 @@ class SettingsReferenceTest {
                         setting.variable(),
                         setting.key(),
                         setting.type().label(),
-                        setting.byDefault())
+                        setting.defaultText())
                 .map(cell -> cell.isEmpty() ? "" : "`" + cell.replace("|", "`, `") + "`")
                 .collect(Collectors.joining(" | ", "| ", " | " + setting.help() + ". |\n"));
     }
@@ -89,9 +89,9 @@ class SettingsReferenceTest {
             String section = setting.key().substring(0, Math.max(dot, 0));
             String indent = section.isEmpty() ? "" : "  ";
             // YAML would read the brackets around an optional part as a list.
-            String value = setting.byDefault().isEmpty()
+            String value = setting.defaultText().isEmpty()
                     ? setting.type().label().replaceAll("[\\[\\]]|\\|.*", "")
-                    : setting.byDefault();
+                    : setting.defaultText();
             text.append(section.isEmpty() || section.equals(last) ? "\n" : "\n#" + section + ":\n");
             text.append(indent + "# " + setting.help() + ".\n");
             text.append(

@@ -51,7 +51,7 @@ class BadInput04Test {
     void theBystanderHoldsOneLockAndWaitsForAnother() throws IOException {
         bystander.exchange(
                 all(acquire(1, 0, 250, "mine"), acquire(2, 0, 250, "other")), all(granted(1, 1), granted(2, 2)));
-        bystander.say(acquire(3, 255, 250, "other"));
+        bystander.send(acquire(3, 255, 250, "other"));
         server.awaitWaiters(1);
     }
 
@@ -184,9 +184,9 @@ class BadInput04Test {
     @MethodSource("framesThatAreNone")
     void aFrameThatIsNoneEndsTheConnectionBehindTheEarlierReplies(String what, byte[] bytes) throws IOException {
         try (RawSocket peer = client()) {
-            peer.say(all(acquire(5, 0, 30, "before"), bytes, acquire(7, 0, 30, "behind")));
-            peer.hears(granted(5, 3));
-            peer.hearsTheEnd();
+            peer.send(all(acquire(5, 0, 30, "before"), bytes, acquire(7, 0, 30, "behind")));
+            peer.expect(granted(5, 3));
+            peer.expectClose();
         }
         server.awaitConnections(1);
         assertThat(server.ownerOf("before")).isPresent();
@@ -197,8 +197,8 @@ class BadInput04Test {
     @Test
     void aBodyLengthOverTheLimitIsJudgedWithoutItsBody() throws IOException {
         try (RawSocket peer = client()) {
-            peer.say(header('A', 139));
-            peer.hearsTheEnd();
+            peer.send(header('A', 139));
+            peer.expectClose();
         }
     }
 
@@ -207,9 +207,9 @@ class BadInput04Test {
         byte[] lying = acquire(1, 0, 30, "k");
         lying[2]++;
         try (RawSocket peer = client()) {
-            peer.say(lying);
+            peer.send(lying);
             peer.endOutput();
-            peer.hearsTheEnd();
+            peer.expectClose();
         }
         assertThat(server.ownerOf("k")).isEmpty();
         assertThat(log.lines()).isEmpty();
@@ -220,9 +220,9 @@ class BadInput04Test {
         byte[] lying = acquire(1, 0, 30, "kQQ");
         lying[2] = (byte) (lying[2] - 2);
         try (RawSocket peer = client()) {
-            peer.say(all(lying, bytes(0)));
-            peer.hears(granted(1, 3));
-            peer.hearsTheEnd();
+            peer.send(all(lying, bytes(0)));
+            peer.expect(granted(1, 3));
+            peer.expectClose();
         }
         assertThat(server.ownerOf("k")).isPresent();
     }
@@ -232,9 +232,9 @@ class BadInput04Test {
         byte[] frame = acquireSet(1, 30, set(2, "cut", "off"));
         for (int length = 1; length < frame.length; length++) {
             try (RawSocket peer = client()) {
-                peer.say(Arrays.copyOf(frame, length));
+                peer.send(Arrays.copyOf(frame, length));
                 peer.endOutput();
-                peer.hearsTheEnd();
+                peer.expectClose();
             }
         }
         server.awaitConnections(1);
@@ -246,9 +246,9 @@ class BadInput04Test {
     void aFrameThatComesByteByByteIsARequest() throws IOException {
         try (RawSocket peer = client()) {
             for (byte one : acquire(0x0A0A_0A0A_0A0A_0A0AL, 0, 30, "slow")) {
-                peer.say(new byte[] {one});
+                peer.send(new byte[] {one});
             }
-            peer.hears(granted(0x0A0A_0A0A_0A0A_0A0AL, 3));
+            peer.expect(granted(0x0A0A_0A0A_0A0A_0A0AL, 3));
         }
     }
 
@@ -263,7 +263,7 @@ class BadInput04Test {
                 garbage[1] = 0;
             }
             try (RawSocket peer = round % 3 == 0 ? server.beforeHandshake(WireVersion.V0_4) : client()) {
-                peer.say(garbage);
+                peer.send(garbage);
                 peer.endOutput();
                 peer.readToTheEnd();
             }
@@ -283,9 +283,9 @@ class BadInput04Test {
     void aWrongAnswerIsRejectedInOneByteAndNothingBehindItIsCarriedOut(byte[] answer) throws IOException {
         try (RawSocket peer = server.beforeHandshake(WireVersion.V0_4)) {
             peer.read(28);
-            peer.say(all(answer, release(1, 1, "mine"), acquire(2, 0, 30, "k")));
-            peer.hears(new byte[] {0});
-            peer.hearsTheEnd();
+            peer.send(all(answer, release(1, 1, "mine"), acquire(2, 0, 30, "k")));
+            peer.expect(new byte[] {0});
+            peer.expectClose();
         }
         assertThat(server.ownerOf("k")).isEmpty();
         assertThat(log.lines()).singleElement().asString().contains("refused");
@@ -297,8 +297,8 @@ class BadInput04Test {
                 RawSocket second = server.beforeHandshake(WireVersion.V0_4)) {
             byte[] helloOfFirst = first.read(28);
             second.read(28);
-            second.say(RawSocket.answerTo(helloOfFirst)).hears(new byte[] {0});
-            second.hearsTheEnd();
+            second.send(RawSocket.answerTo(helloOfFirst)).expect(new byte[] {0});
+            second.expectClose();
         }
     }
 
@@ -306,9 +306,9 @@ class BadInput04Test {
     void aPeerThatGoesInTheMiddleOfItsAnswerLeavesNothing() throws IOException {
         for (int length = 0; length < 32; length++) {
             try (RawSocket peer = server.beforeHandshake(WireVersion.V0_4)) {
-                peer.say(Arrays.copyOf(RawSocket.answerTo(peer.read(28)), length));
+                peer.send(Arrays.copyOf(RawSocket.answerTo(peer.read(28)), length));
                 peer.endOutput();
-                peer.hearsTheEnd();
+                peer.expectClose();
             }
         }
         server.awaitConnections(1);

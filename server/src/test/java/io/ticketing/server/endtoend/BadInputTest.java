@@ -46,7 +46,7 @@ class BadInputTest {
         bystander.exchange(
                 all(acquire(0, 600, 1, "mine"), acquire(0, 600, 2, "other")),
                 all(granted(1, 1, "mine"), granted(2, 2, "other")));
-        bystander.say(acquire(600, 600, 3, "other"));
+        bystander.send(acquire(600, 600, 3, "other"));
         server.awaitWaiters(1);
     }
 
@@ -114,13 +114,13 @@ class BadInputTest {
             throws IOException {
         try (RawSocket peer = server.client()) {
             try {
-                peer.say(all(acquire(0, 30, 9, "k"), frame));
+                peer.send(all(acquire(0, 30, 9, "k"), frame));
             } catch (SocketException _) {
                 // The server closes the connection one second after its last reply, even if the client is still
                 // writing.
             }
-            peer.hears(all(granted(3, 9, "k"), error(reason)));
-            peer.hearsTheEnd();
+            peer.expect(all(granted(3, 9, "k"), error(reason)));
+            peer.expectClose();
         }
         server.awaitConnections(1);
         assertThat(server.ownerOf("k")).contains(9L);
@@ -140,9 +140,9 @@ class BadInputTest {
         byte[] frame = acquire(0, 600, 9, "cut");
         for (int length = 1; length < frame.length; length++) {
             try (RawSocket peer = server.client()) {
-                peer.say(Arrays.copyOf(frame, length));
+                peer.send(Arrays.copyOf(frame, length));
                 peer.endOutput();
-                peer.hearsTheEnd();
+                peer.expectClose();
             }
         }
         server.awaitConnections(1);
@@ -154,9 +154,9 @@ class BadInputTest {
     void aFrameThatComesByteByByteIsARequest() throws IOException {
         try (RawSocket peer = server.client()) {
             for (byte one : acquire(0, 30, 0x0A0A_0A0A_0A0A_0A0AL, "slow")) {
-                peer.say(new byte[] {one});
+                peer.send(new byte[] {one});
             }
-            peer.hears(granted(3, 0x0A0A_0A0A_0A0A_0A0AL, "slow"));
+            peer.expect(granted(3, 0x0A0A_0A0A_0A0A_0A0AL, "slow"));
         }
     }
 
@@ -176,7 +176,7 @@ class BadInputTest {
             random.nextBytes(garbage);
             garbage[0] = (byte) (round % 3 == 0 ? 'A' : round % 3 == 1 ? 'R' : garbage[0]);
             try (RawSocket peer = round % 2 == 0 ? server.client() : server.beforeHandshake()) {
-                peer.say(garbage);
+                peer.send(garbage);
                 peer.endOutput();
                 peer.readToTheEnd();
             }
@@ -192,9 +192,9 @@ class BadInputTest {
     void aWrongHandshakeIsRefusedInOneLine(String answer) throws IOException {
         try (RawSocket peer = server.beforeHandshake()) {
             peer.readLine();
-            peer.say(answer);
-            peer.hears(error("auth_failed"));
-            peer.hearsTheEnd();
+            peer.send(answer);
+            peer.expect(error("auth_failed"));
+            peer.expectClose();
         }
         assertThat(log.lines()).singleElement().asString().contains("refused");
     }
@@ -203,9 +203,9 @@ class BadInputTest {
     void aHandshakeWithoutAnEndIsRefused() throws IOException {
         try (RawSocket peer = server.beforeHandshake()) {
             peer.readLine();
-            peer.say("x".repeat(193));
-            peer.hears(error("auth_failed"));
-            peer.hearsTheEnd();
+            peer.send("x".repeat(193));
+            peer.expect(error("auth_failed"));
+            peer.expectClose();
         }
         assertThat(log.lines()).singleElement().asString().contains("refused");
     }
@@ -214,9 +214,9 @@ class BadInputTest {
     void nothingBehindAWrongHandshakeIsCarriedOut() throws IOException {
         try (RawSocket peer = server.beforeHandshake()) {
             peer.readLine();
-            peer.say(all("no\n".getBytes(US_ASCII), release(1, "mine"), acquire(0, 30, 9, "k")));
-            peer.hears(error("auth_failed"));
-            peer.hearsTheEnd();
+            peer.send(all("no\n".getBytes(US_ASCII), release(1, "mine"), acquire(0, 30, 9, "k")));
+            peer.expect(error("auth_failed"));
+            peer.expectClose();
         }
         assertThat(server.ownerOf("k")).isEmpty();
     }
@@ -238,7 +238,7 @@ class BadInputTest {
 
             byte[] replies = repeat(notCurrent(7, "nobody"), 1_000);
             for (int i = 0; i < 100; i++) {
-                peer.hears(replies);
+                peer.expect(replies);
             }
             saying.join();
         }
@@ -254,7 +254,7 @@ class BadInputTest {
 
     private static void sayUnchecked(RawSocket peer, byte[] bytes) {
         try {
-            peer.say(bytes);
+            peer.send(bytes);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
@@ -263,18 +263,18 @@ class BadInputTest {
     @Test
     void aPeerThatGoesWhileItWaitsLeavesItsPlaceToTheNext() throws IOException {
         RawSocket leaving = server.client();
-        leaving.say(acquire(600, 600, 8, "other"));
+        leaving.send(acquire(600, 600, 8, "other"));
         server.awaitWaiters(2);
         try (RawSocket next = server.client()) {
-            next.say(acquire(600, 600, 9, "other"));
+            next.send(acquire(600, 600, 9, "other"));
             server.awaitWaiters(3);
             leaving.reset();
             server.awaitWaiters(2);
 
             bystander.exchange(release(2, "other"), all(released(2, "other"), granted(3, 3, "other")));
             bystander.exchange(release(3, "other"), released(3, "other"));
-            next.hears(granted(4, 9, "other"));
-            bystander.say(acquire(600, 600, 3, "other"));
+            next.expect(granted(4, 9, "other"));
+            bystander.send(acquire(600, 600, 3, "other"));
             server.awaitWaiters(1);
         }
         assertThat(log.lines()).isEmpty();
@@ -296,9 +296,9 @@ class BadInputTest {
                 RawSocket next = server.client()) {
             holder.exchange(acquire(0, 600, 7, "k"), granted(3, 7, "k"));
             RawSocket deaf = server.client();
-            deaf.say(acquire(600, 600, 8, "k"));
+            deaf.send(acquire(600, 600, 8, "k"));
             server.awaitWaiters(2);
-            next.say(acquire(600, 600, 9, "k"));
+            next.send(acquire(600, 600, 9, "k"));
             server.awaitWaiters(3);
             CompletableFuture<Void> pouring = pourUntilNothingGoesOutAnyMore(deaf);
             holder.exchange(release(3, "k"), released(3, "k"));
@@ -306,7 +306,7 @@ class BadInputTest {
 
             deaf.reset();
 
-            next.hears(granted(5, 9, "k"));
+            next.expect(granted(5, 9, "k"));
             pouring.join();
         }
         assertThat(server.ownerOf("k")).contains(9L);
@@ -319,7 +319,7 @@ class BadInputTest {
         CompletableFuture<Void> pouring = CompletableFuture.runAsync(() -> {
             try {
                 for (int i = 0; i < 100_000; i++) {
-                    deaf.say(thousand);
+                    deaf.send(thousand);
                     said.addAndGet(1_000);
                 }
             } catch (IOException _) {

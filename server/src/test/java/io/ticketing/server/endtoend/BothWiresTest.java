@@ -18,8 +18,8 @@ class BothWiresTest {
         byte[] start = Frames.all("TCKCLI3\0".getBytes(US_ASCII), new byte[] {0, 3, 0, (byte) 0xFF});
         try (RawSocket one = server.beforeHandshake(WireVersion.V0_4);
                 RawSocket other = server.beforeHandshake(WireVersion.V0_4)) {
-            one.hears(start);
-            other.hears(start);
+            one.expect(start);
+            other.expect(start);
             assertThat(one.read(16)).isNotEqualTo(other.read(16));
         }
     }
@@ -37,16 +37,16 @@ class BothWiresTest {
         try (RawSocket old = server.client(WireVersion.V0_3);
                 RawSocket young = server.client(WireVersion.V0_4)) {
             young.exchange(Frames04.acquire(1, 0, 30, "k"), Frames04.granted(1, 1));
-            old.say(Frames.acquire(60, 30, 7, "k"));
+            old.send(Frames.acquire(60, 30, 7, "k"));
             server.awaitWaiters(1);
-            young.say(Frames04.acquire(2, 60, 30, "k"));
+            young.send(Frames04.acquire(2, 60, 30, "k"));
             server.awaitWaiters(2);
 
             young.exchange(Frames04.release(3, 1, "k"), Frames04.released(3));
-            old.hears(Frames.granted(2, 7, "k"));
+            old.expect(Frames.granted(2, 7, "k"));
             assertThat(server.waiters()).isOne();
             old.exchange(Frames.release(2, "k"), Frames.released(2, "k"));
-            young.hears(Frames04.granted(2, 3));
+            young.expect(Frames04.granted(2, 3));
         }
     }
 }

@@ -18,13 +18,13 @@ class KeepAliveOverTcpTest {
                 RawSocket holder = server.client();
                 RawSocket waiter = server.client()) {
             holder.exchange(acquire(0, 600, 1, "k"), granted(1, 1, "k"));
-            waiter.say(acquire(600, 600, 2, "k"));
+            waiter.send(acquire(600, 600, 2, "k"));
             server.awaitWaiters(1);
 
             waiter.exchange(KEEP_ALIVE, KEEP_ALIVE).exchange(KEEP_ALIVE, KEEP_ALIVE);
             holder.exchange(release(1, "k"), released(1, "k"));
 
-            waiter.hears(granted(2, 2, "k"));
+            waiter.expect(granted(2, 2, "k"));
             assertThat((long) server.read(it -> it.figures().protocolErrorCount()))
                     .isZero();
         }

@@ -34,7 +34,7 @@ public final class LogLines implements AutoCloseable {
     }
 
     /** Discards the lines captured so far. */
-    void forget() {
+    void clear() {
         lines.clear();
     }
 

@@ -65,10 +65,10 @@ class MatrixRowsOverTcpTest {
         try (RawSocket holder = server.client();
                 RawSocket waiter = server.client()) {
             holder.exchange(acquire(0, 60, 1, "k"), granted(1, 1, "k"));
-            waiter.say(acquire(60, 60, OWNER, "k"));
+            waiter.send(acquire(60, 60, OWNER, "k"));
             server.awaitWaiters(1);
             holder.exchange(release(1, "k"), released(1, "k"));
-            waiter.hears(granted(2, OWNER, "k"));
+            waiter.expect(granted(2, OWNER, "k"));
         }
         assertThat(server.count(MatrixRow.A4)).isOne();
     }
@@ -119,16 +119,16 @@ class MatrixRowsOverTcpTest {
                 RawSocket first = server.client();
                 RawSocket second = server.client()) {
             holder.exchange(acquire(0, 60, 1, "k"), granted(1, 1, "k"));
-            first.say(acquire(60, 60, 2, "k"));
+            first.send(acquire(60, 60, 2, "k"));
             server.awaitWaiters(1);
-            second.say(acquire(60, 60, 3, "k"));
+            second.send(acquire(60, 60, 3, "k"));
             server.awaitWaiters(2);
 
             holder.exchange(release(1, "k"), released(1, "k"));
-            first.hears(granted(2, 2, "k"));
+            first.expect(granted(2, 2, "k"));
             assertThat(server.ownerOf("k")).contains(2L);
             first.exchange(release(2, "k"), released(2, "k"));
-            second.hears(granted(3, 3, "k"));
+            second.expect(granted(3, 3, "k"));
         }
         assertThat(server.count(MatrixRow.R1)).isEqualTo(2);
     }

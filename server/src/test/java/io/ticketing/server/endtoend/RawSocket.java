@@ -35,18 +35,18 @@ final class RawSocket implements AutoCloseable {
     }
 
     /** Connects and completes the wire 0.3 handshake without a client token. */
-    static RawSocket greeted(HostPort server) throws IOException {
+    static RawSocket connected03(HostPort server) throws IOException {
         RawSocket socket = open(server);
         String line = socket.readLine();
-        socket.say((answerTo(line.substring(line.indexOf(' ') + 1)) + "\n").getBytes(StandardCharsets.US_ASCII));
+        socket.send((answerTo(line.substring(line.indexOf(' ') + 1)) + "\n").getBytes(StandardCharsets.US_ASCII));
         return socket;
     }
 
     /** Connects and completes the wire 0.4 handshake without a client token. */
-    static RawSocket greeted04(HostPort server) throws IOException {
+    static RawSocket connected04(HostPort server) throws IOException {
         RawSocket socket = open(server);
         byte[] hello = socket.read(28);
-        return socket.say(answerTo(hello)).hears(new byte[] {1});
+        return socket.send(answerTo(hello)).expect(new byte[] {1});
     }
 
     /**
@@ -77,13 +77,13 @@ final class RawSocket implements AutoCloseable {
         }
     }
 
-    RawSocket say(byte[] bytes) throws IOException {
+    RawSocket send(byte[] bytes) throws IOException {
         socket.getOutputStream().write(bytes);
         return this;
     }
 
-    RawSocket say(String text) throws IOException {
-        return say(text.getBytes(StandardCharsets.ISO_8859_1));
+    RawSocket send(String text) throws IOException {
+        return send(text.getBytes(StandardCharsets.ISO_8859_1));
     }
 
     /** Reads exactly this many bytes. */
@@ -94,7 +94,7 @@ final class RawSocket implements AutoCloseable {
     }
 
     /** Asserts that these bytes arrive next. */
-    RawSocket hears(byte[] expected) throws IOException {
+    RawSocket expect(byte[] expected) throws IOException {
         byte[] heard = socket.getInputStream().readNBytes(expected.length);
         assertThat(HexFormat.ofDelimiter(" ").formatHex(heard))
                 .isEqualTo(HexFormat.ofDelimiter(" ").formatHex(expected));
@@ -103,7 +103,7 @@ final class RawSocket implements AutoCloseable {
 
     /** Sends the bytes and asserts the response. */
     RawSocket exchange(byte[] said, byte[] expected) throws IOException {
-        return say(said).hears(expected);
+        return send(said).expect(expected);
     }
 
     String readLine() throws IOException {
@@ -118,7 +118,7 @@ final class RawSocket implements AutoCloseable {
     }
 
     /** Asserts that the server closes the connection without sending anything more. */
-    void hearsTheEnd() throws IOException {
+    void expectClose() throws IOException {
         assertThat(readToTheEnd()).isEmpty();
     }
 

@@ -84,9 +84,9 @@ class SilentConnectionsTest {
                 silent.add(server.beforeHandshake(wire));
             }
             server.awaitConnections(SILENT + 1);
-            log.forget();
+            log.clear();
             try (RawSocket over = server.beforeHandshake(wire)) {
-                over.hearsTheEnd();
+                over.expectClose();
             }
             worker.acquireAndRelease();
             assertThat(log.lines())

@@ -235,15 +235,15 @@ class SingleServerRestartTest {
     }
 
     private static RawSocket client03(TicketingServer server) throws IOException {
-        return RawSocket.greeted(server.addresses().getFirst().address());
+        return RawSocket.connected03(server.addresses().getFirst().address());
     }
 
     private static RawSocket client04(TicketingServer server) throws IOException {
-        return RawSocket.greeted04(server.addresses().getLast().address());
+        return RawSocket.connected04(server.addresses().getLast().address());
     }
 
     private static long take(RawSocket client, String key) throws IOException {
-        byte[] reply = client.say(Frames.acquire(0, 600, 1, key)).read(Frames.granted(0, 1, key).length);
+        byte[] reply = client.send(Frames.acquire(0, 600, 1, key)).read(Frames.granted(0, 1, key).length);
         assertThat((char) reply[0]).isEqualTo('A');
         return ByteBuffer.wrap(reply).getLong(1);
     }

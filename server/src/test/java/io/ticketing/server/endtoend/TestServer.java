@@ -17,7 +17,7 @@ import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.LockWatcher;
-import io.ticketing.server.single.LockLoop;
+import io.ticketing.server.single.InMemoryLockLoop;
 import io.ticketing.testing.TestPorts;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -104,8 +104,8 @@ final class TestServer implements AutoCloseable {
     /** Opens a connection and completes its handshake. */
     RawSocket client(WireVersion wire) throws IOException {
         return switch (wire) {
-            case V0_3 -> RawSocket.greeted(address(wire));
-            case V0_4 -> RawSocket.greeted04(address(wire));
+            case V0_3 -> RawSocket.connected03(address(wire));
+            case V0_4 -> RawSocket.connected04(address(wire));
         };
     }
 
@@ -124,7 +124,7 @@ final class TestServer implements AutoCloseable {
      * the keys that this expires.
      */
     void jump(Duration time) {
-        await().atMost(PATIENCE).until(() -> System.nanoTime() - sweptNanos < LockLoop.SWEEP_EVERY_NANOS / 5);
+        await().atMost(PATIENCE).until(() -> System.nanoTime() - sweptNanos < InMemoryLockLoop.SWEEP_EVERY_NANOS / 5);
         jumpedNanos.addAndGet(time.toNanos());
     }
 

@@ -16,12 +16,12 @@ import io.ticketing.protocol.KeySet;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.config.Listener.Options;
 import io.ticketing.server.config.LockLimits;
-import io.ticketing.server.loop.FrontEndFigures;
+import io.ticketing.server.loop.FrontEndCounters;
 import io.ticketing.server.loop.ManualLoopThread;
 import io.ticketing.server.net.LingeringClose;
 import io.ticketing.server.net.RateLimitedLog;
 import io.ticketing.server.net.ServerTls;
-import io.ticketing.server.single.LockLoop;
+import io.ticketing.server.single.InMemoryLockLoop;
 import io.ticketing.server.tls.Pki;
 import io.ticketing.server.wire03.ServerWire03;
 import io.ticketing.server.wire04.Identity;
@@ -56,14 +56,14 @@ class TimeLimitsTest {
 
     private final MockTicker ticker = Ticker.newMockTicker();
     private final ManualLoopThread thread = new ManualLoopThread();
-    private final FrontEndFigures figures = new FrontEndFigures();
+    private final FrontEndCounters counters = new FrontEndCounters();
     private final DefaultChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final FrontEndContext context = new FrontEndContext(
-            new LockLoop(LockLimits.DEFAULT, 0, thread, thread),
+            new InMemoryLockLoop(LockLimits.DEFAULT, 0, thread, thread),
             LockLimits.DEFAULT,
             ClientToken.NONE,
             new SecureRandom(),
-            figures,
+            counters,
             channels,
             new RateLimitedLog(LoggerFactory.getLogger(TimeLimitsTest.class), ticker::nanoTime));
 
@@ -111,7 +111,7 @@ class TimeLimitsTest {
 
         assertThat(heard(peer)).containsExactly(1);
         assertThat(peer.isOpen()).isTrue();
-        assertThat(figures.refusedCount()).isZero();
+        assertThat(counters.refusedCount()).isZero();
     }
 
     @Test
@@ -182,7 +182,7 @@ class TimeLimitsTest {
     private void assertCutOff(EmbeddedChannel peer) {
         assertThat(heard(peer)).as("what a client would take for a refusal").isEmpty();
         assertThat(peer.isOpen()).isFalse();
-        assertThat(figures.refusedCount()).isOne();
+        assertThat(counters.refusedCount()).isOne();
     }
 
     private EmbeddedChannel connect(WireVersion wire) {

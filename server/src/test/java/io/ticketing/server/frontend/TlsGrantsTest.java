@@ -18,12 +18,12 @@ import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.server.config.Listener.Options;
 import io.ticketing.server.config.LockLimits;
-import io.ticketing.server.loop.FrontEndFigures;
+import io.ticketing.server.loop.FrontEndCounters;
 import io.ticketing.server.loop.ManualLoopThread;
 import io.ticketing.server.loop.RowCounts;
 import io.ticketing.server.net.RateLimitedLog;
 import io.ticketing.server.net.ServerTls;
-import io.ticketing.server.single.LockLoop;
+import io.ticketing.server.single.InMemoryLockLoop;
 import io.ticketing.server.tls.Pki;
 import io.ticketing.server.wire03.ServerWire03;
 import io.ticketing.wire.v03.Handshake;
@@ -49,7 +49,7 @@ class TlsGrantsTest {
     private Path directory;
 
     private final ManualLoopThread thread = new ManualLoopThread();
-    private final LockLoop loop = new LockLoop(LockLimits.DEFAULT, 0, thread, thread);
+    private final InMemoryLockLoop loop = new InMemoryLockLoop(LockLimits.DEFAULT, 0, thread, thread);
     private final RowCounts rows = new RowCounts();
     private final DefaultChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
     private final Socket socket = new Socket();
@@ -67,7 +67,7 @@ class TlsGrantsTest {
                 LockLimits.DEFAULT,
                 ClientToken.NONE,
                 new SecureRandom(),
-                new FrontEndFigures(),
+                new FrontEndCounters(),
                 channels,
                 new RateLimitedLog(LoggerFactory.getLogger(TlsGrantsTest.class), thread));
         server = new EmbeddedChannel(new FrontEnd(context, new ServerWire03(Options.SPECIFICATION), Optional.of(tls)));

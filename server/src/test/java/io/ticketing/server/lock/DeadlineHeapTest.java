@@ -14,7 +14,7 @@ class DeadlineHeapTest {
     private static final Comparator<Item> IN_ORDER =
             Comparator.comparingLong(Item::endNanos).thenComparing(Item::order, Long::compareUnsigned);
 
-    private static final class Item extends Timed {
+    private static final class Item extends DeadlineItem {
         private final long end;
         private final long order;
 

@@ -28,7 +28,7 @@ class HistoriesOfTheTableTest {
     @Test
     void whatTheTableDoesIsPossible() {
         Seeds.each(1_500, random -> {
-            List<Operation> operations = ClientHistory.by(run(random), random);
+            List<Operation> operations = ClientHistoryBuilder.by(run(random), random);
 
             assertThat(check(operations)).isInstanceOf(Verdict.Possible.class);
         });
@@ -37,7 +37,7 @@ class HistoriesOfTheTableTest {
     @Test
     void aTokenThatIsUsedAgainIsFound() {
         Seeds.each(500, random -> {
-            List<Operation> operations = ClientHistory.by(run(random), random);
+            List<Operation> operations = ClientHistoryBuilder.by(run(random), random);
             List<Operation> grants = only(operations, Outcome.Granted.class);
             if (grants.size() > 1) {
                 Operation copied = grants.get(random.nextInt(grants.size() - 1));
@@ -51,7 +51,7 @@ class HistoriesOfTheTableTest {
     @Test
     void aReleaseThatIsCarriedOutAgainIsFound() {
         Seeds.each(500, random -> {
-            List<Operation> operations = ClientHistory.by(run(random), random);
+            List<Operation> operations = ClientHistoryBuilder.by(run(random), random);
             for (Operation released : only(operations, Outcome.Released.class)) {
                 List<Operation> more = new ArrayList<>(operations);
                 more.add(new Operation(
@@ -70,7 +70,7 @@ class HistoriesOfTheTableTest {
     @Test
     void aHolderThatIsToldThatItIsNoneIsFound() {
         Seeds.each(500, random -> {
-            List<Operation> operations = longLeases(ClientHistory.by(run(random), random));
+            List<Operation> operations = longLeases(ClientHistoryBuilder.by(run(random), random));
             if (!(check(operations) instanceof Verdict.Possible)) {
                 return;
             }
@@ -90,7 +90,7 @@ class HistoriesOfTheTableTest {
         AtomicInteger found = new AtomicInteger();
         Seeds.each(500, random -> {
             Run run = run(random);
-            List<Operation> operations = ClientHistory.by(run, random);
+            List<Operation> operations = ClientHistoryBuilder.by(run, random);
             boolean overtaken = run.history.stream()
                     .flatMap(applied -> applied.effects().stream())
                     .filter(Effect.Expired.class::isInstance)

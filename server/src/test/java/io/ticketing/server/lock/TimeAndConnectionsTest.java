@@ -182,12 +182,12 @@ class TimeAndConnectionsTest {
     @Test
     void veryManyLeasesEndAndAreSweptInPortions() {
         TableDriver many = new TableDriver(LockLimits.DEFAULT);
-        for (int i = 0; i <= ExpiryRules.MOST_AT_ONCE; i++) {
+        for (int i = 0; i <= ExpiryRules.MAX_AT_ONCE; i++) {
             many.hold(1, 1, "k" + i);
         }
         many.pass(1);
 
-        assertThat(many.advance()).hasSize(ExpiryRules.MOST_AT_ONCE);
+        assertThat(many.advance()).hasSize(ExpiryRules.MAX_AT_ONCE);
         many.sweep();
         assertThat(many.table.keyCount()).isOne();
     }

@@ -28,7 +28,7 @@ class HealthCheckTest {
 
     @Test
     void aLoopThatAnswersLivesAndOneThatHangsDoesNot() {
-        assertThat(HealthCheck.live(HealthCheck.HANGING_NANOS).isWell()).isTrue();
+        assertThat(HealthCheck.live(HealthCheck.HANGING_NANOS).isHealthy()).isTrue();
         assertThat(HealthCheck.live(HealthCheck.HANGING_NANOS + 1).reasons())
                 .containsExactly("The lock loop has not answered for 10 s.");
     }
@@ -37,7 +37,7 @@ class HealthCheckTest {
     void aSingleServerIsReadyOnceItServes() {
         Optional<Sample> single = Optional.of(sample(Role.ROLE_SINGLE, 0, 0, 0));
         assertThat(HealthCheck.ready(ServerPhase.SERVING, WELL, Optional.empty(), single)
-                        .isWell())
+                        .isHealthy())
                 .isTrue();
         assertThat(HealthCheck.ready(ServerPhase.STARTING, WELL, Optional.empty(), single)
                         .reasons())

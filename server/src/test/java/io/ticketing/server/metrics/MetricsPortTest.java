@@ -220,7 +220,7 @@ class MetricsPortTest {
                 one.setSoTimeout(5_000);
                 assertThat(endOf(one.getInputStream())).isTrue();
             }
-            await().atMost(Duration.ofSeconds(MetricsPort.LONGEST_SECONDS + 20))
+            await().atMost(Duration.ofSeconds(MetricsPort.CONNECTION_TIMEOUT_SECONDS + 20))
                     .ignoreExceptions()
                     .until(() -> get("/health/live").statusCode() == 200);
         } finally {

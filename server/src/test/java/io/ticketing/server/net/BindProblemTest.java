@@ -23,7 +23,7 @@ class BindProblemTest {
         IOException problem =
                 BindProblem.of("the 0.3 listener", new HostPort(host, 80), "--listen 0.3=HOST:PORT", failure);
 
-        assertThat(problem instanceof TransientFailure).isEqualTo(isTransient);
+        assertThat(problem instanceof TransientStartException).isEqualTo(isTransient);
         assertThat(problem.getMessage())
                 .startsWith("Cannot open the 0.3 listener on " + host + ":80: ")
                 .contains(reason, "--listen 0.3=HOST:PORT")

@@ -102,7 +102,7 @@ class ServerTlsTest {
 
     private void look(int times) {
         for (int i = 0; i < times; i++) {
-            tls.lookAgain();
+            tls.checkForRenewal();
         }
     }
 }

@@ -24,8 +24,8 @@ import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.lock.Requester;
+import io.ticketing.server.loop.AbstractLockLoop;
 import io.ticketing.server.loop.ConnectionInfo;
-import io.ticketing.server.loop.LockService;
 import io.ticketing.server.loop.NotServed;
 import io.ticketing.server.loop.ReplySink;
 import io.ticketing.tls.ClientTls;
@@ -71,66 +71,66 @@ class BothEndsTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void whatTheObserverShowsIsTheTable(long seed) {
-        try (Sight sight = new Sight(observerAddress(), TOKEN)) {
-            await().until(sight::isConnected);
-            Crowd crowd = onLoop(loop -> new Crowd(loop, seed));
+        try (ObservedState state = new ObservedState(observerAddress(), TOKEN)) {
+            await().until(state::isConnected);
+            RandomClients clients = onLoop(loop -> new RandomClients(loop, seed));
             for (int i = 0; i < 40; i++) {
-                onLoop(_ -> crowd.act(200));
+                onLoop(_ -> clients.act(200));
             }
 
-            await().untilAsserted(() -> assertThat(sight.table()).isEqualTo(table()));
-            await().untilAsserted(() -> assertThat(sight.eventsSeenOrMissed()).isEqualTo(sight.lastSequence()));
+            await().untilAsserted(() -> assertThat(state.table()).isEqualTo(table()));
+            await().untilAsserted(() -> assertThat(state.eventsSeenOrMissed()).isEqualTo(state.lastSequence()));
         }
     }
 
     @Test
     void afterACutAllIsShownAgainAndNoEventIsLostWithoutBeingCounted() throws IOException {
         try (CuttableRelay relay = new CuttableRelay(observerAddress());
-                Sight sight = new Sight(relay.address(), TOKEN)) {
-            Crowd crowd = onLoop(loop -> new Crowd(loop, 7));
+                ObservedState state = new ObservedState(relay.address(), TOKEN)) {
+            RandomClients clients = onLoop(loop -> new RandomClients(loop, 7));
             for (int cuts = 0; cuts < 3; cuts++) {
-                await().until(sight::isConnected);
-                int snapshots = sight.snapshots();
-                onLoop(_ -> crowd.act(1_000));
+                await().until(state::isConnected);
+                int snapshots = state.snapshots();
+                onLoop(_ -> clients.act(1_000));
                 relay.cut();
-                onLoop(_ -> crowd.act(1_000));
-                await().until(() -> sight.snapshots() > snapshots);
+                onLoop(_ -> clients.act(1_000));
+                await().until(() -> state.snapshots() > snapshots);
             }
 
-            await().untilAsserted(() -> assertThat(sight.table()).isEqualTo(table()));
-            await().untilAsserted(() -> assertThat(sight.eventsSeenOrMissed()).isEqualTo(sight.lastSequence()));
-            assertThat(sight.missed()).isZero();
+            await().untilAsserted(() -> assertThat(state.table()).isEqualTo(table()));
+            await().untilAsserted(() -> assertThat(state.eventsSeenOrMissed()).isEqualTo(state.lastSequence()));
+            assertThat(state.missed()).isZero();
         }
     }
 
     @Test
     void aRunThatTheRingCannotHoldLeavesAGapOfExactlyTheRest() {
-        try (Sight sight = new Sight(observerAddress(), TOKEN)) {
-            await().until(sight::isConnected);
+        try (ObservedState state = new ObservedState(observerAddress(), TOKEN)) {
+            await().until(state::isConnected);
             // Run everything in one task, so that the ring is overwritten. The observer gets early events only if a
             // reading was already due.
-            long grants = onLoop(loop -> new Crowd(loop, 1).acquireAndRelease(Key.of("busy"), 30_000));
-            await().untilAsserted(() -> assertThat(sight.lastSequence()).isEqualTo(4 * grants));
+            long grants = onLoop(loop -> new RandomClients(loop, 1).acquireAndRelease(Key.of("busy"), 30_000));
+            await().untilAsserted(() -> assertThat(state.lastSequence()).isEqualTo(4 * grants));
 
-            assertThat(sight.eventsSeenOrMissed()).isEqualTo(4 * grants);
-            assertThat(sight.missed()).isBetween(1L, 4 * grants - ObserverHub.RING_EVENTS);
-            assertThat(sight.grants()).isGreaterThanOrEqualTo(ObserverHub.RING_EVENTS / 4);
+            assertThat(state.eventsSeenOrMissed()).isEqualTo(4 * grants);
+            assertThat(state.missed()).isBetween(1L, 4 * grants - ObserverHub.RING_EVENTS);
+            assertThat(state.grants()).isGreaterThanOrEqualTo(ObserverHub.RING_EVENTS / 4);
         }
     }
 
     @Test
     void aWrongTokenIsRefusedWithWhatToDo() {
-        try (Sight sight = new Sight(observerAddress(), ObserverToken.of("guess"))) {
-            await().untilAsserted(() -> assertThat(sight.refusal()).contains("ask the server's operator"));
+        try (ObservedState state = new ObservedState(observerAddress(), ObserverToken.of("guess"))) {
+            await().untilAsserted(() -> assertThat(state.refusal()).contains("ask the server's operator"));
         }
     }
 
     @Test
     void aServerThatStopsSaysSo() {
-        try (Sight sight = new Sight(observerAddress(), TOKEN)) {
-            await().until(sight::isConnected);
+        try (ObservedState state = new ObservedState(observerAddress(), TOKEN)) {
+            await().until(state::isConnected);
             server.close();
-            await().untilAsserted(() -> assertThat(sight.lossReasons()).startsWith("The server is stopping."));
+            await().untilAsserted(() -> assertThat(state.lossReasons()).startsWith("The server is stopping."));
         }
     }
 
@@ -138,7 +138,7 @@ class BothEndsTest {
         return server.observerAddress().orElseThrow();
     }
 
-    private <T> T onLoop(Function<LockService, T> task) {
+    private <T> T onLoop(Function<AbstractLockLoop, T> task) {
         CompletableFuture<T> result = new CompletableFuture<>();
         server.loop().execute(() -> result.complete(task.apply(server.loop())));
         return result.join();
@@ -171,20 +171,20 @@ class BothEndsTest {
     }
 
     /** Simulates clients directly on the lock loop, without sockets. Use it only on that loop. */
-    private static final class Crowd implements ReplySink {
+    private static final class RandomClients implements ReplySink {
         @Override
         public void notServed(Requester requester, boolean isAcquire, NotServed why) {}
 
         @Override
-        public void leaderIs(int slot) {}
+        public void leaderChanged(int slot) {}
 
-        private final LockService loop;
+        private final AbstractLockLoop loop;
         private final Random random;
         private final List<Effect.Granted> grants = new ArrayList<>();
         private ConnectionInfo connection;
         private long requests;
 
-        Crowd(LockService loop, long seed) {
+        RandomClients(AbstractLockLoop loop, long seed) {
             this.loop = loop;
             this.random = new Random(seed);
             this.connection = connect();
@@ -250,7 +250,7 @@ class BothEndsTest {
     }
 
     /** Collects an observer session's signals, as a console would. */
-    private static final class Sight implements AutoCloseable {
+    private static final class ObservedState implements AutoCloseable {
         private final ObserverClient session;
         private final Map<Key, ReportedKey> keys = new HashMap<>();
         private final StringBuilder losses = new StringBuilder();
@@ -262,7 +262,7 @@ class BothEndsTest {
         private long grants;
         private long lastSequence;
 
-        Sight(HostPort address, ObserverToken token) {
+        ObservedState(HostPort address, ObserverToken token) {
             ObserverOptions options = new ObserverOptions(
                     address,
                     token,

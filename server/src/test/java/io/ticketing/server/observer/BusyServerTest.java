@@ -20,9 +20,9 @@ class BusyServerTest {
     private static final int FLOOD = RING + 2;
 
     @AutoClose
-    private final Bench bench = new Bench(RING, ObserverToken.NONE);
+    private final HubFixture fixture = new HubFixture(RING, ObserverToken.NONE);
 
-    private final Observer observer = bench.observer();
+    private final Observer observer = fixture.observer();
 
     @BeforeEach
     void followAll() {
@@ -56,7 +56,7 @@ class BusyServerTest {
 
     @Test
     void noTickIsLeftOutWhileSomebodyWaitsForTheFirstTable() {
-        Observer slow = bench.observer();
+        Observer slow = fixture.observer();
         slow.reads(false);
         slow.subscribe(StateFilter.newBuilder());
 
@@ -66,11 +66,11 @@ class BusyServerTest {
     /** Produces this many events and a new key, runs one tick, and returns whether the observer was served. */
     private boolean isServedAfter(int events) {
         for (int i = 0; i < events / 2; i++) {
-            bench.release(999, "nobody-has-it");
+            fixture.release(999, "nobody-has-it");
         }
-        String key = "key-" + bench.loop.state().keyCount();
-        bench.hold(1, 30, key);
-        bench.pass(ObserverHub.TICK_MILLIS / 1_000.0);
+        String key = "key-" + fixture.loop.state().keyCount();
+        fixture.hold(1, 30, key);
+        fixture.pass(ObserverHub.TICK_MILLIS / 1_000.0);
         observer.read();
         return observer.keyTexts().contains(key);
     }

@@ -16,7 +16,7 @@ class EventRoundTest {
     /** Overfills the ring, so that it contains the events 905 to 5,000. */
     @BeforeEach
     void overrun() {
-        IntStream.range(0, 5_000).forEach(i -> ring.onEffect(new Effect.Expired(Bench.keySet("k"), i, i, 0), 0));
+        IntStream.range(0, 5_000).forEach(i -> ring.onEffect(new Effect.Expired(HubFixture.keySet("k"), i, i, 0), 0));
     }
 
     private EventRound round(int subscribers, long newestBefore) {

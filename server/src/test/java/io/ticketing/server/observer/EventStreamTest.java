@@ -21,17 +21,17 @@ class EventStreamTest {
     private static final int RING = 64;
 
     @AutoClose
-    private final Bench bench = new Bench(RING, ObserverToken.NONE);
+    private final HubFixture fixture = new HubFixture(RING, ObserverToken.NONE);
 
-    private final Observer observer = bench.observer();
+    private final Observer observer = fixture.observer();
 
     @Test
     void aWaitThatEndsInAGrantIsToldFromRequestToGrant() {
         subscribe(0);
-        long token = bench.hold(7, 30, "a");
-        bench.acquire(2, 8, 20, 10, "a");
-        bench.time.advanceSeconds(3);
-        bench.release(token, "a");
+        long token = fixture.hold(7, 30, "a");
+        fixture.acquire(2, 8, 20, 10, "a");
+        fixture.time.advanceSeconds(3);
+        fixture.release(token, "a");
         read();
 
         assertThat(observer.events)
@@ -56,9 +56,9 @@ class EventStreamTest {
 
     @Test
     void aWaitThatWire04ShortenedIsToldAsItWasAskedFor() {
-        bench.hold(7, 30, "a");
+        fixture.hold(7, 30, "a");
         subscribe(0);
-        bench.acquire(2, 8, 0.75, 10, "a");
+        fixture.acquire(2, 8, 0.75, 10, "a");
 
         read();
 
@@ -67,7 +67,7 @@ class EventStreamTest {
 
     @Test
     void theFirstBatchTellsFromWhereNothingIsMissedThoughNothingHappenedYet() {
-        bench.hold(7, 30, "a");
+        fixture.hold(7, 30, "a");
         subscribe(0);
 
         assertThat(observer.events).isEmpty();
@@ -111,7 +111,7 @@ class EventStreamTest {
 
     private void subscribeToALargeTableAndTheOldestEvents() {
         for (int i = 0; i < 2 * StateFeed.SLICE_KEYS; i++) {
-            bench.hold(7, 30, "held/" + i + "/key");
+            fixture.hold(7, 30, "held/" + i + "/key");
         }
         observer.subscribe(Subscribe.newBuilder()
                 .setState(StateFilter.newBuilder())
@@ -126,9 +126,9 @@ class EventStreamTest {
         var _ = observer.channel.close();
         happen(50);
 
-        Observer back = bench.observer();
+        Observer back = fixture.observer();
         back.subscribeToEvents(EventFilter.newBuilder().setFromSequence(next));
-        bench.tick();
+        fixture.tick();
         back.read();
 
         assertThat(back.missed).isEqualTo(100 - RING);
@@ -141,7 +141,7 @@ class EventStreamTest {
         subscribe(0);
         observer.reads(false);
         happen(100);
-        bench.tick();
+        fixture.tick();
         observer.reads(true);
         read();
         happen(3);
@@ -168,9 +168,9 @@ class EventStreamTest {
 
     @Test
     void filtersByPrefixKeyAndRow() {
-        bench.hold(1, 30, "job/1");
-        bench.hold(2, 30, "job/2");
-        bench.hold(3, 30, "other");
+        fixture.hold(1, 30, "job/1");
+        fixture.hold(2, 30, "job/2");
+        fixture.hold(3, 30, "other");
 
         assertThat(seen(EventFilter.newBuilder().setKeyPrefix(ByteString.copyFromUtf8("job/"))))
                 .isEqualTo(4);
@@ -202,13 +202,13 @@ class EventStreamTest {
     /** Sends this many requests that are refused. Each request produces two events. */
     private void happen(int requests) {
         for (int i = 0; i < requests; i++) {
-            bench.release(999, "nobody-has-it");
+            fixture.release(999, "nobody-has-it");
         }
     }
 
     private void read() {
-        bench.tick();
-        bench.tick();
+        fixture.tick();
+        fixture.tick();
         observer.read();
     }
 }

@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 /** Tests what observers receive from a single server that is stopping. */
 final class FinalStateTest {
     @AutoClose
-    private final Bench bench = new Bench();
+    private final HubFixture fixture = new HubFixture();
 
-    private final Observer observer = bench.observer();
+    private final Observer observer = fixture.observer();
     private boolean sent;
 
     @BeforeEach
@@ -25,14 +25,14 @@ final class FinalStateTest {
                 .setState(StateFilter.newBuilder())
                 .setDeltasEveryMillis(60_000)
                 .setFiguresEveryMillis(60_000));
-        bench.tick();
+        fixture.tick();
     }
 
     @Test
-    void moreChangesThanOneReadingTakesAllComeBeforeTheWordThatTheyAreFinal() {
+    void changesInSeveralBatchesAllPrecedeTheFinalConfirmation() {
         int count = 2 * StateFeed.SLICE_KEYS + 1;
         for (int i = 0; i < count; i++) {
-            bench.hold(1, 60, "key-" + i);
+            fixture.hold(1, 60, "key-" + i);
         }
         stop();
         assertFinalWith(count);
@@ -40,24 +40,24 @@ final class FinalStateTest {
 
     @Test
     void aReadingFromBeforeTheStopIsNotCalledFinal() {
-        bench.holdAnswers();
-        bench.tick();
-        bench.hold(1, 60, "late");
+        fixture.holdAnswers();
+        fixture.tick();
+        fixture.hold(1, 60, "late");
         stop();
-        bench.letAnswersArrive();
+        fixture.letAnswersArrive();
         assertThat(sent).isFalse();
-        bench.tick();
+        fixture.tick();
         assertFinalWith(1);
     }
 
     @Test
     void anObserverThatIsBehindIsToldOnlyWhenItHasCaughtUp() {
         observer.reads(false);
-        bench.hold(1, 60, "late");
+        fixture.hold(1, 60, "late");
         stop();
         assertThat(sent).isFalse();
         observer.reads(true);
-        bench.tick();
+        fixture.tick();
         assertFinalWith(1);
     }
 
@@ -70,9 +70,9 @@ final class FinalStateTest {
     }
 
     private void stop() {
-        bench.loop.execute(bench.loop::stop);
-        bench.hub.sendFinalState(() -> sent = true);
-        bench.time.runTasks();
+        fixture.loop.execute(fixture.loop::stop);
+        fixture.hub.sendFinalState(() -> sent = true);
+        fixture.time.runTasks();
     }
 
     private void assertFinalWith(int grants) {

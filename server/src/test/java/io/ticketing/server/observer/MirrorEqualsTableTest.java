@@ -57,14 +57,14 @@ class MirrorEqualsTableTest {
     void theKeysThatAreShownAreTheTableOnceAllIsQuiet() {
         Seeds.each(600, random -> {
             StateFilter filter = filter(random);
-            try (Bench bench = new Bench()) {
-                Observer observer = bench.observer();
+            try (HubFixture fixture = new HubFixture()) {
+                Observer observer = fixture.observer();
                 observer.subscribe(filter.toBuilder());
 
-                steps(random).forEach(step -> take(step, bench, observer));
-                quieten(bench, observer);
+                steps(random).forEach(step -> take(step, fixture, observer));
+                quieten(fixture, observer);
 
-                assertThat(shown(observer)).isEqualTo(expected(bench, filter));
+                assertThat(shown(observer)).isEqualTo(expected(fixture, filter));
             }
         });
     }
@@ -74,27 +74,27 @@ class MirrorEqualsTableTest {
         Seeds.each(600, random -> {
             StateFilter filter = filter(random);
             StateFilter others = filter(random);
-            try (Bench bench = new Bench()) {
-                Observer observer = bench.observer();
+            try (HubFixture fixture = new HubFixture()) {
+                Observer observer = fixture.observer();
                 observer.subscribe(filter.toBuilder());
-                Observer other = bench.observer();
+                Observer other = fixture.observer();
                 other.subscribe(others.toBuilder());
 
                 for (Step step : steps(random)) {
-                    bench.holdAnswers();
-                    take(step, bench, observer);
+                    fixture.holdAnswers();
+                    take(step, fixture, observer);
                     if (random.nextInt(4) == 0) {
                         others = filter(random);
                         other.subscribe(others.toBuilder());
                         other.forget();
                     }
-                    bench.letAnswersArrive();
+                    fixture.letAnswersArrive();
                 }
-                quieten(bench, observer);
+                quieten(fixture, observer);
                 other.read();
 
-                assertThat(shown(observer)).isEqualTo(expected(bench, filter));
-                assertThat(shown(other)).isEqualTo(expected(bench, others));
+                assertThat(shown(observer)).isEqualTo(expected(fixture, filter));
+                assertThat(shown(other)).isEqualTo(expected(fixture, others));
             }
         });
     }
@@ -102,13 +102,13 @@ class MirrorEqualsTableTest {
     @Test
     void everyEventIsSeenOrCountedAsMissed() {
         Seeds.each(300, random -> {
-            try (Bench bench = new Bench(8, ObserverToken.NONE)) {
-                Observer observer = bench.observer();
+            try (HubFixture fixture = new HubFixture(8, ObserverToken.NONE)) {
+                Observer observer = fixture.observer();
                 observer.subscribe(Subscribe.newBuilder().setEvents(EventFilter.newBuilder()));
-                bench.tick();
+                fixture.tick();
 
-                steps(random).forEach(step -> take(step, bench, observer));
-                quieten(bench, observer);
+                steps(random).forEach(step -> take(step, fixture, observer));
+                quieten(fixture, observer);
 
                 assertThat(observer.events.size() + observer.missed).isEqualTo(observer.nextSequence - 1);
                 assertThat(observer.events.stream().map(Event::getSequence))
@@ -118,16 +118,16 @@ class MirrorEqualsTableTest {
         });
     }
 
-    private static void take(Step step, Bench bench, Observer observer) {
+    private static void take(Step step, HubFixture fixture, Observer observer) {
         String key = KEYS.get(step.key());
         switch (step.kind()) {
-            case ACQUIRE -> bench.acquire(step.client(), step.client(), step.seconds(), 1 + step.key(), key);
+            case ACQUIRE -> fixture.acquire(step.client(), step.client(), step.seconds(), 1 + step.key(), key);
             case ACQUIRE_TWO ->
-                bench.acquire(step.client(), step.client(), step.seconds(), 3, key, step.key() == 4 ? "b1" : "c");
-            case RELEASE -> bench.releaseGrant(step.key());
-            case RECONNECT -> bench.reconnect(step.client());
-            case PASS -> bench.time.advanceSeconds(step.seconds() * STEP_SECONDS);
-            case TICK -> bench.tick();
+                fixture.acquire(step.client(), step.client(), step.seconds(), 3, key, step.key() == 4 ? "b1" : "c");
+            case RELEASE -> fixture.releaseGrant(step.key());
+            case RECONNECT -> fixture.reconnect(step.client());
+            case PASS -> fixture.time.advanceSeconds(step.seconds() * STEP_SECONDS);
+            case TICK -> fixture.tick();
             case STOP_READING -> observer.reads(false);
             case READ -> {
                 observer.reads(true);
@@ -136,9 +136,9 @@ class MirrorEqualsTableTest {
         }
     }
 
-    private static void quieten(Bench bench, Observer observer) {
+    private static void quieten(HubFixture fixture, Observer observer) {
         observer.reads(true);
-        bench.pass(QUIET_SECONDS);
+        fixture.pass(QUIET_SECONDS);
         observer.read();
     }
 
@@ -160,18 +160,18 @@ class MirrorEqualsTableTest {
                         state.getSetKeysCount());
     }
 
-    private static Map<Key, String> expected(Bench bench, StateFilter filter) {
+    private static Map<Key, String> expected(HubFixture fixture, StateFilter filter) {
         List<KeyView> views = new ArrayList<>();
-        bench.loop.state().keys().stream()
-                .map(bench.loop.state()::view)
+        fixture.loop.state().keys().stream()
+                .map(fixture.loop.state()::view)
                 .map(Optional::orElseThrow)
                 .forEach(views::add);
-        Stream<KeyView> passing = views.stream().filter(view -> passes(view, filter, bench.time.getAsLong()));
+        Stream<KeyView> passing = views.stream().filter(view -> passes(view, filter, fixture.time.getAsLong()));
         if (filter.getFirstCount() > 0) {
             passing = passing.sorted(order(filter.getOrder())).limit(filter.getFirstCount());
         }
         Map<Key, String> expected = new TreeMap<>();
-        passing.forEach(view -> expected.put(view.key(), text(view, bench)));
+        passing.forEach(view -> expected.put(view.key(), text(view, fixture)));
         return expected;
     }
 
@@ -200,7 +200,7 @@ class MirrorEqualsTableTest {
         return first.thenComparing(KeyView::key);
     }
 
-    private static String text(KeyView view, Bench bench) {
+    private static String text(KeyView view, HubFixture fixture) {
         KeyView.HolderView holder = view.holder();
         String waiters = "waiters %d by %s".formatted(view.waiters(), MessageEncoder.row(view.lastRow()));
         if (holder == null) {
@@ -209,10 +209,10 @@ class MirrorEqualsTableTest {
         long connection = holder.requester().connection();
         return "%s token %d owner %d connection %d %s set %d"
                 .formatted(
-                        view.isExpired(bench.time.getAsLong()) ? Holding.HOLDING_EXPIRED : Holding.HOLDING_HELD,
+                        view.isExpired(fixture.time.getAsLong()) ? Holding.HOLDING_EXPIRED : Holding.HOLDING_HELD,
                         holder.fencingToken(),
                         holder.owner(),
-                        bench.loop.connections().isOpen(connection) ? connection : 0,
+                        fixture.loop.connections().isOpen(connection) ? connection : 0,
                         waiters,
                         holder.keys().isSingle() ? 0 : holder.keys().size());
     }

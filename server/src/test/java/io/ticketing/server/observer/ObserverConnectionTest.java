@@ -25,11 +25,11 @@ class ObserverConnectionTest {
     private static final ObserverToken TOKEN = ObserverToken.of("look but do not touch");
 
     @AutoClose
-    private final Bench bench = new Bench(64, TOKEN);
+    private final HubFixture fixture = new HubFixture(64, TOKEN);
 
     @Test
     void theRightTokenIsWelcome() {
-        Observer observer = bench.observer();
+        Observer observer = fixture.observer();
 
         assertThat(observer.read()).singleElement().matches(ObserverReply::hasWelcome);
         assertThat(observer.channel.isOpen()).isTrue();
@@ -37,7 +37,7 @@ class ObserverConnectionTest {
 
     @Test
     void aWrongTokenIsRefusedWithASentenceAndTheConnectionEnds() {
-        Observer observer = bench.beforeHandshake();
+        Observer observer = fixture.beforeHandshake();
         observer.hello(ObserverToken.of("guess"));
 
         assertThat(refusalOf(observer)).satisfies(refused -> {
@@ -49,27 +49,27 @@ class ObserverConnectionTest {
 
     @Test
     void oneConnectionHasOneGuess() {
-        Observer observer = bench.beforeHandshake();
+        Observer observer = fixture.beforeHandshake();
         ByteArrayOutputStream both = new ByteArrayOutputStream();
         both.writeBytes(Observer.frame(Observer.hello(1, ObserverToken.of("guess"))));
         both.writeBytes(Observer.frame(Observer.hello(1, TOKEN)));
         observer.sendBytes(both.toByteArray());
 
         assertThat(observer.read()).singleElement().matches(ObserverReply::hasRefused);
-        assertThat(bench.hub.live().subscriberCount()).isZero();
+        assertThat(fixture.hub.live().subscriberCount()).isZero();
     }
 
     @Test
     void whatWasReadForAPortThatHasClosedMeanwhileIsDropped() {
-        bench.observer();
-        bench.closePort();
+        fixture.observer();
+        fixture.closePort();
 
-        assertThatNoException().isThrownBy(bench::tick);
+        assertThatNoException().isThrownBy(fixture::tick);
     }
 
     @Test
     void anotherVersionIsRefused() {
-        Observer observer = bench.beforeHandshake();
+        Observer observer = fixture.beforeHandshake();
         observer.send(Observer.hello(2, TOKEN));
 
         assertThat(refusalOf(observer).getReason()).isEqualTo(RefusalReason.REFUSAL_REASON_VERSION);
@@ -77,20 +77,21 @@ class ObserverConnectionTest {
 
     @Test
     void oneObserverMoreThanTheLimitIsRefusedUntilAnotherLeaves() {
-        Observer first = bench.observer();
-        for (int i = 1; i < Bench.MAX_OBSERVERS; i++) {
-            bench.observer();
+        Observer first = fixture.observer();
+        for (int i = 1; i < HubFixture.MAX_OBSERVERS; i++) {
+            fixture.observer();
         }
-        assertThat(refusalOf(bench.observer()).getReason()).isEqualTo(RefusalReason.REFUSAL_REASON_TOO_MANY_OBSERVERS);
+        assertThat(refusalOf(fixture.observer()).getReason())
+                .isEqualTo(RefusalReason.REFUSAL_REASON_TOO_MANY_OBSERVERS);
 
         var _ = first.channel.close();
 
-        assertThat(bench.observer().read()).singleElement().matches(ObserverReply::hasWelcome);
+        assertThat(fixture.observer().read()).singleElement().matches(ObserverReply::hasWelcome);
     }
 
     @Test
-    void whoSaysNothingForTenSecondsIsClosedWithoutARefusal() {
-        Observer observer = bench.beforeHandshake();
+    void aPeerWithoutHelloIsClosedAfterTenSecondsWithoutARefusal() {
+        Observer observer = fixture.beforeHandshake();
         observer.channel.advanceTimeBy(ObserverConnection.HELLO_SECONDS * 1_000 - 1, TimeUnit.MILLISECONDS);
         observer.channel.runScheduledPendingTasks();
         assertThat(observer.channel.isOpen()).isTrue();
@@ -103,8 +104,8 @@ class ObserverConnectionTest {
     }
 
     @Test
-    void whoSaidHelloMayBeQuiet() {
-        Observer observer = bench.observer();
+    void aWelcomedObserverMayBeQuiet() {
+        Observer observer = fixture.observer();
         observer.channel.advanceTimeBy(60, TimeUnit.SECONDS);
         observer.channel.runScheduledPendingTasks();
 
@@ -113,7 +114,7 @@ class ObserverConnectionTest {
 
     @Test
     void aRequestBeforeHelloIsRefused() {
-        Observer observer = bench.beforeHandshake();
+        Observer observer = fixture.beforeHandshake();
         observer.ping(1);
 
         assertThat(refusalOf(observer).getReason()).isEqualTo(RefusalReason.REFUSAL_REASON_MALFORMED);
@@ -121,7 +122,7 @@ class ObserverConnectionTest {
 
     @Test
     void aRequestOfAKindThatIsNotKnownIsRefused() {
-        Observer observer = bench.observer();
+        Observer observer = fixture.observer();
         observer.read();
         observer.send(ObserverRequest.getDefaultInstance());
 
@@ -130,10 +131,10 @@ class ObserverConnectionTest {
 
     @Test
     void aPingIsAnsweredWithTheServersClocks() {
-        Observer observer = bench.observer();
-        bench.tick();
+        Observer observer = fixture.observer();
+        fixture.tick();
         observer.read();
-        bench.time.advanceSeconds(0.5);
+        fixture.time.advanceSeconds(0.5);
         observer.ping(17);
 
         assertThat(observer.read()).singleElement().satisfies(reply -> {
@@ -145,10 +146,10 @@ class ObserverConnectionTest {
 
     @Test
     void aStuckLockLoopLeavesPingsUnanswered() {
-        Observer observer = bench.observer();
+        Observer observer = fixture.observer();
         observer.read();
-        bench.hub.tick();
-        bench.time.advanceSeconds(1.1);
+        fixture.hub.tick();
+        fixture.time.advanceSeconds(1.1);
         observer.ping(17);
 
         assertThat(observer.read()).isEmpty();
@@ -156,7 +157,7 @@ class ObserverConnectionTest {
 
     @Test
     void helloMayComeByteByByte() {
-        Observer observer = bench.beforeHandshake();
+        Observer observer = fixture.beforeHandshake();
         for (byte one : Observer.frame(Observer.hello(1, TOKEN))) {
             assertThat(observer.read()).isEmpty();
             observer.sendBytes(new byte[] {one});
@@ -167,18 +168,18 @@ class ObserverConnectionTest {
 
     @Test
     void aMessageThatIsNoProtobufEndsTheConnection() {
-        Observer observer = bench.observer();
+        Observer observer = fixture.observer();
         observer.read();
         observer.sendBytes(new byte[] {3, (byte) 0xFF, (byte) 0xFF, (byte) 0xFF});
 
         assertThat(observer.channel.isOpen()).isFalse();
         assertThat(observer.read()).isEmpty();
-        assertThat(bench.hub.live().subscriberCount()).isZero();
+        assertThat(fixture.hub.live().subscriberCount()).isZero();
     }
 
     @Test
     void aLengthBeyondTheLimitEndsTheConnectionBeforeItsBytesCome() {
-        Observer observer = bench.observer();
+        Observer observer = fixture.observer();
         observer.sendBytes(new byte[] {(byte) 0x81, (byte) 0x80, (byte) 0x40});
 
         assertThat(observer.channel.isOpen()).isFalse();
@@ -191,7 +192,7 @@ class ObserverConnectionTest {
             byte[] bytes = new byte[200];
             random.nextBytes(bytes);
             bytes[0] &= 0x3F;
-            try (Bench own = new Bench(64, TOKEN)) {
+            try (HubFixture own = new HubFixture(64, TOKEN)) {
                 Observer observer = afterHello ? own.observer() : own.beforeHandshake();
                 observer.sendBytes(bytes);
                 own.hold(1, 30, "a");
@@ -208,14 +209,14 @@ class ObserverConnectionTest {
 
     @Test
     void figuresComeAtTheIntervalAskedForAndCountEveryKeyOnce() {
-        Observer observer = bench.observer();
-        bench.hold(1, 30, "held");
-        bench.hold(1, 1, "expired");
-        bench.hold(1, 30, "x");
-        bench.acquire(2, 2, 60, 30, "reserved", "x");
-        bench.pass(1.1);
+        Observer observer = fixture.observer();
+        fixture.hold(1, 30, "held");
+        fixture.hold(1, 1, "expired");
+        fixture.hold(1, 30, "x");
+        fixture.acquire(2, 2, 60, 30, "reserved", "x");
+        fixture.pass(1.1);
         observer.subscribe(Subscribe.newBuilder().setFiguresEveryMillis(1_000));
-        bench.pass(2.5);
+        fixture.pass(2.5);
         observer.read();
 
         assertThat(observer.figures).hasSize(3);
@@ -233,16 +234,16 @@ class ObserverConnectionTest {
 
     @Test
     void refusalsAreEventsButNoChangesOfTheState() {
-        Observer observer = bench.observer();
+        Observer observer = fixture.observer();
         observer.subscribe(
                 Subscribe.newBuilder().setState(StateFilter.newBuilder()).setEvents(EventFilter.newBuilder()));
-        bench.hold(1, 30, "a");
-        bench.pass(0.1);
+        fixture.hold(1, 30, "a");
+        fixture.pass(0.1);
         observer.read();
         observer.replies.clear();
-        bench.acquire(2, 2, 0, 30, "a");
-        bench.release(99, "a");
-        bench.pass(0.1);
+        fixture.acquire(2, 2, 0, 30, "a");
+        fixture.release(99, "a");
+        fixture.pass(0.1);
         observer.read();
 
         assertThat(observer.events).hasSize(6);
@@ -251,16 +252,16 @@ class ObserverConnectionTest {
 
     @Test
     void whatOneObserverDoesIsNothingToAnother() {
-        Observer one = bench.observer();
-        Observer two = bench.observer();
-        bench.hold(1, 30, "a");
+        Observer one = fixture.observer();
+        Observer two = fixture.observer();
+        fixture.hold(1, 30, "a");
         one.subscribe(StateFilter.newBuilder().setKeyPrefix(ByteString.copyFromUtf8("b")));
         two.subscribe(StateFilter.newBuilder());
         one.reads(false);
-        bench.pass(0.1);
+        fixture.pass(0.1);
         var _ = one.channel.close();
-        bench.hold(1, 30, "c");
-        bench.pass(0.1);
+        fixture.hold(1, 30, "c");
+        fixture.pass(0.1);
         two.read();
 
         assertThat(two.keyTexts()).containsExactly("a", "c");

@@ -73,39 +73,42 @@ class ObserverEndToEndTest {
     void aHeldKeyItsHolderAndItsQueueAreSeen() {
         long token = acquire(client, 1, 60);
         var waiting = other.acquire(new AcquireRequest(KeySet.of(KEY), 30, 30, 2));
-        try (Eye eye = new Eye(observerAddress(), ObserverSubscription.EVERYTHING.withQueuesOf(Set.of(KEY)))) {
+        try (SignalCollector collector =
+                new SignalCollector(observerAddress(), ObserverSubscription.EVERYTHING.withQueuesOf(Set.of(KEY)))) {
             await().untilAsserted(() -> {
-                assertThat(eye.holder().fencingToken()).isEqualTo(token);
-                assertThat(eye.holder().address()).startsWith("127.0.0.1:");
-                assertThat(eye.key().waiters()).isEqualTo(1);
-                assertThat(eye.key().queue()).singleElement().satisfies(waiter -> assertThat(waiter.owner())
+                assertThat(collector.holder().fencingToken()).isEqualTo(token);
+                assertThat(collector.holder().address()).startsWith("127.0.0.1:");
+                assertThat(collector.key().waiters()).isEqualTo(1);
+                assertThat(collector.key().queue()).singleElement().satisfies(waiter -> assertThat(waiter.owner())
                         .isEqualTo(2));
             });
 
             release(client, token);
             AcquireOutcome.Granted next = (AcquireOutcome.Granted) waiting.join();
-            await().untilAsserted(() -> assertThat(eye.holder().fencingToken()).isEqualTo(next.fencingToken()));
-            await().untilAsserted(() -> assertThat(eye.events).anySatisfy(event -> {
+            await().untilAsserted(
+                            () -> assertThat(collector.holder().fencingToken()).isEqualTo(next.fencingToken()));
+            await().untilAsserted(() -> assertThat(collector.events).anySatisfy(event -> {
                 assertThat(event.kind()).isEqualTo(ObservedEvent.Kind.GRANTED);
                 assertThat(event.row()).isEqualTo(MatrixRow.A4);
                 assertThat(event.cause()).isEqualTo(MatrixRow.R1);
                 assertThat(event.previousToken()).isEqualTo(token);
             }));
             release(other, next.fencingToken());
-            await().untilAsserted(() -> assertThat(eye.keys).isEmpty());
+            await().untilAsserted(() -> assertThat(collector.keys).isEmpty());
         }
     }
 
     @Test
     @Tag("slow")
     void everyGrantOfABusyRunIsSeenOrCountedAsMissed() {
-        try (Eye eye = new Eye(observerAddress(), ObserverSubscription.EVERYTHING)) {
-            await().until(() -> eye.snapshots > 0);
+        try (SignalCollector collector = new SignalCollector(observerAddress(), ObserverSubscription.EVERYTHING)) {
+            await().until(() -> collector.snapshots > 0);
             IntStream.range(0, 20_000).forEach(i -> release(client, acquire(client, i, 1)));
 
-            await().untilAsserted(() -> assertThat(eye.grants() + eye.missed).isGreaterThanOrEqualTo(20_000));
-            assertThat(eye.missed).isZero();
-            assertThat(eye.grants()).isEqualTo(20_000);
+            await().untilAsserted(() ->
+                    assertThat(collector.grants() + collector.missed).isGreaterThanOrEqualTo(20_000));
+            assertThat(collector.missed).isZero();
+            assertThat(collector.grants()).isEqualTo(20_000);
         }
     }
 
@@ -125,9 +128,9 @@ class ObserverEndToEndTest {
         try (TicketingServer _ = ((StartOutcome.Started) outcome).server();
                 NettyTicketingClient first = NettyTicketingClient.open(ClientOptions.to(clients))) {
             acquire(first, 1, 60);
-            try (Eye eye = new Eye(observers, ObserverSubscription.EVERYTHING)) {
-                await().until(() -> !eye.keys.isEmpty());
-                return OwnerSeries.of(eye.holder().owner());
+            try (SignalCollector collector = new SignalCollector(observers, ObserverSubscription.EVERYTHING)) {
+                await().until(() -> !collector.keys.isEmpty());
+                return OwnerSeries.of(collector.holder().owner());
             }
         }
     }
@@ -135,21 +138,22 @@ class ObserverEndToEndTest {
     @Test
     void aCutObserverComesBackToAFullSnapshotWithoutDoubledRows() {
         acquire(client, 1, 60);
-        try (Eye eye = new Eye(observerAddress(), ObserverSubscription.EVERYTHING)) {
-            await().until(() -> eye.snapshots == 1);
+        try (SignalCollector collector = new SignalCollector(observerAddress(), ObserverSubscription.EVERYTHING)) {
+            await().until(() -> collector.snapshots == 1);
             server.close();
-            await().until(() -> eye.lost);
+            await().until(() -> collector.lost);
             server = started();
-            await().until(() -> eye.snapshots == 2);
-            assertThat(eye.keys).isEmpty();
+            await().until(() -> collector.snapshots == 2);
+            assertThat(collector.keys).isEmpty();
         }
     }
 
     @Test
     void aClientPortIsNamedAsSuch() {
-        try (Eye eye = new Eye(server.addresses().getFirst().address(), ObserverSubscription.EVERYTHING)) {
-            await().until(() -> !eye.refusal.isEmpty());
-            assertThat(eye.refusal).contains("client port of wire 0.3");
+        try (SignalCollector collector =
+                new SignalCollector(server.addresses().getFirst().address(), ObserverSubscription.EVERYTHING)) {
+            await().until(() -> !collector.refusal.isEmpty());
+            assertThat(collector.refusal).contains("client port of wire 0.3");
         }
     }
 
@@ -173,7 +177,7 @@ class ObserverEndToEndTest {
     }
 
     /** Collects the keys and events that an observer session reports. */
-    private static final class Eye implements AutoCloseable {
+    private static final class SignalCollector implements AutoCloseable {
         final Map<Key, ReportedKey> keys = new ConcurrentHashMap<>();
         final List<ReportedEvent> events = new CopyOnWriteArrayList<>();
         private final ObserverClient session;
@@ -184,7 +188,7 @@ class ObserverEndToEndTest {
         volatile long grantCount;
         volatile String refusal = "";
 
-        Eye(HostPort address, ObserverSubscription subscription) {
+        SignalCollector(HostPort address, ObserverSubscription subscription) {
             session = ObserverClient.start(ObserverOptions.to(address, "test"), subscription, this::see);
         }
 

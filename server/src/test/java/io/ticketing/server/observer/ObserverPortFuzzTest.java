@@ -39,18 +39,18 @@ class ObserverPortFuzzTest extends FuzzTarget {
 
     @Override
     protected boolean read(byte[] input, Path folder) {
-        try (Bench bench = new Bench(4, ObserverToken.NONE)) {
-            long token = bench.hold(1, 60, "a", "ab");
-            bench.acquire(2, 2, 60, 60, "a");
-            Observer other = bench.observer();
+        try (HubFixture fixture = new HubFixture(4, ObserverToken.NONE)) {
+            long token = fixture.hold(1, 60, "a", "ab");
+            fixture.acquire(2, 2, 60, 60, "a");
+            Observer other = fixture.observer();
             other.subscribe(StateFilter.newBuilder());
-            Observer fuzzed = bench.beforeHandshake();
+            Observer fuzzed = fixture.beforeHandshake();
             PipelineErrors errors = PipelineErrors.of(fuzzed.channel);
 
             fuzzed.sendBytes(input);
-            bench.pass(0.5);
-            bench.release(token, "a", "ab");
-            bench.pass(0.5);
+            fixture.pass(0.5);
+            fixture.release(token, "a", "ab");
+            fixture.pass(0.5);
 
             errors.assertOnlyDeclared();
             other.read();

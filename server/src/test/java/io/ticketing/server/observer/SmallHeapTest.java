@@ -18,7 +18,7 @@ class SmallHeapTest {
     private static final long HEAP_BYTES = 60_000;
 
     @AutoClose
-    private final Bench bench = new Bench(ObserverHub.RING_EVENTS, ObserverToken.NONE, HEAP_BYTES);
+    private final HubFixture fixture = new HubFixture(ObserverHub.RING_EVENTS, ObserverToken.NONE, HEAP_BYTES);
 
     @Test
     void aTableThatCannotBeShownIsRefusedBeforeAKeyIsSent() {
@@ -36,11 +36,11 @@ class SmallHeapTest {
         Observer first = observing(StateFilter.newBuilder());
         assertThat(first.keys).hasSize(100);
 
-        long token = bench.hold(1, 60, "one-too-many");
-        bench.tick();
+        long token = fixture.hold(1, 60, "one-too-many");
+        fixture.tick();
         assertRefused(first);
 
-        bench.release(token, "one-too-many");
+        fixture.release(token, "one-too-many");
         assertThat(observing(StateFilter.newBuilder()).keys).hasSize(100);
     }
 
@@ -51,7 +51,7 @@ class SmallHeapTest {
 
         assertRefused(observing(StateFilter.newBuilder()));
         Observer ofFew = observing(StateFilter.newBuilder().setFirstCount(3));
-        bench.pass(1);
+        fixture.pass(1);
 
         assertThat(ofFew.keys).hasSize(3);
         assertThat(ofFew.channel.isOpen()).isTrue();
@@ -61,12 +61,12 @@ class SmallHeapTest {
     @Test
     void contendedKeysAreShownOfAnyTableAlsoWhileOthersAreRefused() {
         hold(0, 200);
-        bench.acquire(2, 2, 60, 60, "key-7");
+        fixture.acquire(2, 2, 60, 60, "key-7");
         Observer observer = observing(StateFilter.newBuilder().setContendedOnly(true));
 
         assertRefused(observing(StateFilter.newBuilder()));
-        bench.acquire(2, 3, 60, 60, "key-8");
-        bench.pass(0.1);
+        fixture.acquire(2, 3, 60, 60, "key-8");
+        fixture.pass(0.1);
         observer.read();
 
         assertThat(observer.keyTexts()).containsExactly("key-7", "key-8");
@@ -75,11 +75,11 @@ class SmallHeapTest {
     @Test
     void aWatchedKeyAndTheFewOfAPrefixAreShownOfAnyTable() {
         hold(0, 1_000);
-        Observer ofOne = bench.observer();
+        Observer ofOne = fixture.observer();
         ofOne.watchQueues(1, "key-1");
         ofOne.subscribe(StateFilter.newBuilder().setContendedOnly(true));
         Observer ofFew = observing(beginningWith("key-99"));
-        bench.pass(0.2);
+        fixture.pass(0.2);
         ofOne.read();
         ofFew.read();
 
@@ -90,10 +90,10 @@ class SmallHeapTest {
     @Test
     void aPrefixOfTooManyKeysIsRefusedAndWhoCameAfterItForAFewIsNot() {
         hold(0, 1_000);
-        Observer ofMany = bench.observer();
+        Observer ofMany = fixture.observer();
         ofMany.subscribe(beginningWith("key-"));
         Observer ofFew = observing(beginningWith("key-99"));
-        bench.pass(0.2);
+        fixture.pass(0.2);
         ofFew.read();
 
         assertRefused(ofMany);
@@ -115,8 +115,8 @@ class SmallHeapTest {
                 throw new OutOfMemoryError("made up");
             }
         };
-        bench.hub.live().welcome(exhausting);
-        bench.hub
+        fixture.hub.live().welcome(exhausting);
+        fixture.hub
                 .live()
                 .subscribe(
                         exhausting,
@@ -124,21 +124,21 @@ class SmallHeapTest {
                                 .setState(StateFilter.newBuilder())
                                 .build());
         hold(3, 5);
-        bench.pass(0.1);
+        fixture.pass(0.1);
 
         assertRefused(first);
         assertThat(observing(StateFilter.newBuilder()).keys).hasSize(5);
     }
 
     @Test
-    void eventsNeedNoRoom() {
+    void eventsNeedNoHeapBudget() {
         hold(0, 200);
-        Observer observer = bench.observer();
+        Observer observer = fixture.observer();
         observer.subscribeToEvents(EventFilter.newBuilder());
-        bench.tick();
+        fixture.tick();
 
         hold(200, 201);
-        bench.tick();
+        fixture.tick();
         observer.read();
 
         assertThat(observer.events).isNotEmpty();
@@ -147,14 +147,14 @@ class SmallHeapTest {
 
     private void hold(int from, int until) {
         for (int i = from; i < until; i++) {
-            bench.hold(1, 60, "key-" + i);
+            fixture.hold(1, 60, "key-" + i);
         }
     }
 
     private Observer observing(StateFilter.Builder filter) {
-        Observer observer = bench.observer();
+        Observer observer = fixture.observer();
         observer.subscribe(filter);
-        bench.tick();
+        fixture.tick();
         observer.read();
         return observer;
     }

@@ -24,15 +24,15 @@ import org.junit.jupiter.api.Test;
 
 class StateStreamTest {
     @AutoClose
-    private final Bench bench = new Bench();
+    private final HubFixture fixture = new HubFixture();
 
-    private final Observer observer = bench.observer();
+    private final Observer observer = fixture.observer();
 
     @Test
     void theSnapshotShowsHolderQueueLengthAndTimes() {
-        long token = bench.hold(7, 30, "a");
-        bench.acquire(2, 8, 20, 10, "a");
-        bench.time.advanceSeconds(4);
+        long token = fixture.hold(7, 30, "a");
+        fixture.acquire(2, 8, 20, 10, "a");
+        fixture.time.advanceSeconds(4);
 
         subscribeToAll();
 
@@ -59,8 +59,8 @@ class StateStreamTest {
         subscribeToAll();
         for (int first = 0; first < keys.length; first += 16) {
             String[] set = Arrays.copyOfRange(keys, first, first + 16);
-            bench.hold(7, 30, set);
-            IntStream.range(0, 100).forEach(owner -> bench.acquire(2, owner, 20, 10, set));
+            fixture.hold(7, 30, set);
+            IntStream.range(0, 100).forEach(owner -> fixture.acquire(2, owner, 20, 10, set));
         }
         settle();
         subscribeToAll();
@@ -73,14 +73,14 @@ class StateStreamTest {
 
     @Test
     void aWatchedKeyIsInTheSnapshotThoughTheTableWasBeingReadWithoutIt() {
-        bench.hold(7, 30, "a");
-        bench.observer().subscribe(StateFilter.newBuilder().setContendedOnly(true));
-        bench.holdAnswers();
-        bench.tick();
+        fixture.hold(7, 30, "a");
+        fixture.observer().subscribe(StateFilter.newBuilder().setContendedOnly(true));
+        fixture.holdAnswers();
+        fixture.tick();
         observer.watchQueues(1, "a");
         observer.subscribe(StateFilter.newBuilder().setContendedOnly(true));
 
-        bench.letAnswersArrive();
+        fixture.letAnswersArrive();
         settle();
 
         assertThat(observer.replies)
@@ -93,34 +93,34 @@ class StateStreamTest {
     @Test
     void observersOfNewPrefixesDoNotDelayTheSnapshotOfAnEarlierOne() {
         for (int i = 0; i < 60_000; i++) {
-            bench.hold(1, 30, "k" + i);
+            fixture.hold(1, 30, "k" + i);
         }
         observer.subscribe(StateFilter.newBuilder().setKeyPrefix(ByteString.copyFromUtf8("k5999")));
-        bench.holdAnswers();
-        bench.tick();
+        fixture.holdAnswers();
+        fixture.tick();
 
         // The table is read in three slices.
-        List<Observer> newcomers = List.of(bench.observer(), bench.observer());
+        List<Observer> newcomers = List.of(fixture.observer(), fixture.observer());
         for (Observer newcomer : newcomers) {
-            bench.letOneAnswerArrive();
+            fixture.letOneAnswerArrive();
             newcomer.subscribe(StateFilter.newBuilder()
                     .setKeyPrefix(ByteString.copyFromUtf8("k100" + newcomers.indexOf(newcomer))));
         }
-        bench.letOneAnswerArrive();
+        fixture.letOneAnswerArrive();
         observer.read();
 
         assertThat(observer.snapshots).isEqualTo(1);
         assertThat(observer.keys).hasSize(11);
 
-        bench.letAnswersArrive();
-        bench.pass(0.2);
+        fixture.letAnswersArrive();
+        fixture.pass(0.2);
         newcomers.forEach(Observer::read);
         assertThat(newcomers).allSatisfy(newcomer -> assertThat(newcomer.keys).hasSize(11));
     }
 
     @Test
     void aFrameThatCannotBeWrittenEndsTheConnection() {
-        bench.hold(7, 30, "a");
+        fixture.hold(7, 30, "a");
         observer.subscribe(StateFilter.newBuilder());
         observer.channel.pipeline().addLast(new ChannelOutboundHandlerAdapter() {
             @Override
@@ -129,17 +129,17 @@ class StateStreamTest {
             }
         });
 
-        bench.tick();
+        fixture.tick();
 
         assertThat(observer.channel.isOpen()).isFalse();
     }
 
     @Test
     void aKeyThatIsReleasedIsGone() {
-        long token = bench.hold(7, 30, "a");
+        long token = fixture.hold(7, 30, "a");
         subscribeToAll();
 
-        bench.release(token, "a");
+        fixture.release(token, "a");
         settle();
 
         assertThat(observer.keys).isEmpty();
@@ -147,10 +147,10 @@ class StateStreamTest {
 
     @Test
     void aLeaseThatEndsWithoutAnyCommandIsShownExpired() {
-        bench.hold(7, 2, "a");
+        fixture.hold(7, 2, "a");
         subscribeToAll();
 
-        bench.pass(2.1);
+        fixture.pass(2.1);
         observer.read();
 
         assertThat(observer.key("a").getHolding()).isEqualTo(Holding.HOLDING_EXPIRED);
@@ -159,10 +159,10 @@ class StateStreamTest {
 
     @Test
     void anExpiredKeyIsGoneWhenItIsSwept() {
-        bench.hold(7, 2, "a");
+        fixture.hold(7, 2, "a");
         subscribeToAll();
 
-        bench.pass(5.1);
+        fixture.pass(5.1);
         observer.read();
 
         assertThat(observer.keys).isEmpty();
@@ -170,11 +170,11 @@ class StateStreamTest {
 
     @Test
     void aHolderWhoseConnectionClosedIsShownWithoutConnectionButWithItsAddress() {
-        bench.hold(7, 30, "a");
+        fixture.hold(7, 30, "a");
         subscribeToAll();
         assertThat(observer.key("a").getHolder().getConnection()).isEqualTo(1);
 
-        bench.reconnect(1);
+        fixture.reconnect(1);
         settle();
 
         assertThat(observer.key("a").getHolder().getConnection()).isZero();
@@ -186,12 +186,12 @@ class StateStreamTest {
         subscribeToAll();
         observer.reads(false);
         for (int i = 0; i < 1_000; i++) {
-            bench.release(bench.hold(i, 30, "a"), "a");
-            bench.release(bench.hold(i, 30, "b"), "b");
-            bench.tick();
+            fixture.release(fixture.hold(i, 30, "a"), "a");
+            fixture.release(fixture.hold(i, 30, "b"), "b");
+            fixture.tick();
         }
-        long last = bench.hold(1_001, 30, "a");
-        bench.tick();
+        long last = fixture.hold(1_001, 30, "a");
+        fixture.tick();
         assertThat(pendingOfTheOnlySubscriber()).isEqualTo(1);
 
         observer.reads(true);
@@ -208,15 +208,15 @@ class StateStreamTest {
 
     @Test
     void keysThatComeAndGoUnseenLeaveNothingBehindInASlowReader() {
-        bench.hold(1, 30, "seen");
+        fixture.hold(1, 30, "seen");
         subscribeToAll();
         observer.reads(false);
         for (int i = 0; i < 500; i++) {
             String key = "passing-" + i;
-            long token = bench.hold(i, 30, key);
-            bench.tick();
-            bench.release(token, key);
-            bench.tick();
+            long token = fixture.hold(i, 30, key);
+            fixture.tick();
+            fixture.release(token, key);
+            fixture.tick();
         }
 
         assertThat(pendingOfTheOnlySubscriber()).isZero();
@@ -226,7 +226,7 @@ class StateStreamTest {
     void aDeltaOfManyKeysComesInFramesOfAThousand() {
         subscribeToAll();
         for (int i = 0; i < 2_500; i++) {
-            bench.hold(i, 30, "key-" + i);
+            fixture.hold(i, 30, "key-" + i);
         }
         settle();
 
@@ -239,11 +239,11 @@ class StateStreamTest {
     @Test
     void aBigTableIsReadInSlicesAndShownOnceItIsComplete() {
         for (int i = 0; i < 3 * StateFeed.SLICE_KEYS + 1; i++) {
-            bench.hold(i, 30, "key-" + i);
+            fixture.hold(i, 30, "key-" + i);
         }
         observer.subscribe(StateFilter.newBuilder());
-        bench.hub.tick();
-        bench.time.runTasks();
+        fixture.hub.tick();
+        fixture.time.runTasks();
         observer.read();
 
         assertThat(observer.snapshots).isEqualTo(1);
@@ -253,13 +253,13 @@ class StateStreamTest {
     @Test
     void theFirstKeysOfABigTableAreSentWhileTheLastAreStillBeingRead() {
         for (int i = 0; i < 3 * StateFeed.SLICE_KEYS; i++) {
-            bench.hold(i, 30, "key-" + i);
+            fixture.hold(i, 30, "key-" + i);
         }
         observer.subscribe(StateFilter.newBuilder());
-        bench.holdAnswers();
-        bench.tick();
+        fixture.holdAnswers();
+        fixture.tick();
 
-        bench.letOneAnswerArrive();
+        fixture.letOneAnswerArrive();
         observer.read();
 
         assertThat(observer.keys).isNotEmpty();
@@ -270,23 +270,23 @@ class StateStreamTest {
     void keysThatComeGoAndChangeWhileTheSnapshotIsUnderWayAreShownAsTheyAre() {
         Map<String, Long> tokens = new TreeMap<>();
         for (int i = 0; i < 5 * StateFeed.SLICE_KEYS; i++) {
-            tokens.put(i + "-key", bench.hold(1, 30, i + "-key"));
+            tokens.put(i + "-key", fixture.hold(1, 30, i + "-key"));
         }
         observer.subscribe(StateFilter.newBuilder());
-        bench.holdAnswers();
-        bench.tick();
+        fixture.holdAnswers();
+        fixture.tick();
 
         for (int slice = 0; slice < 4; slice++) {
-            bench.letOneAnswerArrive();
+            fixture.letOneAnswerArrive();
             for (int i = 200 * slice; i < 200 * (slice + 1); i++) {
-                bench.release(Objects.requireNonNull(tokens.remove(i + "-key")), i + "-key");
+                fixture.release(Objects.requireNonNull(tokens.remove(i + "-key")), i + "-key");
                 String next = i + (i % 2 == 0 ? "-key" : "-new");
-                tokens.put(next, bench.hold(1, 30, next));
+                tokens.put(next, fixture.hold(1, 30, next));
             }
         }
         observer.read();
         assertThat(observer.snapshots).isZero();
-        bench.letAnswersArrive();
+        fixture.letAnswersArrive();
         settle();
 
         Map<String, Long> shown = new TreeMap<>();
@@ -299,20 +299,20 @@ class StateStreamTest {
     @Test
     void keysThatAreReadForTheSnapshotAreNotAlsoNotedAsChanged() {
         for (int i = 0; i < 2 * StateFeed.SLICE_KEYS; i++) {
-            bench.hold(i, 30, "key-" + i);
+            fixture.hold(i, 30, "key-" + i);
         }
         observer.subscribe(StateFilter.newBuilder());
-        bench.holdAnswers();
-        bench.tick();
+        fixture.holdAnswers();
+        fixture.tick();
 
-        bench.letAnswersArrive();
+        fixture.letAnswersArrive();
 
         assertThat(pendingOfTheOnlySubscriber()).isZero();
     }
 
     @Test
     void anObserverOfContendedKeysGetsAWatchedKeyThatNobodyWaitsFor() {
-        bench.hold(1, 30, "a");
+        fixture.hold(1, 30, "a");
         subscribe(StateFilter.newBuilder().setContendedOnly(true));
 
         observer.watchQueues(1, "a");
@@ -322,24 +322,24 @@ class StateStreamTest {
     }
 
     @Test
-    void aBigTableIsWholeForWhoComesAfterAnotherLeftItHalfRead() {
+    void aNewObserverGetsTheWholeTableAfterAnotherLeftMidSnapshot() {
         for (int i = 0; i < 4 * StateFeed.SLICE_KEYS; i++) {
-            bench.hold(i, 30, i + "-key");
+            fixture.hold(i, 30, i + "-key");
         }
-        bench.acquire(2, 2, 30, 30, "7-key");
+        fixture.acquire(2, 2, 30, 30, "7-key");
         subscribe(StateFilter.newBuilder().setContendedOnly(true));
-        Observer leaving = bench.observer();
+        Observer leaving = fixture.observer();
         leaving.subscribe(StateFilter.newBuilder());
-        bench.holdAnswers();
-        bench.tick();
-        bench.letOneAnswerArrive();
+        fixture.holdAnswers();
+        fixture.tick();
+        fixture.letOneAnswerArrive();
 
         var _ = leaving.channel.close();
-        bench.letOneAnswerArrive();
-        bench.tick();
-        Observer next = bench.observer();
+        fixture.letOneAnswerArrive();
+        fixture.tick();
+        Observer next = fixture.observer();
         next.subscribe(StateFilter.newBuilder());
-        bench.letAnswersArrive();
+        fixture.letAnswersArrive();
         settle();
         next.read();
 
@@ -351,11 +351,11 @@ class StateStreamTest {
 
     @Test
     void filtersArePrefixContendedAndExpired() {
-        bench.hold(1, 30, "job/1");
-        bench.hold(2, 30, "job/2");
-        bench.acquire(2, 3, 30, 30, "job/2");
-        bench.hold(4, 1, "other");
-        bench.pass(1);
+        fixture.hold(1, 30, "job/1");
+        fixture.hold(2, 30, "job/2");
+        fixture.acquire(2, 3, 30, 30, "job/2");
+        fixture.hold(4, 1, "other");
+        fixture.pass(1);
 
         subscribe(StateFilter.newBuilder().setKeyPrefix(ByteString.copyFromUtf8("job/")));
         assertThat(observer.keyTexts()).containsExactly("job/1", "job/2");
@@ -367,14 +367,14 @@ class StateStreamTest {
 
     @Test
     void aKeyThatLeavesTheFilterIsGoneAndOneThatEntersComes() {
-        bench.hold(1, 30, "a");
-        bench.hold(2, 30, "b");
-        bench.acquire(2, 3, 5, 30, "a");
+        fixture.hold(1, 30, "a");
+        fixture.hold(2, 30, "b");
+        fixture.acquire(2, 3, 5, 30, "a");
         subscribe(StateFilter.newBuilder().setContendedOnly(true));
         assertThat(observer.keyTexts()).containsExactly("a");
 
-        bench.acquire(2, 4, 30, 30, "b");
-        bench.pass(5.1);
+        fixture.acquire(2, 4, 30, 30, "b");
+        fixture.pass(5.1);
         observer.read();
 
         assertThat(observer.keyTexts()).containsExactly("b");
@@ -382,14 +382,14 @@ class StateStreamTest {
 
     @Test
     void aWindowShowsTheFirstFewAndMovesWithTheTable() {
-        bench.hold(1, 30, "a");
-        long second = bench.hold(2, 30, "b");
-        bench.hold(3, 30, "c");
+        fixture.hold(1, 30, "a");
+        long second = fixture.hold(2, 30, "b");
+        fixture.hold(3, 30, "c");
         subscribe(StateFilter.newBuilder().setFirstCount(2));
         assertThat(observer.keyTexts()).containsExactly("a", "b");
 
-        bench.release(second, "b");
-        bench.pass(0.3);
+        fixture.release(second, "b");
+        fixture.pass(0.3);
         observer.read();
 
         assertThat(observer.keyTexts()).containsExactly("a", "c");
@@ -397,33 +397,33 @@ class StateStreamTest {
 
     @Test
     void aWindowOfALargeTableIsChosenMoreRarelyAndItsRowsAreToldAsSoonAsEver() {
-        long first = bench.hold(1, 60, "a");
-        bench.hold(2, 60, "b");
+        long first = fixture.hold(1, 60, "a");
+        fixture.hold(2, 60, "b");
         for (int i = 0; i < 200_000; i++) {
-            bench.hold(3, 60, "other/" + i);
+            fixture.hold(3, 60, "other/" + i);
         }
         subscribe(StateFilter.newBuilder().setFirstCount(1));
 
-        bench.release(first, "a");
-        bench.pass(0.3);
+        fixture.release(first, "a");
+        fixture.pass(0.3);
         observer.read();
         assertThat(observer.keyTexts()).isEmpty();
 
-        bench.pass(0.3);
+        fixture.pass(0.3);
         observer.read();
         assertThat(observer.keyTexts()).containsExactly("b");
     }
 
     @Test
     void aKeyThatGoesBeforeItWasSentLeavesItsPlaceInTheWindowToTheNext() {
-        long token = bench.hold(1, 60, "a");
-        bench.hold(2, 60, "b");
+        long token = fixture.hold(1, 60, "a");
+        fixture.hold(2, 60, "b");
         observer.reads(false);
         subscribe(StateFilter.newBuilder().setFirstCount(1));
 
-        bench.release(token, "a");
+        fixture.release(token, "a");
         observer.reads(true);
-        bench.pass(0.3);
+        fixture.pass(0.3);
         observer.read();
 
         assertThat(observer.keyTexts()).containsExactly("b");
@@ -432,11 +432,11 @@ class StateStreamTest {
     @Test
     void aWindowByWaitersHasTheMostWantedFirst() {
         for (String key : List.of("a", "b", "c")) {
-            bench.hold(1, 60, key);
+            fixture.hold(1, 60, key);
         }
-        bench.acquire(2, 2, 60, 1, "c");
-        bench.acquire(3, 3, 60, 1, "c");
-        bench.acquire(2, 4, 60, 1, "b");
+        fixture.acquire(2, 2, 60, 1, "c");
+        fixture.acquire(3, 3, 60, 1, "c");
+        fixture.acquire(2, 4, 60, 1, "b");
 
         subscribe(StateFilter.newBuilder().setFirstCount(1).setOrder(KeyOrder.KEY_ORDER_WAITERS));
 
@@ -445,7 +445,7 @@ class StateStreamTest {
 
     @Test
     void aWindowWiderThanAnyTableIsTheWholeTable() {
-        bench.hold(1, 30, "a");
+        fixture.hold(1, 30, "a");
 
         subscribe(StateFilter.newBuilder().setFirstCount(-1));
 
@@ -454,10 +454,10 @@ class StateStreamTest {
 
     @Test
     void aWatchedQueueComesWithItsKeyWhateverTheFilterSays() {
-        bench.hold(1, 30, "a");
-        bench.hold(1, 30, "z");
+        fixture.hold(1, 30, "a");
+        fixture.hold(1, 30, "z");
         for (int i = 0; i < 5; i++) {
-            bench.acquire(2, 10 + i, 20, 30, "z");
+            fixture.acquire(2, 10 + i, 20, 30, "z");
         }
         subscribe(StateFilter.newBuilder().setKeyPrefix(ByteString.copyFromUtf8("a")));
 
@@ -477,8 +477,8 @@ class StateStreamTest {
 
     @Test
     void aQueueLimitBeyondAllReasonIsCut() {
-        bench.hold(1, 30, "a");
-        bench.acquire(2, 2, 20, 30, "a");
+        fixture.hold(1, 30, "a");
+        fixture.acquire(2, 2, 20, 30, "a");
         subscribeToAll();
 
         observer.watchQueues(-1, "a");
@@ -489,11 +489,11 @@ class StateStreamTest {
 
     @Test
     void eachObserverGetsItsOwnQueueLimit() {
-        bench.hold(1, 30, "a");
+        fixture.hold(1, 30, "a");
         for (int i = 0; i < 5; i++) {
-            bench.acquire(2, 10 + i, 20, 30, "a");
+            fixture.acquire(2, 10 + i, 20, 30, "a");
         }
-        Observer other = bench.observer();
+        Observer other = fixture.observer();
         subscribeToAll();
         observer.watchQueues(1, "a");
         other.subscribe(StateFilter.newBuilder());
@@ -510,15 +510,15 @@ class StateStreamTest {
         observer.subscribe(
                 Subscribe.newBuilder().setState(StateFilter.newBuilder()).setDeltasEveryMillis(1_000));
         settle();
-        bench.hold(1, 30, "first");
-        bench.pass(0.1);
+        fixture.hold(1, 30, "first");
+        fixture.pass(0.1);
         observer.read();
-        bench.hold(1, 30, "second");
-        bench.pass(0.5);
+        fixture.hold(1, 30, "second");
+        fixture.pass(0.5);
         observer.read();
         assertThat(observer.keyTexts()).containsExactly("first");
 
-        bench.pass(0.6);
+        fixture.pass(0.6);
         observer.read();
         assertThat(observer.keyTexts()).containsExactly("first", "second");
     }
@@ -528,7 +528,7 @@ class StateStreamTest {
         subscribeToAll();
         observer.replies.clear();
 
-        bench.pass(3);
+        fixture.pass(3);
         observer.read();
 
         assertThat(observer.replies).hasSizeBetween(3, 5).allSatisfy(reply -> {
@@ -543,12 +543,12 @@ class StateStreamTest {
         observer.subscribe(
                 Subscribe.newBuilder().setState(StateFilter.newBuilder()).setDeltasEveryMillis(60_000));
         settle();
-        bench.hold(1, 120, "first");
+        fixture.hold(1, 120, "first");
         settle();
         observer.replies.clear();
-        bench.hold(1, 120, "second");
+        fixture.hold(1, 120, "second");
 
-        bench.pass(2);
+        fixture.pass(2);
         observer.read();
 
         assertThat(observer.replies).isNotEmpty().allMatch(ObserverReply::hasPong);
@@ -556,19 +556,19 @@ class StateStreamTest {
 
     @Test
     void whatWasReadForThoseWhoLeftIsNotShownToTheNextOne() {
-        bench.hold(1, 30, "stays");
-        long token = bench.hold(1, 30, "goes");
-        bench.holdAnswers();
-        bench.tick();
+        fixture.hold(1, 30, "stays");
+        long token = fixture.hold(1, 30, "goes");
+        fixture.holdAnswers();
+        fixture.tick();
         var _ = observer.channel.close();
-        bench.time.runTasks();
-        bench.release(token, "goes");
-        Observer next = bench.observer();
+        fixture.time.runTasks();
+        fixture.release(token, "goes");
+        Observer next = fixture.observer();
         next.subscribe(StateFilter.newBuilder());
-        bench.time.runTasks();
+        fixture.time.runTasks();
 
-        bench.letAnswersArrive();
-        bench.pass(0.1);
+        fixture.letAnswersArrive();
+        fixture.pass(0.1);
         next.read();
 
         assertThat(next.snapshots).isEqualTo(1);
@@ -576,7 +576,7 @@ class StateStreamTest {
     }
 
     private int pendingOfTheOnlySubscriber() {
-        return bench.hub.live().pendingOf(observer.channel);
+        return fixture.hub.live().pendingOf(observer.channel);
     }
 
     private void subscribeToAll() {
@@ -590,8 +590,8 @@ class StateStreamTest {
     }
 
     private void settle() {
-        bench.tick();
-        bench.pass(0.04);
+        fixture.tick();
+        fixture.pass(0.04);
         observer.read();
     }
 }

@@ -34,7 +34,7 @@ class ClusterAdminTest {
     @AutoClose
     private final FakeNode node = new FakeNode();
 
-    private final RaftPeerProto self = Peers.peer(0, node.address()).getRaftPeerProto();
+    private final RaftPeerProto self = RaftPeers.peer(0, node.address()).getRaftPeerProto();
 
     @Test
     void aJavaObjectInAReplyIsNotDeserialized() throws IOException {
@@ -58,7 +58,7 @@ class ClusterAdminTest {
     @Test
     void aNodeThatNamesAMemberAtNoAddressCountsAsSilent() throws IOException {
         RaftPeerProto nowhere = RaftPeerProto.newBuilder()
-                .setId(Peers.idOf(1).toByteString())
+                .setId(RaftPeers.idOf(1).toByteString())
                 .setAddress("host:port")
                 .build();
         node.answer(leaderOf(self, nowhere), RaftClientReplyProto.getDefaultInstance());

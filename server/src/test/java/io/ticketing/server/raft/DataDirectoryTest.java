@@ -9,7 +9,7 @@ import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.config.ClusterConfig;
 import io.ticketing.server.config.ClusterConfigs;
 import io.ticketing.server.config.ClusterNode;
-import io.ticketing.server.net.TransientFailure;
+import io.ticketing.server.net.TransientStartException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +47,7 @@ class DataDirectoryTest {
         directory = Files.createFile(directory.resolve("no-mount-yet")).resolve("data");
 
         assertThatThrownBy(() -> DataDirectory.open(node(0)))
-                .isInstanceOf(TransientFailure.class)
+                .isInstanceOf(TransientStartException.class)
                 .hasMessageContaining("it needs that directory");
     }
 

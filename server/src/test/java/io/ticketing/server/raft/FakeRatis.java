@@ -32,7 +32,7 @@ import org.apache.ratis.util.ProtoUtils;
 /** A fake Ratis follower that accepts and records every request without writing anything. */
 final class FakeRatis {
     static final RaftGroupId GROUP = RaftGroupId.valueOf(new UUID(1, 2));
-    static final RaftPeerId ID = Peers.idOf(1);
+    static final RaftPeerId ID = RaftPeers.idOf(1);
     static final long TERM = 2;
     static final long LAST_INDEX = 7;
     static final RaftRpcRequestProto TO_IT = RaftRpcRequestProto.newBuilder()
@@ -45,7 +45,7 @@ final class FakeRatis {
             .build();
 
     /** The messages that reached Ratis, in order. */
-    final List<Object> heard = new ArrayList<>();
+    final List<Object> received = new ArrayList<>();
 
     final RaftServer.Division division = fake(
             RaftServer.Division.class,
@@ -82,10 +82,10 @@ final class FakeRatis {
                     FakeRatis::refuse));
 
     /** Returns the rules of a node that has these files and uses this fake as its log. */
-    Participation rules(NodeFiles files) throws IOException {
+    RaftSafetyRules rules(NodeFiles files) throws IOException {
         Files.writeString(files.termCeiling(), "1000\n");
-        Participation rules =
-                new Participation(files, new Disk(files, () -> Long.MAX_VALUE, () -> 0), new Replica(), () -> 0);
+        RaftSafetyRules rules = new RaftSafetyRules(
+                files, new DiskMonitor(files, () -> Long.MAX_VALUE, () -> 0), new Replica(), () -> 0);
         rules.begin(new StatusReader(division), () -> {});
         return rules;
     }
@@ -103,7 +103,7 @@ final class FakeRatis {
 
     private Answer agreeing(Object reply) {
         return request -> {
-            heard.add(request[0]);
+            received.add(request[0]);
             return reply;
         };
     }

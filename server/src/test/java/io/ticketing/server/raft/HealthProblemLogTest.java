@@ -22,15 +22,15 @@ class HealthProblemLogTest {
                         Optional.empty(),
                         0,
                         new DiskState(2_000_000_000L, true, 1L << 40, Optional.empty()))
-                .findings(3_000);
+                .problems(3_000);
         HealthProblemLog log = new HealthProblemLog();
         assertThat(findings).extracting(HealthProblem::isUnready).containsExactly(false, true);
 
         try (LogLines lines = new LogLines()) {
-            log.tell(findings, 0);
+            log.update(findings, 0);
             assertThat(lines.lines()).isEmpty();
             for (int second = 1; second < 60; second++) {
-                log.tell(findings, TimeUnit.SECONDS.toNanos(second));
+                log.update(findings, TimeUnit.SECONDS.toNanos(second));
             }
             assertThat(lines.lines())
                     .satisfiesExactly(

@@ -158,7 +158,7 @@ class LogSegmentFileTest {
     private static void isRefused(LogSegmentFile file) throws IOException {
         byte[] before = Files.readAllBytes(file.path());
         assertThatThrownBy(file::check)
-                .isInstanceOf(DamagedData.class)
+                .isInstanceOf(CorruptDataException.class)
                 .hasMessageStartingWith(file.path() + " is damaged: ");
         assertThat(file.path()).hasBinaryContent(before);
     }

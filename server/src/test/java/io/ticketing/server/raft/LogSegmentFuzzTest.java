@@ -41,7 +41,7 @@ class LogSegmentFuzzTest extends FuzzTarget {
         long last;
         try {
             last = segment.check();
-        } catch (DamagedData declared) {
+        } catch (CorruptDataException declared) {
             assertThat(Files.readAllBytes(segment.path())).isEqualTo(written).isNotEqualTo(whole);
             return false;
         }

@@ -36,20 +36,20 @@ class MemberAddressesTest {
         Path file = Files.writeString(
                 directory.resolve("addresses"), "\u00FF\nslot-2 " + LOGGED, StandardCharsets.ISO_8859_1);
 
-        assertThat(new MemberAddresses(file).has(Peers.idOf(2), LOGGED)).isTrue();
+        assertThat(new MemberAddresses(file).has(RaftPeers.idOf(2), LOGGED)).isTrue();
     }
 
     private Optional<HostPort> afterAFailure(List<HostPort> inTheLog) throws IOException {
         Path file = directory.resolve("addresses");
         new MemberAddresses(file)
                 .add(inTheLog.stream()
-                        .map(address -> Peers.peer(2, address).getRaftPeerProto())
+                        .map(address -> RaftPeers.peer(2, address).getRaftPeerProto())
                         .toList());
-        try (PeerMap peers = new PeerMap(List.of(Peers.peer(2, CONFIGURED)), false, new PeerSecurity.None())) {
+        try (PeerMap peers = new PeerMap(List.of(RaftPeers.peer(2, CONFIGURED)), false, new PeerSecurity.None())) {
             peers.neverFallBackTo(new MemberAddresses(file)::has);
-            peers.add(List.of(Peers.peer(2, LOGGED)));
-            peers.tryOtherThan(Peers.idOf(2), LOGGED);
-            return peers.addressOf(Peers.idOf(2));
+            peers.add(List.of(RaftPeers.peer(2, LOGGED)));
+            peers.tryOtherThan(RaftPeers.idOf(2), LOGGED);
+            return peers.addressOf(RaftPeers.idOf(2));
         }
     }
 }

@@ -31,7 +31,8 @@ import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
  * must always be answered, and may reach the log only if it is safe.
  */
 class NodeFramesFuzzTest extends FuzzTarget {
-    private static final RaftPeerProto PEER = Peers.peer(1, HostPort.DEFAULT).getRaftPeerProto();
+    private static final RaftPeerProto PEER =
+            RaftPeers.peer(1, HostPort.DEFAULT).getRaftPeerProto();
 
     @Override
     protected int seededInputs() {
@@ -97,17 +98,17 @@ class NodeFramesFuzzTest extends FuzzTarget {
     }
 
     private static boolean readAsInfo(byte[] input) throws IOException {
-        SurveyedNode node;
+        PeerStatus status;
         try {
-            node = SurveyedNode.of(NodeFrames.read(input), 0);
+            status = PeerStatus.of(NodeFrames.read(input), 0);
         } catch (IOException declared) {
             return false;
         }
-        NodeReport report = node.report();
+        NodeReport report = status.report();
         assertThat(NodeReport.of(report.toBytes(0), 7).toBytes(7)).isEqualTo(report.toBytes(0));
         assertThat(GrantTimes.NONE.with(report.grantTimes(), 0).toAges(0)).hasSizeLessThan(input.length);
         try (PeerMap peers = new PeerMap(List.of(), false, new PeerSecurity.None())) {
-            peers.add(node.members().values());
+            peers.add(status.members().values());
         }
         return true;
     }
@@ -123,10 +124,10 @@ class NodeFramesFuzzTest extends FuzzTarget {
 
         RaftNettyServerReplyProto reply = NodeFrames.answer(request, ratis.server, ratis.rules(files));
 
-        assertThat(reply.hasExceptionReply() || !ratis.heard.isEmpty())
+        assertThat(reply.hasExceptionReply() || !ratis.received.isEmpty())
                 .as("refused or heard")
                 .isTrue();
-        for (Object message : ratis.heard) {
+        for (Object message : ratis.received) {
             assertSafe(message, files);
         }
         if (reply.hasAppendEntriesReply() && reply.getAppendEntriesReply().getResult() == AppendResult.SUCCESS) {
@@ -155,7 +156,7 @@ class NodeFramesFuzzTest extends FuzzTarget {
         assertThat(to.getReplyId()).isEqualTo(FakeRatis.ID.toByteString());
         assertThat(to.getRaftGroupId().getId()).isEqualTo(FakeRatis.GROUP.toByteString());
         assertThat(Generations.of(term)).isEqualTo(Generations.of(FakeRatis.TERM));
-        assertThat(TermCeiling.in(files.termCeiling()).orElseThrow()).isGreaterThanOrEqualTo(term);
+        assertThat(TermCeiling.read(files.termCeiling()).orElseThrow()).isGreaterThanOrEqualTo(term);
     }
 
     private static void assertOnDisk(AppendEntriesRequestProto acknowledged) {

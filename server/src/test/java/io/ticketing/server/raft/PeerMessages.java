@@ -33,7 +33,7 @@ final class PeerMessages {
     private final int slot;
 
     PeerMessages(ClusterConfig node) {
-        this.group = Peers.groupOf(node);
+        this.group = RaftPeers.groupOf(node);
         this.slot = node.slot();
     }
 
@@ -115,7 +115,7 @@ final class PeerMessages {
      */
     RaftNettyServerRequestProto transferTo(int successor) {
         var transfer = new TransferLeadershipRequest(
-                PROPOSER, Peers.idOf(slot), group.getGroupId(), 0, Peers.idOf(successor), 600_000);
+                PROPOSER, RaftPeers.idOf(slot), group.getGroupId(), 0, RaftPeers.idOf(successor), 600_000);
         return RaftNettyServerRequestProto.newBuilder()
                 .setTransferLeadershipRequest(ClientProtoUtils.toTransferLeadershipRequestProto(transfer))
                 .build();
@@ -162,8 +162,8 @@ final class PeerMessages {
 
     private RaftRpcRequestProto.Builder from(int sender) {
         var header = RaftRpcRequestProto.newBuilder()
-                .setRequestorId(Peers.idOf(sender).toByteString())
-                .setReplyId(Peers.idOf(slot).toByteString());
+                .setRequestorId(RaftPeers.idOf(sender).toByteString())
+                .setReplyId(RaftPeers.idOf(slot).toByteString());
         header.getRaftGroupIdBuilder().setId(group.getGroupId().toByteString());
         return header;
     }

@@ -131,7 +131,7 @@ class PeerMessagesTest {
 
         var _ = node.ask(messages.handOver(2, TermIndex.valueOf(2, 1)));
         awaitThreadIn("awaitDisk", Thread.State.TIMED_WAITING);
-        assertThat(node.peers.heard()).isEmpty();
+        assertThat(node.peers.receivedRequests()).isEmpty();
         release();
         var _ = first.reply();
     }
@@ -214,13 +214,13 @@ class PeerMessagesTest {
         acknowledge(append(1, SNAPSHOT, entry(1, 21)));
         node.peers.answer(this::asEmptyFollowerThatStallsOnASnapshot);
         var _ = node.ask(messages.handOver(1, TermIndex.valueOf(1, 21)));
-        await().until(() ->
-                node.peers.heard().stream().anyMatch(RaftNettyServerRequestProto::hasInstallSnapshotRequest));
+        await().until(() -> node.peers.receivedRequests().stream()
+                .anyMatch(RaftNettyServerRequestProto::hasInstallSnapshotRequest));
 
         acknowledge(append(3, TermIndex.valueOf(1, 21), entry(3, 22)));
 
         assertThat(node.lastEntry()).isEqualTo(TermIndex.valueOf(3, 22));
-        assertThat(node.peers.heard())
+        assertThat(node.peers.receivedRequests())
                 .as("the old leader sends nothing in its successor's term")
                 .noneMatch(request -> request.getInstallSnapshotRequest().getLeaderTerm() == 3);
     }
@@ -228,7 +228,7 @@ class PeerMessagesTest {
     private CompletableFuture<RaftNettyServerReplyProto> asEmptyFollowerThatStallsOnASnapshot(
             RaftNettyServerRequestProto request) {
         if (request.hasRequestVoteRequest()) {
-            return completedFuture(PlayedPeers.vote(request, true));
+            return completedFuture(FakePeers.vote(request, true));
         }
         var reply = RaftNettyServerReplyProto.newBuilder();
         reply.getAppendEntriesReplyBuilder().setResult(AppendResult.INCONSISTENCY);
@@ -242,9 +242,9 @@ class PeerMessagesTest {
      * there for its election to end, and the peers keep that election going by not answering.
      */
     private Sent delayWhileTheNodeStepsDown(RaftNettyServerRequestProto append) throws IOException {
-        node.peers.answer(request -> released.thenApply(_ -> PlayedPeers.vote(request, false)));
+        node.peers.answer(request -> released.thenApply(_ -> FakePeers.vote(request, false)));
         var _ = node.ask(messages.handOver(1, LAST));
-        await().until(() -> node.peers.heard().size() >= RealNode.MEMBERS - 1);
+        await().until(() -> node.peers.receivedRequests().size() >= RealNode.MEMBERS - 1);
         Sent sent = node.send(append);
         await().until(() -> node.status().role() == Role.FOLLOWER);
         return sent;

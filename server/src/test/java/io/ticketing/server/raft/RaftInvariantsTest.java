@@ -68,7 +68,7 @@ class RaftInvariantsTest {
     private static final class Run {
         private final RealNode node;
         private final Random random;
-        private final PlayedHistory history;
+        private final RaftHistoryGenerator history;
         private final List<RaftNettyServerRequestProto> delayed = new ArrayList<>();
         private final List<Acknowledged> acknowledged = new ArrayList<>();
         private final Map<Long, RequestVoteRequestProto> votes = new HashMap<>();
@@ -77,7 +77,7 @@ class RaftInvariantsTest {
         Run(RealNode node, Random random) {
             this.node = node;
             this.random = random;
-            this.history = new PlayedHistory(random, node.messages);
+            this.history = new RaftHistoryGenerator(random, node.messages);
         }
 
         void round() throws IOException {
@@ -153,7 +153,7 @@ class RaftInvariantsTest {
         private void checkAcknowledgedEntriesStay(List<LogEntryProto> log) {
             assertThat(acknowledged)
                     .as("acknowledged entries that are gone, though no later leader lacks them")
-                    .noneMatch(kept -> !PlayedHistory.has(log, kept.entry())
+                    .noneMatch(kept -> !RaftHistoryGenerator.has(log, kept.entry())
                             && !history.isDroppedBetween(kept.term(), term, kept.entry()));
         }
 
@@ -194,7 +194,7 @@ class RaftInvariantsTest {
             checkState();
 
             assertThat(votes).isNotEmpty();
-            node.peers.heard().stream()
+            node.peers.receivedRequests().stream()
                     .map(RaftNettyServerRequestProto::getRequestVoteRequest)
                     .filter(own -> !own.getPreVote())
                     .forEach(this::noteVote);

@@ -61,9 +61,10 @@ class RatisAssumptionsTest {
     @Test
     void aHandOverSkipsThePreVoteAndIsRefusedOnceTheTermHasMovedOn() throws IOException {
         assertThat(standsAfterAHandOver()).isTrue();
-        await().until(() -> !node.peers.heard().isEmpty() && node.status().role() == RaftStatus.Role.FOLLOWER);
+        await().until(() ->
+                !node.peers.receivedRequests().isEmpty() && node.status().role() == RaftStatus.Role.FOLLOWER);
 
-        assertThat(node.peers.heard())
+        assertThat(node.peers.receivedRequests())
                 .noneMatch(request -> request.getRequestVoteRequest().getPreVote());
         assertThat(standsAfterAHandOver()).isFalse();
     }
@@ -75,8 +76,8 @@ class RatisAssumptionsTest {
         await().pollInSameThread()
                 .until(() -> node.info().getLogInfo().getApplied().getTerm() == 2);
         var _ = node.send(messages.transferTo(1));
-        await().until(() ->
-                node.peers.heard().stream().anyMatch(RaftNettyServerRequestProto::hasStartLeaderElectionRequest));
+        await().until(() -> node.peers.receivedRequests().stream()
+                .anyMatch(RaftNettyServerRequestProto::hasStartLeaderElectionRequest));
         TermIndex before = node.lastEntry();
 
         CompletableFuture<Failure> failure = new CompletableFuture<>();
@@ -116,7 +117,7 @@ class RatisAssumptionsTest {
 
     private static RaftNettyServerReplyProto agreeWithoutStanding(RaftNettyServerRequestProto request) {
         if (request.hasRequestVoteRequest()) {
-            return PlayedPeers.vote(request, true);
+            return FakePeers.vote(request, true);
         }
         var reply = RaftNettyServerReplyProto.newBuilder();
         if (request.hasStartLeaderElectionRequest()) {

@@ -44,7 +44,7 @@ final class RealNode implements Closeable {
 
     record Applied(long index, LogEntry entry) {}
 
-    final PlayedPeers peers = new PlayedPeers();
+    final FakePeers peers = new FakePeers();
     final PeerMessages messages;
     final Queue<Applied> applied = new ConcurrentLinkedQueue<>();
     final Queue<String> failures = new ConcurrentLinkedQueue<>();
@@ -64,13 +64,13 @@ final class RealNode implements Closeable {
                 ClusterConfigs.plain(0, nodes, directory, IdentityFingerprint.parse("ab".repeat(32))), NEVER_TIMES_OUT);
         messages = new PeerMessages(config);
         // A node that finds a term file does not count as new, and so may vote immediately.
-        new Metadata(Files.createDirectories(NodeFiles.of(config).log())).writeTerm(0);
+        new RaftMetadataFiles(Files.createDirectories(NodeFiles.of(config).log())).writeTerm(0);
         Files.createDirectory(NodeFiles.of(config).snapshots());
         node = start();
     }
 
     private RaftNode start() throws IOException {
-        return RaftStart.of(config, new Replica(), new Events(), System::nanoTime);
+        return RaftNodeFactory.start(config, new Replica(), new Events(), System::nanoTime);
     }
 
     void restart() throws IOException {
@@ -152,7 +152,7 @@ final class RealNode implements Closeable {
         peers.close();
     }
 
-    private final class Events implements RaftEvents {
+    private final class Events implements RaftEventListener {
         @Override
         public void elected() {}
 
@@ -163,7 +163,7 @@ final class RealNode implements Closeable {
         public void notLeader() {}
 
         @Override
-        public void leaderIs(int slot) {}
+        public void leaderChanged(int slot) {}
 
         @Override
         public void applied(LogEntry entry, long index, boolean counted) {
@@ -171,7 +171,7 @@ final class RealNode implements Closeable {
         }
 
         @Override
-        public void replaced() {}
+        public void snapshotInstalled() {}
 
         @Override
         public void broken(String sentence) {

@@ -37,7 +37,7 @@ class SnapshotsOnDiskTest {
     private final Replica replica = new Replica();
     private final Queue<Runnable> writer = new ArrayDeque<>();
     private long nowNanos;
-    private final Snapshots snapshots = new Snapshots(writer::add, () -> nowNanos);
+    private final SnapshotStore store = new SnapshotStore(writer::add, () -> nowNanos);
 
     @BeforeEach
     void open() throws IOException {
@@ -47,7 +47,7 @@ class SnapshotsOnDiskTest {
                 .setStorageFreeSpaceMin(SizeInBytes.valueOf(0))
                 .build();
         storage.initialize();
-        snapshots.open(storage);
+        store.open(storage);
         storage.close();
     }
 
@@ -63,13 +63,13 @@ class SnapshotsOnDiskTest {
 
     /** Finishes the snapshot in progress, and returns the newest snapshot's index or -1. */
     private long finish() {
-        snapshots.finish();
-        SnapshotInfo newest = snapshots.latest();
+        store.finish();
+        SnapshotInfo newest = store.latest();
         return newest == null ? -1 : newest.getIndex();
     }
 
     private CompletableFuture<?> begin(long index) {
-        return snapshots.begin(TermIndex.valueOf(1, index), replica::copy).toCompletableFuture();
+        return store.begin(TermIndex.valueOf(1, index), replica::copy).toCompletableFuture();
     }
 
     private void write() {
@@ -92,14 +92,14 @@ class SnapshotsOnDiskTest {
         long checksum = replica.checksum();
         CompletableFuture<?> written = begin(1);
         apply(2, new Decision.Ended(KeySet.of(Key.of("a")), 1, Decision.Cause.RELEASED), grant("c", 3));
-        assertThat(snapshots.isWriting()).isTrue();
+        assertThat(store.isWriting()).isTrue();
 
         write();
 
         assertThat(written).isCompleted();
         assertThat(finish()).isOne();
         Replica restarted = new Replica();
-        restarted.load(snapshots.load().orElseThrow().copy());
+        restarted.load(store.load().orElseThrow().copy());
         assertThat(restarted.checksum()).isEqualTo(checksum);
         assertThat(restarted.copy().holders())
                 .extracting(InitialHolder::fencingToken)
@@ -110,12 +110,12 @@ class SnapshotsOnDiskTest {
     void oneThatIsWrittenBecomesTheNewestWhenTheNextBeginsAtTheLatest() {
         var _ = begin(7);
         write();
-        assertThat(snapshots.isWriting()).isFalse();
-        assertThat(snapshots.latestBytes()).isZero();
+        assertThat(store.isWriting()).isFalse();
+        assertThat(store.latestBytes()).isZero();
 
         var _ = begin(8);
 
-        assertThat(snapshots.latestBytes()).isEqualTo(snapshotAt(7).toFile().length());
+        assertThat(store.latestBytes()).isEqualTo(snapshotAt(7).toFile().length());
     }
 
     @Test
@@ -125,7 +125,7 @@ class SnapshotsOnDiskTest {
         Files.copy(snapshotAt(7), snapshotAt(90));
         MD5FileUtil.computeAndSaveMd5ForFile(snapshotAt(90).toFile());
 
-        assertThat(snapshots.load().orElseThrow().at().getIndex()).isEqualTo(90);
+        assertThat(store.load().orElseThrow().at().getIndex()).isEqualTo(90);
         assertThat(finish()).isEqualTo(90);
     }
 

@@ -118,8 +118,8 @@ class ReplicaTest {
 
     @Test
     void entriesWithoutDecisionsMoveTheIndexAlone() {
-        replica.passed(9);
-        replica.passed(4);
+        replica.skipTo(9);
+        replica.skipTo(4);
 
         assertThat(replica.progress()).isEqualTo(new Replica.Progress(9, 1, 0, 2, 0));
     }
@@ -169,7 +169,7 @@ class ReplicaTest {
         replica.apply(decisions(1, 1, granted(A, 5), granted(BC, 6), released(BC, 6)), 2, 0);
 
         Replica.Copy fresh = Replica.Copy.of(9, 6, List.of(new InitialHolder(A, 7, 5, 0, 100)));
-        assertThat(replica.mark()).isEqualTo(new Replica.IndexedChecksum(2, fresh.checksum()));
+        assertThat(replica.indexedChecksum()).isEqualTo(new Replica.IndexedChecksum(2, fresh.checksum()));
     }
 
     /** The checksum must not change, because snapshots store it and nodes of different releases compare it. */
@@ -181,7 +181,7 @@ class ReplicaTest {
     @Test
     void whatItLearnsOfAGrantsAgeCountsAndIsPassedOn() {
         GrantTimes known = GrantTimes.upTo(5, 10);
-        replica.learn(known, 30);
+        replica.mergeGrantTimes(known, 30);
         replica.apply(decisions(1, 1, granted(A, 5)), 2, 40);
 
         assertThat(replica.copy().holders()).containsExactly(new InitialHolder(A, 7, 5, 10, 100));

@@ -56,7 +56,7 @@ class ReplicaThreadsTest {
 
         @Operation
         public Replica.IndexedChecksum mark() {
-            return replica.mark();
+            return replica.indexedChecksum();
         }
 
         @Operation

@@ -52,7 +52,7 @@ class SnapshotCodecTest {
         after.load(read(written(before)));
 
         assertThat(after.progress()).isEqualTo(before.progress());
-        assertThat(after.mark()).isEqualTo(before.mark());
+        assertThat(after.indexedChecksum()).isEqualTo(before.indexedChecksum());
         assertThat(after.copy().holders())
                 .containsExactlyInAnyOrder(
                         new InitialHolder(KeySet.of(Key.of("a"), Key.of("b")), -1, -2, NOW, 50),
@@ -101,7 +101,7 @@ class SnapshotCodecTest {
     }
 
     private static boolean isSound(byte[] bytes) throws IOException {
-        return SnapshotCodec.isSound(new ByteArrayInputStream(bytes));
+        return SnapshotCodec.isValid(new ByteArrayInputStream(bytes));
     }
 
     @Test
@@ -153,7 +153,7 @@ class SnapshotCodecTest {
                 .isExactlyInstanceOf(IOException.class);
 
         assertThatThrownBy(() -> read(withChecksum(bytes)))
-                .isInstanceOf(NewerFormat.class)
+                .isInstanceOf(NewerFormatException.class)
                 .hasMessageContaining("format 2 from a newer release");
     }
 

@@ -34,14 +34,14 @@ public final class Main {
         StandardOutput output = new StandardOutput(new FileOutputStream(FileDescriptor.out));
         PrintWriter out = new PrintWriter(new EscapingWriter(output, outputCharset(arguments)), true);
         PrintWriter err = new PrintWriter(new EscapingWriter(System.err, StandardStreams.errorCharset()), true);
-        Optional<String> problem = Undecodable.problem(List.of(arguments));
+        Optional<String> problem = UndecodableInput.problem(List.of(arguments));
         if (problem.isPresent()) {
             err.println("ticketing: " + problem.get());
             return ExitCode.USAGE.number();
         }
         int code = CommandLines.run(out, err, arguments);
         out.flush();
-        return output.codeAfter(code, err);
+        return output.finalExitCode(code, err);
     }
 
     /** Returns UTF-8 for JSON and CSV that go to a pipe or a file, and the locale's encoding otherwise. */

@@ -33,7 +33,7 @@ final class StandardOutput extends FilterOutputStream {
      * Returns the final exit code. If output was lost, it prints an error and turns a success into a failure, so that
      * scripts do not take truncated output for complete.
      */
-    int codeAfter(int code, PrintWriter err) {
+    int finalExitCode(int code, PrintWriter err) {
         if (problem.isEmpty() || BrokenPipe.isCauseOf(problem)) {
             return code;
         }

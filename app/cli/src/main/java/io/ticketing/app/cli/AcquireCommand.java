@@ -76,7 +76,7 @@ final class AcquireCommand extends BaseCommand {
     ExitCode run() throws InterruptedException {
         key = keyArgument.read();
         long asked = owner == null ? new OwnerSource(new SecureRandom()).next() : owner;
-        Audit audit = new Audit(server, errors());
+        CommandAudit audit = new CommandAudit(server, errors());
         CompletableFuture<Boolean> toldToEnd = new CompletableFuture<>();
         // Defer shutdown before sending the request, so that a signal between the grant and the start of the command
         // cannot leave the lock held.
@@ -84,12 +84,12 @@ final class AcquireCommand extends BaseCommand {
                 DeferredShutdown _ = DeferredShutdown.withoutLimit(() -> toldToEnd.complete(true))) {
             AcquireRequest request = new AcquireRequest(KeySet.of(key), waitSeconds, leaseSeconds, asked);
             return switch (new LockWait(client, audit, errors(), toldToEnd).await(request)) {
-                case LockWait.Held held when command.isEmpty() -> outcomes(json).tell(key, asked, held.grant());
+                case LockWait.Held held when command.isEmpty() -> outcomes(json).report(key, asked, held.grant());
                 case LockWait.Held(AcquireOutcome.Granted grant, LeaseEstimate lease) ->
                     new GuardedProgram(command, errors(), toldToEnd, lease, leaseSeconds)
                             .run(grant.fencingToken(), () -> release(client, audit, grant.fencingToken()));
                 case LockWait.NotGranted(AcquireOutcome outcome) ->
-                    outcomes(json).tell(key, asked, outcome);
+                    outcomes(json).report(key, asked, outcome);
                 case LockWait.TooLate _ ->
                     outcomes(json)
                             .failed(
@@ -98,16 +98,16 @@ final class AcquireCommand extends BaseCommand {
                                     "timed out",
                                     "The grants of " + key + " arrived too late for a lease of " + leaseSeconds
                                             + " s. Try again with a longer --lease.");
-                case LockWait.ToldToEnd(String message) -> fail(ExitCode.UNKNOWN, message);
+                case LockWait.ShutdownRequested(String message) -> fail(ExitCode.UNKNOWN, message);
             };
         }
     }
 
     /** Releases the key. It prints nothing on success, because standard output belongs to the user's command. */
-    private ExitCode release(NettyTicketingClient client, Audit audit, long token) {
+    private ExitCode release(NettyTicketingClient client, CommandAudit audit, long token) {
         ReleaseOutcome outcome = audit.release(client, key, token);
         return outcome instanceof ReleaseOutcome.Released
                 ? ExitCode.OK
-                : outcomes(json).tell(key, outcome);
+                : outcomes(json).report(key, outcome);
     }
 }

@@ -1,12 +1,12 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.names.NameTable;
 import io.ticketing.app.names.NamedFields;
-import io.ticketing.app.names.Names;
 import io.ticketing.app.threshold.Alarm;
+import io.ticketing.app.threshold.AlarmFormatter;
 import io.ticketing.app.threshold.AlarmSubject;
-import io.ticketing.app.threshold.AlarmWords;
-import io.ticketing.app.threshold.Moment;
+import io.ticketing.app.threshold.ClockReading;
 import io.ticketing.app.words.Formats;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
@@ -19,12 +19,12 @@ import java.util.Map;
 final class AlarmPrinter {
     private static final double NANOS_PER_SECOND = 1e9;
 
-    private final AlarmWords words = new AlarmWords();
+    private final AlarmFormatter formatter = new AlarmFormatter();
     private final Printer out;
-    private final Names names;
+    private final NameLookup lookup;
 
-    AlarmPrinter(Printer out, Names names) {
-        this.names = names;
+    AlarmPrinter(Printer out, NameLookup lookup) {
+        this.lookup = lookup;
         this.out = out;
     }
 
@@ -41,31 +41,31 @@ final class AlarmPrinter {
     }
 
     private String line(Alarm alarm) {
-        Moment when = alarm.end().orElse(alarm.start());
+        ClockReading when = alarm.end().orElse(alarm.start());
         String lasted = alarm.end()
-                .map(end -> ", for " + words.lasted(alarm, end.nanos()))
+                .map(end -> ", for " + formatter.duration(alarm, end.nanos()))
                 .orElse("");
         return String.join(
                         "\t",
                         Formats.timeOfDay(when.wallMillis()),
-                        alarm.stands() ? "started" : "ended",
+                        alarm.isActive() ? "started" : "ended",
                         alarm.threshold().text(),
-                        words.about(alarm, NameTable.EMPTY),
-                        words.worst(alarm) + lasted)
+                        formatter.subject(alarm, NameTable.EMPTY),
+                        formatter.worst(alarm) + lasted)
                 + (alarm.about() instanceof AlarmSubject.OfKey(Key key)
-                        ? NamedFields.behindLine(List.of(key), "", names).stripTrailing()
+                        ? NamedFields.extraColumns(List.of(key), "", lookup).stripTrailing()
                         : "");
     }
 
     private Map<String, Object> json(Alarm alarm) {
         Map<String, Object> object = new LinkedHashMap<>();
-        Moment when = alarm.end().orElse(alarm.start());
+        ClockReading when = alarm.end().orElse(alarm.start());
         object.put("time", Instant.ofEpochMilli(when.wallMillis()).toString());
-        object.put("alarm", alarm.stands() ? "started" : "ended");
+        object.put("alarm", alarm.isActive() ? "started" : "ended");
         object.put("number", alarm.number());
         object.put("threshold", alarm.threshold().text());
         switch (alarm.about()) {
-            case AlarmSubject.OfKey(Key key) -> object.putAll(NamedFields.json(key, names));
+            case AlarmSubject.OfKey(Key key) -> object.putAll(NamedFields.json(key, lookup));
             case AlarmSubject.OfNode(HostPort client) -> object.put("node", client.toString());
             case AlarmSubject.OfServer _ -> {}
         }

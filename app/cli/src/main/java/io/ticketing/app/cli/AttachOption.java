@@ -47,7 +47,7 @@ final class AttachOption extends CommandPart {
      */
     Target target() {
         List<Endpoint> nodes = ClientAddressList.byConvention(clients, spec.commandLine());
-        return KnownAccess.to(new Target("", nodes, Tokens.NONE, tls.tls()), clients);
+        return SavedServerLookup.withSavedSettings(new Target("", nodes, Tokens.NONE, tls.tls()), clients);
     }
 
     ClientOptions clients(Target target, TokenOption tokens) {
@@ -55,6 +55,6 @@ final class AttachOption extends CommandPart {
     }
 
     LeadershipTransfers transfers(ServerFlags certificate) {
-        return LeadershipTransfers.among(clients, certificate.with(ServerSettings.RAFT, raft));
+        return LeadershipTransfers.forAddresses(clients, certificate.with(ServerSettings.RAFT, raft));
     }
 }

@@ -15,12 +15,12 @@ abstract class BaseCommand extends CommandPart implements Callable<Integer> {
             return run().number();
         } catch (OutOfMemoryError full) {
             // The objects that filled the heap are unreachable now, so there is memory for the message.
-            return fail(ExitCode.BROKEN, "The command has run out of memory" + whichMemory(full))
+            return fail(ExitCode.BROKEN, "The command has run out of memory" + memoryAdvice(full))
                     .number();
         }
     }
 
-    private static String whichMemory(OutOfMemoryError full) {
+    private static String memoryAdvice(OutOfMemoryError full) {
         return String.valueOf(full.getMessage()).startsWith("Java heap")
                 ? ", with a heap of " + (Runtime.getRuntime().maxMemory() >> 20)
                         + " MiB. Increase the heap, for example with JAVA_TOOL_OPTIONS=-Xmx2g."
@@ -44,7 +44,7 @@ abstract class BaseCommand extends CommandPart implements Callable<Integer> {
         return spec.commandLine().getErr();
     }
 
-    final Printer words() {
+    final Printer textOut() {
         return new Printer(out(), false);
     }
 
@@ -57,9 +57,9 @@ abstract class BaseCommand extends CommandPart implements Callable<Integer> {
     }
 
     /** Rejects a command line that asks for both JSON and CSV. */
-    final void checkOneShape(boolean json, boolean csv) {
+    final void checkOneFormat(boolean json, boolean csv) {
         if (json && csv) {
-            throw wrong("--json and --csv cannot be combined. Use one of them.");
+            throw usageError("--json and --csv cannot be combined. Use one of them.");
         }
     }
 

@@ -41,25 +41,25 @@ final class ClusterCommand extends BaseCommand {
             return fail(ExitCode.USAGE, String.valueOf(refused.getMessage()));
         }
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(cluster), "ticketing-stop"));
-        introduce(plan, given.isEmpty());
+        printConnectionInfo(plan, given.isEmpty());
         watchLeaders(plan);
         living.await();
         return fail(ExitCode.BROKEN, "All nodes have exited. Their last output above shows why.");
     }
 
-    private void introduce(ClusterPlan plan, boolean newIdentity) {
-        words().line("data in " + plan.directory() + (option.isTemporary() ? ", removed at the end" : ""));
+    private void printConnectionInfo(ClusterPlan plan, boolean newIdentity) {
+        textOut().line("data in " + plan.directory() + (option.isTemporary() ? ", removed at the end" : ""));
         if (newIdentity) {
-            words().line("export " + IdentityFingerprint.VARIABLE + "=" + plan.fingerprint());
+            textOut().line("export " + IdentityFingerprint.VARIABLE + "=" + plan.fingerprint());
         }
-        plan.wires().forEach(wire -> words().line(
-                        "clients of wire " + wire.label() + ": --server " + plan.addressList(wire)));
+        plan.wires().forEach(wire -> textOut()
+                .line("clients of wire " + wire.label() + ": --server " + plan.addressList(wire)));
     }
 
     private void watchLeaders(ClusterPlan plan) {
         var _ = LeaderWatch.open(
-                plan.observers(), environmentTokens().observerToken(), plan.tls(), (slot, term, _) -> words().line(
-                                "node " + slot + " leads, term " + term));
+                plan.observers(), environmentTokens().observerToken(), plan.tls(), (slot, term, _) -> textOut()
+                        .line("node " + slot + " leads, term " + term));
     }
 
     /**
@@ -70,7 +70,7 @@ final class ClusterCommand extends BaseCommand {
         stopping.set(true);
         cluster.close();
         option.cleanUp(cluster.plan());
-        words().line("stopped");
+        textOut().line("stopped");
         Runtime.getRuntime().halt(ExitCode.OK.number());
     }
 
@@ -83,12 +83,12 @@ final class ClusterCommand extends BaseCommand {
         }
 
         @Override
-        public void serves(int slot, long pid) {
-            words().line("node " + slot + " serves, process " + pid);
+        public void onServing(int slot, long pid) {
+            textOut().line("node " + slot + " serves, process " + pid);
         }
 
         @Override
-        public void ended(int slot, int exitCode, List<String> lastLines) {
+        public void onExit(int slot, int exitCode, List<String> lastLines) {
             if (!stopping.get()) {
                 lastLines.forEach(line -> errors().line("node " + slot + "> " + line));
                 errors().line("ticketing: node " + slot + " exited with code " + exitCode

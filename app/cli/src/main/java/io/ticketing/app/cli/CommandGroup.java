@@ -4,6 +4,6 @@ package io.ticketing.app.cli;
 abstract class CommandGroup extends CommandPart implements Runnable {
     @Override
     public final void run() {
-        throw wrong("A command is missing.");
+        throw usageError("A command is missing.");
     }
 }

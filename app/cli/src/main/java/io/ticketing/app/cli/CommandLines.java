@@ -2,7 +2,7 @@ package io.ticketing.app.cli;
 
 import io.ticketing.app.drill.Fault;
 import io.ticketing.app.threshold.Threshold;
-import io.ticketing.app.threshold.ThresholdReader;
+import io.ticketing.app.threshold.ThresholdParser;
 import io.ticketing.protocol.WireVersion;
 import java.io.PrintWriter;
 import java.nio.file.InvalidPathException;
@@ -20,7 +20,7 @@ public final class CommandLines {
 
     /** Runs the command that the arguments name, and returns its exit code. */
     public static int run(PrintWriter out, PrintWriter err, String... arguments) {
-        return describe(neededFor(List.of(arguments)))
+        return describe(commandsNeededFor(List.of(arguments)))
                 // "@name" is a key or an argument of the user's command, not a file with more arguments.
                 .setExpandAtFiles(false)
                 .setColorScheme(CommandHelp.colours())
@@ -47,9 +47,9 @@ public final class CommandLines {
                 .registerConverter(Fault.class, text -> byLabel("fault", text, Fault.values(), Fault::label))
                 .registerConverter(
                         WireVersion.class, text -> byLabel("wire", text, WireVersion.values(), WireVersion::label))
-                .registerConverter(Threshold.class, text -> switch (ThresholdReader.read(text)) {
-                    case ThresholdReader.Reading.Valid(Threshold threshold) -> threshold;
-                    case ThresholdReader.Reading.Unreadable bad -> throw new TypeConversionException(bad.sentence());
+                .registerConverter(Threshold.class, text -> switch (ThresholdParser.read(text)) {
+                    case ThresholdParser.Reading.Valid(Threshold threshold) -> threshold;
+                    case ThresholdParser.Reading.Unreadable bad -> throw new TypeConversionException(bad.sentence());
                 });
     }
 
@@ -58,18 +58,20 @@ public final class CommandLines {
      * than running one, so usually only the called command is returned. If all commands may have to be listed, those
      * that no argument names are returned as summaries.
      */
-    private static List<?> neededFor(List<String> arguments) {
+    private static List<?> commandsNeededFor(List<String> arguments) {
         for (Class<?> command : TicketingCommand.COMMANDS) {
-            if (arguments.indexOf(about(command).name()) == 0 && !about(command).helpCommand()) {
+            if (arguments.indexOf(annotationOf(command).name()) == 0
+                    && !annotationOf(command).helpCommand()) {
                 return List.of(command);
             }
         }
         return TicketingCommand.COMMANDS.stream()
-                .map(command -> arguments.contains(about(command).name()) ? command : summary(about(command)))
+                .map(command ->
+                        arguments.contains(annotationOf(command).name()) ? command : summary(annotationOf(command)))
                 .toList();
     }
 
-    private static CommandLine.Command about(Class<?> command) {
+    private static CommandLine.Command annotationOf(Class<?> command) {
         return command.getAnnotation(CommandLine.Command.class);
     }
 

@@ -15,7 +15,7 @@ abstract class CommandPart {
     }
 
     /** Returns a usage error with this message, for the caller to throw. */
-    final ParameterException wrong(String sentence) {
+    final ParameterException usageError(String sentence) {
         return new ParameterException(spec.commandLine(), sentence);
     }
 

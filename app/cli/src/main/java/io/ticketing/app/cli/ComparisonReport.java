@@ -1,12 +1,12 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.compare.AlignedMoment;
-import io.ticketing.app.compare.KeyFigures;
+import io.ticketing.app.compare.AlignedState;
 import io.ticketing.app.compare.KeyPair;
+import io.ticketing.app.compare.KeyTotals;
 import io.ticketing.app.compare.RecordingTotals;
 import io.ticketing.app.insight.contention.Totals;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.names.NamedFields;
-import io.ticketing.app.names.Names;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.table.KeyStatus;
 import io.ticketing.observer.ReportedKey;
@@ -28,7 +28,8 @@ final class ComparisonReport {
 
     private ComparisonReport() {}
 
-    static void print(Printer out, RecordingTotals first, RecordingTotals second, List<KeyFigures> keys, Names names) {
+    static void print(
+            Printer out, RecordingTotals first, RecordingTotals second, List<KeyTotals> keys, NameLookup lookup) {
         out.line(row("", name(first), name(second)));
         out.line(row("length", seconds(first.lengthNanos() / 1_000_000), seconds(second.lengthNanos() / 1_000_000)));
         out.line(row("events", count(first.events()), count(second.events())));
@@ -42,7 +43,7 @@ final class ComparisonReport {
         times(out, "hold p50", first, second, Totals::holdP50Millis);
         times(out, "hold p99", first, second, Totals::holdP99Millis);
         out.line("");
-        int keyColumns = keyColumns(keys.stream().map(KeyFigures::key));
+        int keyColumns = keyColumns(keys.stream().map(KeyTotals::key));
         out.line(String.format(
                 KEY_ROW,
                 TerminalText.padded("KEY", keyColumns),
@@ -52,17 +53,17 @@ final class ComparisonReport {
                 "EXPIRED",
                 "WAIT P99",
                 "HOLD P99"));
-        keys.forEach(key -> out.line(line(key, keyColumns) + service(key.key(), names)));
+        keys.forEach(key -> out.line(line(key, keyColumns) + service(key.key(), lookup)));
     }
 
-    private static String service(Key key, Names names) {
-        return names.ofKey(key.text())
+    private static String service(Key key, NameLookup lookup) {
+        return lookup.ofKey(key.text())
                 .map(service -> " (" + service.name() + ")")
                 .orElse("");
     }
 
     private static int keyColumns(Stream<Key> keys) {
-        return TerminalText.widest(keys.map(KeyText::escaped), KEY_COLUMNS, KeyTable.MOST_KEY_COLUMNS);
+        return TerminalText.widest(keys.map(KeyText::escaped), KEY_COLUMNS, KeyTable.MAX_KEY_COLUMNS);
     }
 
     private static String name(RecordingTotals recording) {
@@ -94,7 +95,7 @@ final class ComparisonReport {
         return String.format(Locale.ROOT, "%d, %.2f/s", counted, counted / seconds);
     }
 
-    private static String line(KeyFigures key, int keyColumns) {
+    private static String line(KeyTotals key, int keyColumns) {
         Totals first = key.first();
         Totals second = key.second();
         return String.format(
@@ -116,16 +117,16 @@ final class ComparisonReport {
         return first.equals(second) ? first : first + "→" + second;
     }
 
-    static Map<String, ?> json(RecordingTotals first, RecordingTotals second, List<KeyFigures> keys, Names names) {
+    static Map<String, ?> json(RecordingTotals first, RecordingTotals second, List<KeyTotals> keys, NameLookup lookup) {
         Map<String, Object> object = new LinkedHashMap<>();
         object.put("first", json(first));
         object.put("second", json(second));
-        object.put("keys", keys.stream().map(key -> json(key, names)).toList());
+        object.put("keys", keys.stream().map(key -> json(key, lookup)).toList());
         return object;
     }
 
-    private static Map<String, ?> json(KeyFigures key, Names names) {
-        Map<String, Object> object = new LinkedHashMap<>(NamedFields.json(key.key(), names));
+    private static Map<String, ?> json(KeyTotals key, NameLookup lookup) {
+        Map<String, Object> object = new LinkedHashMap<>(NamedFields.json(key.key(), lookup));
         object.put("first", key.first());
         object.put("second", key.second());
         return object;
@@ -142,7 +143,7 @@ final class ComparisonReport {
     }
 
     /** Prints the state of the given keys in both recordings at one moment. */
-    static void print(Printer out, AlignedMoment then, List<KeyPair> keys, Names names) {
+    static void print(Printer out, AlignedState then, List<KeyPair> keys, NameLookup lookup) {
         int keyColumns = keyColumns(keys.stream().map(KeyPair::key));
         out.line(sides(keyColumns, "KEY", "FIRST", "SECOND", "DIFFERS"));
         keys.forEach(key -> out.line(sides(
@@ -151,7 +152,7 @@ final class ComparisonReport {
                         side(key.first(), then.first().nowNanos()),
                         side(key.second(), then.second().nowNanos()),
                         String.join(", ", differences(key)))
-                + service(key.key(), names)));
+                + service(key.key(), lookup)));
     }
 
     private static String sides(int keyColumns, String key, String first, String second, String differs) {
@@ -174,17 +175,17 @@ final class ComparisonReport {
                     String token = there.holder() == null
                             ? "-"
                             : Long.toUnsignedString(there.holder().fencingToken());
-                    return KeyStatus.of(there, nowNanos).word() + " " + token + ", " + there.waiters() + " waiting";
+                    return KeyStatus.of(there, nowNanos).label() + " " + token + ", " + there.waiters() + " waiting";
                 })
                 .orElse("-");
     }
 
-    static Map<String, ?> json(AlignedMoment then, KeyPair key, Names names) {
+    static Map<String, ?> json(AlignedState then, KeyPair key, NameLookup lookup) {
         Map<String, Object> object = new LinkedHashMap<>();
-        object.putAll(NamedFields.json(key.key(), names));
+        object.putAll(NamedFields.json(key.key(), lookup));
         object.put("differs", differences(key));
-        key.first().map(KeyColumns.ALL.json(then.first(), names)).ifPresent(there -> object.put("first", there));
-        key.second().map(KeyColumns.ALL.json(then.second(), names)).ifPresent(there -> object.put("second", there));
+        key.first().map(KeyColumns.ALL.json(then.first(), lookup)).ifPresent(there -> object.put("first", there));
+        key.second().map(KeyColumns.ALL.json(then.second(), lookup)).ifPresent(there -> object.put("second", there));
         return object;
     }
 }

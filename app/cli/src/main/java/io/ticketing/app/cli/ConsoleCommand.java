@@ -88,10 +88,10 @@ final class ConsoleCommand extends BaseCommand {
             arguments.add("--link=" + opened);
         }
         if (!servers.isEmpty()) {
-            arguments.add("--client=" + written(servers));
+            arguments.add("--client=" + commaSeparated(servers));
         }
         if (!observers.isEmpty()) {
-            arguments.add("--observer=" + written(observers));
+            arguments.add("--observer=" + commaSeparated(observers));
         }
         if (readOnly) {
             arguments.add("--read-only=true");
@@ -102,7 +102,7 @@ final class ConsoleCommand extends BaseCommand {
                     "The console needs JavaFX, which is not on the class path. Add its jars, or use \"ticketing"
                             + " watch\" for a live table in the terminal.");
         }
-        LogFile.folder().ifPresent(folder -> LogFile.open(folder, logLevel.level()));
+        LogFile.directory().ifPresent(folder -> LogFile.open(folder, logLevel.level()));
         ConsoleSecrets secrets = tokens.consoleSecrets();
         if (!ConsoleLauncher.hasDisplay() || !ConsoleLauncher.launch(arguments, secrets)) {
             return fail(
@@ -119,7 +119,7 @@ final class ConsoleCommand extends BaseCommand {
                     ? List.of()
                     : AddressText.observers(String.join(",", typedObservers), servers);
         } catch (IllegalArgumentException bad) {
-            throw wrong("--observer: " + bad.getMessage());
+            throw usageError("--observer: " + bad.getMessage());
         }
     }
 
@@ -128,7 +128,7 @@ final class ConsoleCommand extends BaseCommand {
         return !text.contains("://");
     }
 
-    private static String written(List<HostPort> addresses) {
+    private static String commaSeparated(List<HostPort> addresses) {
         return addresses.stream().map(HostPort::toString).collect(Collectors.joining(","));
     }
 }

@@ -1,13 +1,13 @@
 package io.ticketing.app.cli;
 
 import io.ticketing.app.archive.EventLine;
-import io.ticketing.app.export.Csv;
-import io.ticketing.app.export.Instants;
-import io.ticketing.app.export.Rows;
+import io.ticketing.app.export.ClockMapping;
+import io.ticketing.app.export.CsvWriter;
+import io.ticketing.app.export.RowSource;
 import io.ticketing.app.export.Sheet;
-import io.ticketing.app.insight.pattern.PatternFigures;
+import io.ticketing.app.insight.pattern.PatternSummary;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.names.NamedFields;
-import io.ticketing.app.names.Names;
 import io.ticketing.app.table.EventColumns;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.table.PatternColumns;
@@ -24,21 +24,21 @@ import java.util.function.Predicate;
 
 /** Prints rows as CSV, with the header before the first row. Times are in this machine's time zone. */
 final class CsvPrinter {
-    private final Csv csv = new Csv(ZoneId.systemDefault());
+    private final CsvWriter csv = new CsvWriter(ZoneId.systemDefault());
     private final PrintWriter out;
-    private final Names names;
+    private final NameLookup lookup;
     private boolean hasHeader;
 
-    CsvPrinter(PrintWriter out, Names names) {
-        this.names = names;
+    CsvPrinter(PrintWriter out, NameLookup lookup) {
+        this.lookup = lookup;
         this.out = out;
     }
 
-    void keys(List<ReportedKey> keys, Instants now) {
+    void keys(List<ReportedKey> keys, ClockMapping now) {
         print(KeyColumns.ALL.sheet(keys, now));
     }
 
-    void patterns(List<PatternFigures> patterns, Instants now) {
+    void patterns(List<PatternSummary> patterns, ClockMapping now) {
         print(PatternColumns.ALL.sheet(patterns, now));
     }
 
@@ -49,12 +49,12 @@ final class CsvPrinter {
             long next = batch.events().isEmpty() ? 0 : batch.events().getFirst().wallMillis();
             lines.add(new EventLine.Gap(batch.missed(), next));
         }
-        batch.events().stream().filter(passes).forEach(event -> lines.add(new EventLine.Happened(event, node)));
-        print(EventColumns.LIVE.sheet(Rows.of(lines)));
+        batch.events().stream().filter(passes).forEach(event -> lines.add(new EventLine.OfEvent(event, node)));
+        print(EventColumns.LIVE.sheet(RowSource.of(lines)));
     }
 
     private void print(Sheet<?> plain) {
-        Sheet<?> sheet = NamedFields.addTo(plain, names);
+        Sheet<?> sheet = NamedFields.addTo(plain, lookup);
         if (!hasHeader) {
             hasHeader = true;
             out.print(csv.header(sheet));

@@ -22,11 +22,11 @@ final class DeferredShutdown implements AutoCloseable {
      *
      * @param tell asks the work to stop; it runs on the thread of the shutdown hook
      */
-    static DeferredShutdown telling(Runnable tell) {
+    static DeferredShutdown withGracePeriod(Runnable tell) {
         return hold(tell, GRACE_SECONDS);
     }
 
-    /** Delays the exit for as long as the work takes. Otherwise it is the same as {@link #telling}. */
+    /** Delays the exit for as long as the work takes. Otherwise it is the same as {@link #withGracePeriod}. */
     static DeferredShutdown withoutLimit(Runnable tell) {
         return hold(tell, Long.MAX_VALUE);
     }

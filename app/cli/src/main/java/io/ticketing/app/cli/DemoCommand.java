@@ -77,7 +77,7 @@ final class DemoCommand extends BaseCommand {
     static final class StoryName implements CommandLine.ITypeConverter<Story> {
         @Override
         public Story convert(String text) {
-            return Story.labelled(text)
+            return Story.byLabel(text)
                     .orElseThrow(() -> new CommandLine.TypeConversionException("There is no story \"" + text
                             + "\". Choose one of "
                             + Arrays.stream(Story.values()).map(Story::label).collect(Collectors.joining(", ")) + "."));
@@ -87,7 +87,7 @@ final class DemoCommand extends BaseCommand {
     @Override
     ExitCode run() throws InterruptedException {
         if (port < 0 || port > HIGHEST_PORT) {
-            throw wrong("--port must be from 0 to " + HIGHEST_PORT + ", not " + port + ".");
+            throw usageError("--port must be from 0 to " + HIGHEST_PORT + ", not " + port + ".");
         }
         return story.isRecorded() ? showRecording() : play();
     }
@@ -147,7 +147,8 @@ final class DemoCommand extends BaseCommand {
                     ? new TerminalWatch(observed, filter, NameTable.EMPTY, errors())
                             .named("demo on " + target.client())
                             .run(endAfter.seconds())
-                    : new EventPrinter(filter.checkedKeys(), words()).follow(observed, endAfter.seconds(), errors());
+                    : new EventPrinter(filter.validatedKeyMatcher(), textOut())
+                            .follow(observed, endAfter.seconds(), errors());
         }
     }
 }

@@ -1,13 +1,13 @@
 package io.ticketing.app.cli;
 
 import io.ticketing.app.diagnosis.Diagnosis;
+import io.ticketing.app.diagnosis.DiagnosisScope;
 import io.ticketing.app.diagnosis.Finding;
-import io.ticketing.app.diagnosis.Scope;
 import io.ticketing.app.diagnosis.Severity;
+import io.ticketing.app.history.HistoryRecordings;
+import io.ticketing.app.history.ServerAssessor;
 import io.ticketing.app.insight.InsightQuery;
-import io.ticketing.app.names.Names;
-import io.ticketing.app.past.PastRecordings;
-import io.ticketing.app.past.ServerAssessor;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.replay.Assessment;
 import io.ticketing.app.replay.RecordingAssessor;
@@ -70,10 +70,10 @@ final class DiagnoseCommand extends BaseCommand {
 
     @Override
     ExitCode run() throws InterruptedException {
-        English.speak();
+        EnglishLocale.makeDefault();
         if (file != null) {
             SERVER_OPTIONS.stream().filter(this::isGiven).findFirst().ifPresent(option -> {
-                throw wrong("Give a recording or " + option + ", not both.");
+                throw usageError("Give a recording or " + option + ", not both.");
             });
             return RecordingFile.read(file, this, this::diagnose);
         }
@@ -81,33 +81,36 @@ final class DiagnoseCommand extends BaseCommand {
         Optional<MomentArgument> moment = Optional.ofNullable(at).map(typed -> new MomentArgument(typed, this));
         Duration age = moment.map(then -> then.age(nowMillis)).orElse(Duration.ZERO);
         Target target = server.observedTarget();
-        Names names = server.names();
+        NameLookup lookup = server.names();
         List<Threshold> thresholds = thresholdsOf(target);
         try (ServerAssessor assessor = new ServerAssessor(
-                target, ObservedTable.overTcp(target), InsightQuery.FIRST.withPrefixes(names.prefixes()), thresholds)) {
+                target,
+                ObservedTable.overTcp(target),
+                InsightQuery.DEFAULT.withPrefixes(lookup.prefixes()),
+                thresholds)) {
             if (moment.isEmpty()) {
-                return diagnoseNow(assessor, names);
+                return diagnoseNow(assessor, lookup);
             }
             assessor.awaitNodes();
             if (!isSeen(assessor.state())) {
-                return diagnoseNow(assessor, names);
+                return diagnoseNow(assessor, lookup);
             }
-            Assessment then = PastRecordings.readAround(
+            Assessment then = HistoryRecordings.readAround(
                     assessor.state(),
                     age.plusMillis(System.currentTimeMillis() - nowMillis),
                     history -> RecordingAssessor.at(
-                            history, moment.get().inHistory(history, nowMillis), names.prefixes(), thresholds));
-            return reportMoment(then, names);
+                            history, moment.get().inHistory(history, nowMillis), lookup.prefixes(), thresholds));
+            return reportMoment(then, lookup);
         } catch (IOException | UncheckedIOException unread) {
             return fail(ExitCode.NO_CONNECTION, "--at needs the server's history. " + Problem.from(unread));
         }
     }
 
     private List<Threshold> thresholdsOf(Target target) {
-        Optional<SettingsFile> settings = SettingsFile.standard();
+        Optional<SettingsFile> settings = SettingsFile.ofCurrentUser();
         return settings.flatMap(saved -> SavedThresholds.of(target, saved)).orElseGet(() -> {
             settings.ifPresent(saved -> warn(saved.path() + " cannot be read, so the default thresholds are used."));
-            return SavedThresholds.of(target, AlarmSettings.FIRST);
+            return SavedThresholds.of(target, AlarmSettings.DEFAULT);
         });
     }
 
@@ -115,9 +118,9 @@ final class DiagnoseCommand extends BaseCommand {
         return state.nodes().all().stream().anyMatch(NodeState::isLive);
     }
 
-    private ExitCode diagnoseNow(ServerAssessor assessor, Names names) throws InterruptedException {
+    private ExitCode diagnoseNow(ServerAssessor assessor, NameLookup lookup) throws InterruptedException {
         Assessment now = assessor.assess();
-        FindingPrinter printer = printer(now, names);
+        FindingPrinter printer = printer(now, lookup);
         printer.printMoment(finding -> ReleaseHint.commands(finding, serverArguments()));
 
         if (!isSeen(assessor.state())) {
@@ -125,7 +128,7 @@ final class DiagnoseCommand extends BaseCommand {
                     ExitCode.NO_CONNECTION,
                     LinkProblem.of(assessor.state().nodes()).orElse("The server did not answer in time."));
         }
-        HistoryNote.of(assessor.history()).ifPresent(this::warn);
+        MissingHistoryWarning.of(assessor.history()).ifPresent(this::warn);
         warnIfUnobserved(now, printer);
         return now.diagnosis().needsAttention() ? ExitCode.ALARM : ExitCode.OK;
     }
@@ -147,15 +150,16 @@ final class DiagnoseCommand extends BaseCommand {
     private ExitCode diagnose(Recording recording) {
         recording.requireNodes();
         Target target = StoreSeeker.targetOf(recording);
-        Names names = SavedNames.of(target, this::warn);
+        NameLookup lookup = SavedNames.of(target, this::warn);
         if (at != null) {
             long nanos = new MomentArgument(at, this).in(recording);
-            return reportMoment(RecordingAssessor.at(recording, nanos, names.prefixes(), thresholdsOf(target)), names);
+            return reportMoment(
+                    RecordingAssessor.at(recording, nanos, lookup.prefixes(), thresholdsOf(target)), lookup);
         }
-        Assessment whole = RecordingAssessor.whole(recording, names.prefixes(), thresholdsOf(target));
-        FindingPrinter printer = printer(whole, names);
-        List<Finding> all = Stream.concat(whole.diagnosis().standing().stream(), whole.diagnosis().ended().stream())
-                .sorted(Finding.MOST_IMPORTANT_FIRST)
+        Assessment whole = RecordingAssessor.whole(recording, lookup.prefixes(), thresholdsOf(target));
+        FindingPrinter printer = printer(whole, lookup);
+        List<Finding> all = Stream.concat(whole.diagnosis().active().stream(), whole.diagnosis().ended().stream())
+                .sorted(Finding.MAX_IMPORTANT_FIRST)
                 .toList();
         printer.printWhole(all);
         warnIfUnobserved(whole, printer);
@@ -164,21 +168,21 @@ final class DiagnoseCommand extends BaseCommand {
                 : ExitCode.OK;
     }
 
-    private ExitCode reportMoment(Assessment then, Names names) {
-        FindingPrinter printer = printer(then, names);
+    private ExitCode reportMoment(Assessment then, NameLookup lookup) {
+        FindingPrinter printer = printer(then, lookup);
         printer.printMoment(_ -> List.of());
         warnIfUnobserved(then, printer);
         return then.diagnosis().needsAttention() ? ExitCode.ALARM : ExitCode.OK;
     }
 
-    private FindingPrinter printer(Assessment assessment, Names names) {
-        return new FindingPrinter(new Printer(out(), json), assessment, names);
+    private FindingPrinter printer(Assessment assessment, NameLookup lookup) {
+        return new FindingPrinter(new Printer(out(), json), assessment, lookup);
     }
 
     /** Warns about time that was not observed, so that empty output is not mistaken for a healthy server. */
     private void warnIfUnobserved(Assessment assessment, FindingPrinter printer) {
         Diagnosis diagnosis = assessment.diagnosis();
-        if (diagnosis.scope().sight() != Scope.Sight.LIVE) {
+        if (diagnosis.scope().observationState() != DiagnosisScope.ObservationState.LIVE) {
             warn("The locks were not observed at " + printer.moment() + ". " + printer.scope());
         } else if (json && diagnosis.scope().unobservedNanos() >= TimeUnit.SECONDS.toNanos(1)) {
             warn(printer.scope());

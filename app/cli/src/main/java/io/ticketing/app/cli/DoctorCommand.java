@@ -1,9 +1,9 @@
 package io.ticketing.app.cli;
 
 import io.ticketing.app.doctor.CheckStatus;
-import io.ticketing.app.doctor.Diagnosis;
 import io.ticketing.app.doctor.Doctor;
 import io.ticketing.app.doctor.DoctorRequest;
+import io.ticketing.app.doctor.DoctorResult;
 import io.ticketing.protocol.AddressText;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -62,17 +62,17 @@ final class DoctorCommand extends BaseCommand {
                 ? List.of()
                 : AddressText.splitFor(String.join(",", typedObservers), addresses.size());
         if (!observers.isEmpty() && observers.size() != addresses.size()) {
-            throw wrong("Give one --observer address for each client address, or omit --observer.");
+            throw usageError("Give one --observer address for each client address, or omit --observer.");
         }
         if (timeoutSeconds < 1 || timeoutSeconds > 60) {
-            throw wrong("--timeout must be from 1 to 60 seconds, not " + timeoutSeconds + ".");
+            throw usageError("--timeout must be from 1 to 60 seconds, not " + timeoutSeconds + ".");
         }
-        List<Diagnosis> diagnoses = new Doctor(question(addresses, observers), InstantSource.system()).examine();
+        List<DoctorResult> diagnoses = new Doctor(buildRequest(addresses, observers), InstantSource.system()).examine();
         new DoctorReport(new Printer(out(), json)).print(diagnoses);
         return exitCode(diagnoses);
     }
 
-    private DoctorRequest question(List<String> addresses, List<String> observers) {
+    private DoctorRequest buildRequest(List<String> addresses, List<String> observers) {
         return new DoctorRequest(
                 addresses,
                 observers,
@@ -83,8 +83,8 @@ final class DoctorCommand extends BaseCommand {
                 Duration.ofSeconds(timeoutSeconds));
     }
 
-    private static ExitCode exitCode(List<Diagnosis> diagnoses) {
-        if (diagnoses.stream().anyMatch(Diagnosis::isWrongAddress)) {
+    private static ExitCode exitCode(List<DoctorResult> diagnoses) {
+        if (diagnoses.stream().anyMatch(DoctorResult::hasInvalidAddress)) {
             return ExitCode.USAGE;
         }
         return diagnoses.stream().anyMatch(one -> one.count(CheckStatus.FAILED) > 0)

@@ -2,7 +2,7 @@ package io.ticketing.app.cli;
 
 import io.ticketing.app.doctor.CheckResult;
 import io.ticketing.app.doctor.CheckStatus;
-import io.ticketing.app.doctor.Diagnosis;
+import io.ticketing.app.doctor.DoctorResult;
 import java.util.List;
 import java.util.Locale;
 
@@ -16,7 +16,7 @@ final class DoctorReport {
         this.out = out;
     }
 
-    void print(List<Diagnosis> diagnoses) {
+    void print(List<DoctorResult> diagnoses) {
         if (out.isJson()) {
             out.document(Printer.object(
                     "outcome",
@@ -29,14 +29,14 @@ final class DoctorReport {
         }
     }
 
-    private static CheckStatus worst(List<Diagnosis> diagnoses) {
+    private static CheckStatus worst(List<DoctorResult> diagnoses) {
         if (sum(diagnoses, CheckStatus.FAILED) > 0) {
             return CheckStatus.FAILED;
         }
         return sum(diagnoses, CheckStatus.WARNED) > 0 ? CheckStatus.WARNED : CheckStatus.PASSED;
     }
 
-    private static Object object(Diagnosis one) {
+    private static Object object(DoctorResult one) {
         return Printer.object(
                 "subject",
                 one.subject(),
@@ -53,7 +53,7 @@ final class DoctorReport {
         return verdict.name().toLowerCase(Locale.ROOT);
     }
 
-    private void printOne(Diagnosis one) {
+    private void printOne(DoctorResult one) {
         out.line(one.subject());
         one.steps().forEach(this::printStep);
     }
@@ -75,12 +75,12 @@ final class DoctorReport {
         };
     }
 
-    private static String summary(List<Diagnosis> diagnoses) {
+    private static String summary(List<DoctorResult> diagnoses) {
         return sum(diagnoses, CheckStatus.PASSED) + " passed, " + sum(diagnoses, CheckStatus.WARNED)
                 + " with a warning, " + sum(diagnoses, CheckStatus.FAILED) + " failed";
     }
 
-    private static long sum(List<Diagnosis> diagnoses, CheckStatus verdict) {
+    private static long sum(List<DoctorResult> diagnoses, CheckStatus verdict) {
         return diagnoses.stream().mapToLong(one -> one.count(verdict)).sum();
     }
 }

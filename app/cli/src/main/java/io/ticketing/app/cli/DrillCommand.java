@@ -1,20 +1,20 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.drill.ClientHistoryFile;
 import io.ticketing.app.drill.ConfirmedTransfer;
 import io.ticketing.app.drill.Drill;
 import io.ticketing.app.drill.DrillPlan;
 import io.ticketing.app.drill.DrillRecord;
+import io.ticketing.app.drill.DrillReportFormatter;
 import io.ticketing.app.drill.DrillResult;
 import io.ticketing.app.drill.DrillResults;
+import io.ticketing.app.drill.DrillVerdict;
 import io.ticketing.app.drill.Fault;
 import io.ticketing.app.drill.FaultInjector;
-import io.ticketing.app.drill.HistoryFile;
 import io.ticketing.app.drill.LocalFaults;
 import io.ticketing.app.drill.ReportHtml;
 import io.ticketing.app.drill.ReportJson;
 import io.ticketing.app.drill.ReportJunit;
-import io.ticketing.app.drill.ReportText;
-import io.ticketing.app.drill.Soundness;
 import io.ticketing.app.localcluster.ClusterPlan;
 import io.ticketing.app.localcluster.LeadershipTransfers;
 import io.ticketing.app.localcluster.LocalCluster;
@@ -56,7 +56,7 @@ import picocli.CommandLine.Option;
             "  ticketing drill --attach 10.0.0.1:5225,10.0.0.2:5225,10.0.0.3:5225"
         })
 final class DrillCommand extends BaseCommand {
-    private static final Duration WHOLE_PATIENCE = Duration.ofSeconds(90);
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(90);
 
     /**
      * The cluster name under which the console lists these results. It differs from the name of the console's own local
@@ -156,19 +156,20 @@ final class DrillCommand extends BaseCommand {
 
     @Override
     ExitCode run() throws InterruptedException {
-        needPositive("--repeat", repeat);
-        needPositive("--workers", workers);
-        needPositive("--keys", keys);
-        needPositive("--seconds", seconds);
+        requirePositive("--repeat", repeat);
+        requirePositive("--workers", workers);
+        requirePositive("--keys", keys);
+        requirePositive("--seconds", seconds);
         if (reclaim && attach.isGiven()) {
-            throw wrong("--reclaim sets an option of the nodes that the drill starts. With --attach, use --retry, and"
-                    + " give the nodes' 0.3 listeners the option retry=reclaim.");
+            throw usageError(
+                    "--reclaim sets an option of the nodes that the drill starts. With --attach, use --retry, and"
+                            + " give the nodes' 0.3 listeners the option retry=reclaim.");
         }
         try {
-            List<DrillResult> results = attach.isGiven() ? onTheirs() : onALocalCluster();
-            print(ReportText.ENGLISH.summary(results));
+            List<DrillResult> results = attach.isGiven() ? onAttachedCluster() : onLocalCluster();
+            print(DrillReportFormatter.ENGLISH.summary(results));
             write(results);
-            return codeOf(Soundness.of(results));
+            return codeOf(DrillVerdict.of(results));
         } catch (ConfirmedTransfer.Declined declined) {
             return fail(ExitCode.DECLINED, String.valueOf(declined.getMessage()));
         } catch (IOException cannot) {
@@ -176,21 +177,21 @@ final class DrillCommand extends BaseCommand {
         }
     }
 
-    private static ExitCode codeOf(Soundness soundness) {
-        return switch (soundness) {
+    private static ExitCode codeOf(DrillVerdict verdict) {
+        return switch (verdict) {
             case SOUND -> ExitCode.OK;
             case UNCHECKED -> ExitCode.UNCHECKED;
             case WRONG -> ExitCode.VIOLATED;
         };
     }
 
-    private void needPositive(String option, int value) {
+    private void requirePositive(String option, int value) {
         if (value < 1) {
-            throw wrong(option + " must be at least 1, not " + value + ".");
+            throw usageError(option + " must be at least 1, not " + value + ".");
         }
     }
 
-    private List<DrillResult> onALocalCluster() throws IOException, InterruptedException {
+    private List<DrillResult> onLocalCluster() throws IOException, InterruptedException {
         Fault what = fault == null ? Fault.SIGKILL : fault;
         ClusterPlan plan = planFor(what);
         List<DrillResult> results = new ArrayList<>();
@@ -198,13 +199,13 @@ final class DrillCommand extends BaseCommand {
         Thread atInterrupt = new Thread(() -> end(cluster), "ticketing-stop");
         Runtime.getRuntime().addShutdownHook(atInterrupt);
         try (cluster) {
-            if (what.isOfDisk()) {
+            if (what.isDiskFault()) {
                 cluster.useFaultyDisks();
             }
             cluster.start();
             FaultInjector faults = faultsOf(cluster, what);
             for (int i = 0; i < repeat; i++) {
-                cluster.awaitWhole(tokens.observerToken(), WHOLE_PATIENCE);
+                cluster.awaitCaughtUp(tokens.observerToken(), CATCH_UP_TIMEOUT);
                 ClientOptions clients = plan.clientOptions().withClientToken(tokens.clientToken());
                 results.add(drill(clients, plan.observers(), faults, what));
             }
@@ -225,16 +226,16 @@ final class DrillCommand extends BaseCommand {
     private ClusterPlan reclaiming(ClusterPlan plan) {
         if (plan.wire() != WireVersion.V0_3) {
             local.cleanUp(plan);
-            throw wrong("--reclaim needs workers on wire 0.3, because only that wire has owners; add --wire 0.3.");
+            throw usageError("--reclaim needs workers on wire 0.3, because only that wire has owners; add --wire 0.3.");
         }
         return plan.withOptions(new Listener.Options(Listener.WaitZero.SPECIFICATION, Listener.Retry.RECLAIM));
     }
 
     private FaultInjector faultsOf(LocalCluster cluster, Fault what) {
-        LeadershipTransfers transfers = LeadershipTransfers.in(cluster.plan(), serverFlags());
+        LeadershipTransfers transfers = LeadershipTransfers.forPlan(cluster.plan(), serverFlags());
         return what == Fault.BY_HAND
-                ? FaultInjector.byHand(this::askForIt)
-                : new LocalFaults(cluster, transfers::awayFrom);
+                ? FaultInjector.byHand(this::promptForFault)
+                : new LocalFaults(cluster, transfers::transferFrom);
     }
 
     /** Stops the nodes and removes their temporary data at Ctrl-C. */
@@ -243,13 +244,13 @@ final class DrillCommand extends BaseCommand {
         local.cleanUp(cluster.plan());
     }
 
-    private List<DrillResult> onTheirs() throws IOException, InterruptedException {
+    private List<DrillResult> onAttachedCluster() throws IOException, InterruptedException {
         Fault what = fault == null ? Fault.BY_HAND : fault;
         FaultInjector faults =
                 switch (what) {
-                    case BY_HAND -> FaultInjector.byHand(this::askForIt);
+                    case BY_HAND -> FaultInjector.byHand(this::promptForFault);
                     case TRANSFER ->
-                        new ConfirmedTransfer(this::mayTransfer, attach.transfers(serverFlags())::awayFrom);
+                        new ConfirmedTransfer(this::mayTransfer, attach.transfers(serverFlags())::transferFrom);
                     case SIGTERM,
                             SIGKILL,
                             PAUSE,
@@ -260,11 +261,11 @@ final class DrillCommand extends BaseCommand {
                             CUT_CLIENTS,
                             SLOW_DISK,
                             FULL_DISK ->
-                        throw wrong("--fault " + what.label()
+                        throw usageError("--fault " + what.label()
                                 + " works only on a cluster that the drill starts itself, not with"
                                 + " --attach. Omit --fault and cause the fault by hand, or use --fault transfer.");
                 };
-        Target target = unguarded(attach.target());
+        Target target = requireUnmarked(attach.target());
         List<DrillResult> results = new ArrayList<>();
         for (int i = 0; i < repeat; i++) {
             results.add(drill(attach.clients(target, tokens), target.observers(), faults, what));
@@ -272,17 +273,17 @@ final class DrillCommand extends BaseCommand {
         return results;
     }
 
-    private Target unguarded(Target target) {
-        KnownAccess.requireMarks(this::wrong);
-        if (!target.safeguards().equals(Safeguards.USUAL)) {
-            throw wrong(target.clientText()
+    private Target requireUnmarked(Target target) {
+        SavedServerLookup.requireReadableMarks(this::usageError);
+        if (!target.safeguards().equals(Safeguards.NONE)) {
+            throw usageError(target.clientText()
                     + " is marked as production or read-only, so the drill will not put load on it. Remove"
                     + " the mark in the console first.");
         }
         return target;
     }
 
-    private void askForIt(int leaderSlot) {
+    private void promptForFault(int leaderSlot) {
         errors().line("Node " + leaderSlot + " leads. Cause the fault now, and press Enter at the same moment.");
         var _ = StandardStreams.readLine();
     }
@@ -299,7 +300,7 @@ final class DrillCommand extends BaseCommand {
 
     private DrillResult drill(ClientOptions clients, List<HostPort> observers, FaultInjector faults, Fault what)
             throws IOException, InterruptedException {
-        DrillStrip strip = new DrillStrip(err());
+        DrillProgressBar bar = new DrillProgressBar(err());
         DrillPlan plan = DrillPlan.of(what, workers, keys, seconds);
         Drill drill = new Drill(
                 clients,
@@ -307,12 +308,12 @@ final class DrillCommand extends BaseCommand {
                 tokens.observerToken(),
                 faults,
                 retry || reclaim ? plan.withRetries() : plan,
-                moment -> strip.show(moment, what));
+                progress -> bar.show(progress, what));
         DrillResult result = drill.run(calls -> checked = calls);
-        strip.end();
-        print(ReportText.ENGLISH.lines(result));
-        words().line("");
-        keep(drill.recordOf(result, attach.isGiven() ? attach.target().clientText() : LOCAL_NAME));
+        bar.end();
+        print(DrillReportFormatter.ENGLISH.lines(result));
+        textOut().line("");
+        saveResult(drill.recordOf(result, attach.isGiven() ? attach.target().clientText() : LOCAL_NAME));
         return result;
     }
 
@@ -320,25 +321,25 @@ final class DrillCommand extends BaseCommand {
      * Saves the result for the console's list. A CI job may have no writable directory for it, so a failure is only a
      * warning.
      */
-    private void keep(DrillRecord result) {
-        SettingsFile.standard().ifPresent(settings -> {
+    private void saveResult(DrillRecord result) {
+        SettingsFile.ofCurrentUser().ifPresent(settings -> {
             DrillResults kept = new DrillResults();
-            kept.keepBeside(settings.path());
+            kept.storeNextTo(settings.path());
             kept.add(result);
             kept.problem().ifPresent(problem -> warn(problem.toString()));
         });
     }
 
-    private void print(List<ReportText.Line> lines) {
-        for (ReportText.Line line : lines) {
-            words().line(String.format("%-31s %s", line.name(), line.value()));
+    private void print(List<DrillReportFormatter.Line> lines) {
+        for (DrillReportFormatter.Line line : lines) {
+            textOut().line(String.format("%-31s %s", line.name(), line.value()));
         }
     }
 
     private void write(List<DrillResult> results) throws IOException {
         if (html != null) {
             WholeFile.writeDocument(
-                    html, WholeFile.Contents.of(ReportHtml.of(results, Instant.now(), ReportText.ENGLISH)));
+                    html, WholeFile.Contents.of(ReportHtml.of(results, Instant.now(), DrillReportFormatter.ENGLISH)));
         }
         if (json != null) {
             WholeFile.writeDocument(json, WholeFile.Contents.of(ReportJson.of(results)));
@@ -348,7 +349,7 @@ final class DrillCommand extends BaseCommand {
         }
         if (history != null) {
             try {
-                HistoryFile.write(history, checked.operations());
+                ClientHistoryFile.write(history, checked.operations());
             } catch (IOException full) {
                 throw new IOException(
                         history + " cannot be written: " + AppProblem.ofWriting(full)

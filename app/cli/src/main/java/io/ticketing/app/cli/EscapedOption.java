@@ -24,8 +24,8 @@ final class EscapedOption extends CommandPart {
     String read(String typed) {
         return escaped
                 ? KeyText.unescaped(typed)
-                        .orElseThrow(
-                                () -> wrong("With --escaped, each backslash must start an escape sequence: " + ESCAPES))
+                        .orElseThrow(() ->
+                                usageError("With --escaped, each backslash must start an escape sequence: " + ESCAPES))
                 : typed;
     }
 }

@@ -1,8 +1,8 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.archive.EventWords;
+import io.ticketing.app.archive.EventFormatter;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.names.NameTable;
-import io.ticketing.app.names.Names;
 import io.ticketing.app.table.EventColumns;
 import io.ticketing.app.words.Formats;
 import io.ticketing.observer.ReportedEvent;
@@ -16,19 +16,19 @@ final class EventPrinter {
     private final Predicate<Key> passes;
     private final Printer out;
     private final Optional<CsvPrinter> table;
-    private final Names names;
-    private final EventWords words = new EventWords();
+    private final NameLookup lookup;
+    private final EventFormatter formatter = new EventFormatter();
 
     EventPrinter(Predicate<Key> passes, Printer out) {
         this(passes, out, Optional.empty(), NameTable.EMPTY);
     }
 
     /** Creates a printer that writes to {@code table} if CSV is wanted, and to {@code out} otherwise. */
-    EventPrinter(Predicate<Key> passes, Printer out, Optional<CsvPrinter> table, Names names) {
+    EventPrinter(Predicate<Key> passes, Printer out, Optional<CsvPrinter> table, NameLookup lookup) {
         this.passes = passes;
         this.out = out;
         this.table = table;
-        this.names = names;
+        this.lookup = lookup;
     }
 
     /**
@@ -41,7 +41,7 @@ final class EventPrinter {
         WatchTimer timer = new WatchTimer(seconds, System.nanoTime());
         while (!timer.isOver(observed.nodes(), System.nanoTime())) {
             observed.next(200).ifPresent(told -> print(told.batch(), told.node()));
-            notices.tell(observed.nodes());
+            notices.report(observed.nodes());
             if (LinkProblem.isFinal(observed.nodes())) {
                 err.line("ticketing: " + observed.problem());
                 return ExitCode.NO_CONNECTION;
@@ -75,9 +75,9 @@ final class EventPrinter {
 
     private void print(ReportedEvent event, String node) {
         if (out.isJson()) {
-            out.document(EventColumns.json(event, node, names));
+            out.document(EventColumns.json(event, node, lookup));
         } else {
-            out.line(words.line(event, names));
+            out.line(formatter.line(event, lookup));
         }
     }
 }

@@ -86,10 +86,10 @@ final class FilterOption extends CommandPart {
      */
     ObserverSubscription subscription(boolean events) {
         if (!problem().isEmpty()) {
-            throw wrong("--filter is not a valid regular expression: " + problem());
+            throw usageError("--filter is not a valid regular expression: " + problem());
         }
         if (first < 0) {
-            throw wrong("--first must be a positive count, or 0 for all keys, not " + first + ".");
+            throw usageError("--first must be a positive count, or 0 for all keys, not " + first + ".");
         }
         return new ObserverSubscription(
                 prefix(),
@@ -133,11 +133,11 @@ final class FilterOption extends CommandPart {
     /** The first matching keys, and the total number of matches. */
     record Page(List<ReportedKey> keys, int total) {}
 
-    /** Returns the first {@code most} keys that {@link #apply} would return, without sorting the rest. */
-    Page page(List<ReportedKey> keys, int most) {
+    /** Returns the first {@code max} keys that {@link #apply} would return, without sorting the rest. */
+    Page page(List<ReportedKey> keys, int max) {
         List<ReportedKey> passing = keys.stream().filter(matcher(keys)).toList();
         int total = isLimited() ? Math.min(first, passing.size()) : passing.size();
-        return new Page(FirstFew.of(passing.stream(), Math.min(most, total), order()), total);
+        return new Page(FirstFew.of(passing.stream(), Math.min(max, total), order()), total);
     }
 
     private Comparator<ReportedKey> order() {
@@ -175,7 +175,7 @@ final class FilterOption extends CommandPart {
     }
 
     /** Returns the predicate for {@code --prefix} and {@code --filter}. An invalid filter is a usage error. */
-    Predicate<Key> checkedKeys() {
+    Predicate<Key> validatedKeyMatcher() {
         var _ = subscription(false);
         Predicate<Key> passes = keyMatcher();
         String beginning = prefix();

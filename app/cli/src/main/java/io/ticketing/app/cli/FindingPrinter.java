@@ -1,12 +1,12 @@
 package io.ticketing.app.cli;
 
 import io.ticketing.app.diagnosis.Diagnosis;
+import io.ticketing.app.diagnosis.DiagnosisScope;
 import io.ticketing.app.diagnosis.Finding;
-import io.ticketing.app.diagnosis.FindingWords;
-import io.ticketing.app.diagnosis.Scope;
-import io.ticketing.app.export.Instants;
-import io.ticketing.app.insight.client.Party;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.diagnosis.FindingFormatter;
+import io.ticketing.app.export.ClockMapping;
+import io.ticketing.app.insight.client.ClientSnapshot;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.names.Service;
 import io.ticketing.app.replay.Assessment;
 import io.ticketing.protocol.Key;
@@ -31,16 +31,16 @@ final class FindingPrinter {
 
     private final Printer out;
     private final Diagnosis diagnosis;
-    private final Instants at;
-    private final Names names;
-    private final FindingWords words;
+    private final ClockMapping at;
+    private final NameLookup lookup;
+    private final FindingFormatter formatter;
 
-    FindingPrinter(Printer out, Assessment assessment, Names names) {
+    FindingPrinter(Printer out, Assessment assessment, NameLookup lookup) {
         this.out = out;
         this.diagnosis = assessment.diagnosis();
         this.at = assessment.at();
-        this.names = names;
-        this.words = new FindingWords(names, at);
+        this.lookup = lookup;
+        this.formatter = new FindingFormatter(lookup, at);
     }
 
     /**
@@ -51,12 +51,12 @@ final class FindingPrinter {
      */
     void printMoment(Function<Finding, List<String>> commands) {
         if (out.isJson()) {
-            diagnosis.standing().forEach(this::printJson);
-            diagnosis.ended().stream().sorted(Finding.MOST_IMPORTANT_FIRST).forEach(this::printJson);
+            diagnosis.active().forEach(this::printJson);
+            diagnosis.ended().stream().sorted(Finding.MAX_IMPORTANT_FIRST).forEach(this::printJson);
             return;
         }
-        diagnosis.standing().forEach(finding -> printText(finding, true, commands.apply(finding)));
-        if (diagnosis.standing().isEmpty() && isObserved()) {
+        diagnosis.active().forEach(finding -> printText(finding, true, commands.apply(finding)));
+        if (diagnosis.active().isEmpty() && isObserved()) {
             out.line("No trouble was found at " + moment() + ".");
             out.line("");
         }
@@ -75,7 +75,7 @@ final class FindingPrinter {
             return;
         }
         findings.forEach(finding -> printText(finding, true, List.of()));
-        if (findings.isEmpty() && diagnosis.scope().sight() != Scope.Sight.NOT_YET) {
+        if (findings.isEmpty() && diagnosis.scope().observationState() != DiagnosisScope.ObservationState.NOT_YET) {
             out.line("No trouble was found in the recording.");
             out.line("");
         }
@@ -90,11 +90,11 @@ final class FindingPrinter {
 
     /** Returns a description of what was examined, or the reason why no diagnosis is possible. */
     String scope() {
-        return words.scope(diagnosis.scope());
+        return formatter.scope(diagnosis.scope());
     }
 
     private boolean isObserved() {
-        return diagnosis.scope().sight() == Scope.Sight.LIVE;
+        return diagnosis.scope().observationState() == DiagnosisScope.ObservationState.LIVE;
     }
 
     private void printScope() {
@@ -102,11 +102,11 @@ final class FindingPrinter {
     }
 
     private void printText(Finding finding, boolean withAdvice, List<String> commands) {
-        out.line(finding.severity().id().toUpperCase(Locale.ROOT) + INDENT + words.title(finding) + ", "
-                + words.when(finding));
-        printParagraph(words.summary(finding));
+        out.line(finding.severity().id().toUpperCase(Locale.ROOT) + INDENT + formatter.title(finding) + ", "
+                + formatter.period(finding));
+        printParagraph(formatter.summary(finding));
         if (withAdvice) {
-            printParagraph("What to do: " + words.advice(finding));
+            printParagraph("What to do: " + formatter.advice(finding));
             contacts(finding)
                     .forEach(service -> printParagraph("Whom to call: " + service.summary()
                             + service.runbookLink().map(link -> " · " + link).orElse("")));
@@ -126,16 +126,16 @@ final class FindingPrinter {
     }
 
     private Stream<Service> clientServices(Finding finding) {
-        return addresses(finding).stream().flatMap(address -> names.ofAddress(address).stream());
+        return addresses(finding).stream().flatMap(address -> lookup.ofAddress(address).stream());
     }
 
     private Stream<Service> keyServices(Finding finding) {
-        return finding.keys().stream().limit(MAX_JSON_KEYS).flatMap(key -> names.ofKey(key.text()).stream());
+        return finding.keys().stream().limit(MAX_JSON_KEYS).flatMap(key -> lookup.ofKey(key.text()).stream());
     }
 
     private static List<String> addresses(Finding finding) {
         return finding.clients().stream()
-                .map(Party::address)
+                .map(ClientSnapshot::address)
                 .filter(address -> !address.isEmpty())
                 .distinct()
                 .toList();
@@ -148,17 +148,17 @@ final class FindingPrinter {
         object.put("subject", finding.subject());
         object.put(
                 "clients",
-                finding.clients().stream().map(Party::host).distinct().toList());
+                finding.clients().stream().map(ClientSnapshot::host).distinct().toList());
         object.put("addresses", addresses(finding));
         object.put("since", time(finding.sinceNanos()));
         finding.untilNanos().ifPresent(nanos -> object.put("until", time(nanos)));
-        object.put("summary", words.summary(finding));
-        object.put("advice", words.advice(finding));
+        object.put("summary", formatter.summary(finding));
+        object.put("advice", formatter.advice(finding));
         object.put("evidence", finding.evidence());
         object.put(
                 "keys",
                 finding.keys().stream().limit(MAX_JSON_KEYS).map(Key::text).toList());
-        if (!names.isEmpty()) {
+        if (!lookup.isEmpty()) {
             putService(object, "keys", keyServices(finding).findFirst());
             putService(object, "clients", clientServices(finding).findFirst());
         }

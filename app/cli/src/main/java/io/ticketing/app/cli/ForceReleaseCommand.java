@@ -1,12 +1,12 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.names.NameTable;
-import io.ticketing.app.names.Names;
-import io.ticketing.app.release.ReleaseOrder;
+import io.ticketing.app.release.ForceReleaseRequest;
 import io.ticketing.app.release.ReleaseResult;
 import io.ticketing.app.release.SeenLock;
 import io.ticketing.app.state.RequestStatus;
-import io.ticketing.app.state.RequestStatus.After;
+import io.ticketing.app.state.RequestStatus.NextHolder;
 import io.ticketing.client.ClientOptions;
 import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.observer.ObservedHolder;
@@ -50,7 +50,7 @@ import picocli.CommandLine.Option;
             "  ticketing force-release --gone --prefix shard: --reason 'worker 7 crashed'"
         })
 final class ForceReleaseCommand extends BaseCommand {
-    private static final long PATIENCE_SECONDS = 15;
+    private static final long TIMEOUT_SECONDS = 15;
 
     @Mixin
     private ServerOption server = new ServerOption();
@@ -75,7 +75,7 @@ final class ForceReleaseCommand extends BaseCommand {
     private KeyArgument keyArgument = new KeyArgument();
 
     @Mixin
-    private LockChoice choice = new LockChoice();
+    private LockSelectionOptions options = new LockSelectionOptions();
 
     @Option(
             names = "--dry-run",
@@ -83,7 +83,7 @@ final class ForceReleaseCommand extends BaseCommand {
     private boolean dryRun;
 
     private Key key = Key.of("-");
-    private Names names = NameTable.EMPTY;
+    private NameLookup lookup = NameTable.EMPTY;
 
     /**
      * Makes the KEY parameter optional. Other commands with this mixin require it, but here options can select the
@@ -106,12 +106,13 @@ final class ForceReleaseCommand extends BaseCommand {
         Optional<Key> named = spec.commandLine().getParseResult().hasMatchedPositional(0)
                 ? Optional.of(keyArgument.read())
                 : Optional.empty();
-        if (choice.isOnStandardInput() && !yes && !dryRun) {
-            throw wrong("--from - reads standard input, so the command cannot ask for confirmation. Add --yes, or use"
-                    + " a file.");
+        if (options.isOnStandardInput() && !yes && !dryRun) {
+            throw usageError(
+                    "--from - reads standard input, so the command cannot ask for confirmation. Add --yes, or use"
+                            + " a file.");
         }
-        choice.read(named, Optional.ofNullable(seenToken), keyArgument::readLikeKey);
-        if (yes && !dryRun && seenToken == null && !choice.isListed()) {
+        options.read(named, Optional.ofNullable(seenToken), keyArgument::readLikeKey);
+        if (yes && !dryRun && seenToken == null && !options.isListed()) {
             return fail(
                     ExitCode.USAGE,
                     named.isPresent()
@@ -121,31 +122,31 @@ final class ForceReleaseCommand extends BaseCommand {
                                     + " mistake. Save the output of --dry-run to a file, and pass that file to"
                                     + " --from.");
         }
-        return choice.isOneKey() && !dryRun ? releaseOne(named.orElseThrow()) : releaseMany();
+        return options.isOneKey() && !dryRun ? releaseOne(named.orElseThrow()) : releaseMany();
     }
 
     private ExitCode releaseMany() throws InterruptedException {
         Optional<ClientOptions> client = dryRun ? Optional.empty() : Optional.of(server.clientOptions());
         try (ObservedTable observed =
                 ObservedTable.at(server.observedTarget(), ObserverSubscription.EVERYTHING.withoutEvents())) {
-            Optional<List<ReportedKey>> keys = observed.snapshot(PATIENCE_SECONDS);
+            Optional<List<ReportedKey>> keys = observed.snapshot(TIMEOUT_SECONDS);
             if (keys.isEmpty()) {
                 return fail(ExitCode.NO_CONNECTION, observed.problem());
             }
-            if (observed.isCopy() && choice.goesByClients()) {
+            if (observed.isFromFollower() && options.dependsOnClients()) {
                 return fail(
                         ExitCode.NO_CONNECTION,
                         "Only the leader knows the holders' connections. " + observed.problem());
             }
-            if (observed.isCopy()) {
+            if (observed.isFromFollower()) {
                 warn(observed.problem());
             }
-            List<SeenLock> locks = choice.among(keys.get());
+            List<SeenLock> locks = options.selectFrom(keys.get());
             if (locks.isEmpty()) {
-                return fail(ExitCode.NOT_CURRENT, choice.whyNone() + " Nothing was released.");
+                return fail(ExitCode.NOT_CURRENT, options.noMatchMessage() + " Nothing was released.");
             }
             LockListPrinter list = new LockListPrinter(locks, keys.get(), server.names(), errors());
-            Optional<Problem> tooMany = ReleaseOrder.whyTooMany(locks.size());
+            Optional<Problem> tooMany = ForceReleaseRequest.checkLimit(locks.size());
             if (client.isEmpty()) {
                 list.printDryRun(new Printer(out(), json), server.target().name());
                 return tooMany.map(problem -> fail(ExitCode.USAGE, problem.toString()))
@@ -160,7 +161,7 @@ final class ForceReleaseCommand extends BaseCommand {
                 return fail(ExitCode.DECLINED, "Nothing was released.");
             }
             return list.printResults(
-                    new Printer(out(), json), run.send(new Audit(server, errors()), client.get(), locks));
+                    new Printer(out(), json), run.send(new CommandAudit(server, errors()), client.get(), locks));
         }
     }
 
@@ -168,17 +169,17 @@ final class ForceReleaseCommand extends BaseCommand {
         key = named;
         // Read the client token first, so that a failure is reported before the user is asked to confirm.
         ClientOptions client = server.clientOptions();
-        names = server.names();
+        lookup = server.names();
         // The server always sends a key whose queue is watched, so the filter can be narrow enough to exclude nearly
         // all other keys.
         ObserverSubscription subscription = new ObserverSubscription(
                 key.text(), true, false, 0, KeyOrder.KEY_ORDER_KEY, Set.of(key), false, false, 1_000);
         try (ObservedTable observed = ObservedTable.at(server.observedTarget(), subscription)) {
-            if (observed.snapshot(PATIENCE_SECONDS).isEmpty()) {
+            if (observed.snapshot(TIMEOUT_SECONDS).isEmpty()) {
                 return fail(ExitCode.NO_CONNECTION, observed.problem());
             }
             server.checkWritable(observed.clientAddresses());
-            if (observed.isCopy()) {
+            if (observed.isFromFollower()) {
                 warn(observed.problem());
             }
             // The queue arrives shortly after the snapshot.
@@ -186,7 +187,7 @@ final class ForceReleaseCommand extends BaseCommand {
                     observed.key(key, 1, now -> now.isEmpty() || now.get().waiters() == 0 || hasQueue(now.get()));
             ObservedHolder holder = seen.map(ReportedKey::holder).orElse(null);
             return holder == null
-                    ? keyArgument.explained(outcomes(json)
+                    ? keyArgument.withEscapeHint(outcomes(json)
                             .failed(ExitCode.NOT_CURRENT, key, "not current", "Nobody holds " + key + "."))
                     : release(client, observed, seen.orElseThrow(), holder);
         }
@@ -207,12 +208,12 @@ final class ForceReleaseCommand extends BaseCommand {
         if (!yes && !run.isConfirmed(question(observed, seen, holder), lock)) {
             return fail(ExitCode.DECLINED, "Nothing was released.");
         }
-        Audit audit = new Audit(server, errors());
+        CommandAudit audit = new CommandAudit(server, errors());
         return switch (run.send(audit, options, lock).getFirst()) {
             case ReleaseResult.Attempted(ReleaseOutcome.Released _) -> released(audit, observed, token);
             case ReleaseResult.Attempted(ReleaseOutcome.NotCurrent _) -> notCurrent(observed, token);
             case ReleaseResult.Attempted(ReleaseOutcome outcome) ->
-                outcomes(json).tell(key, outcome);
+                outcomes(json).report(key, outcome);
             case ReleaseResult.Forbidden(Problem problem) -> fail(ExitCode.USAGE, problem.toString());
             case ReleaseResult.Skipped _ -> throw new IllegalStateException("The first release is never skipped.");
         };
@@ -221,15 +222,16 @@ final class ForceReleaseCommand extends BaseCommand {
     private String question(ObservedTable observed, ReportedKey seen, ObservedHolder holder) {
         return String.join(
                 " ",
-                "Release " + words(seen) + " on " + server.target().name() + ", held by " + who(holder) + " (owner "
+                "Release " + formatKeys(seen) + " on " + server.target().name() + ", held by " + describeClient(holder)
+                        + " (owner "
                         + Long.toUnsignedString(holder.owner()) + ") with token "
                         + Long.toUnsignedString(holder.fencingToken()) + "?",
-                observed.isCopy()
+                observed.isFromFollower()
                         ? "The leader cannot be observed, so the waiters and the holder's connection state are unknown."
-                        : presenceWords(holder) + " " + nextWords(seen));
+                        : describePresence(holder) + " " + describeNextWaiter(seen));
     }
 
-    private static String presenceWords(ObservedHolder holder) {
+    private static String describePresence(ObservedHolder holder) {
         return switch (holder.presence()) {
             case CONNECTED -> "The holder is connected.";
             case GONE -> "The connection that was granted the lock has closed.";
@@ -240,45 +242,49 @@ final class ForceReleaseCommand extends BaseCommand {
     /**
      * Describes the holder's client. Addresses are not replicated, so a follower or a new leader does not know them.
      */
-    private String who(ObservedHolder holder) {
-        return holder.address().isEmpty() ? "a client of unknown address" : names.client(holder.address());
+    private String describeClient(ObservedHolder holder) {
+        return holder.address().isEmpty() ? "a client of unknown address" : lookup.client(holder.address());
     }
 
     /** Formats the key, or all keys of the set that it was granted with. */
-    private static String words(ReportedKey seen) {
+    private static String formatKeys(ReportedKey seen) {
         return seen.grantedKeys().keys().stream().map(Key::toString).collect(Collectors.joining(" + "));
     }
 
-    private String nextWords(ReportedKey seen) {
+    private String describeNextWaiter(ReportedKey seen) {
         if (seen.waiters() == 0) {
             return "The server has no waiter for it.";
         }
-        return seen.queue().stream().findFirst().map(this::nextWords).orElseGet(() -> seen.waiters() + " wait for it.");
+        return seen.queue().stream()
+                .findFirst()
+                .map(this::describeNextWaiter)
+                .orElseGet(() -> seen.waiters() + " wait for it.");
     }
 
-    private String nextWords(ObservedWaiter next) {
-        return "The first in its queue is " + names.client(next.address()) + " (owner "
+    private String describeNextWaiter(ObservedWaiter next) {
+        return "The first in its queue is " + lookup.client(next.address()) + " (owner "
                 + Long.toUnsignedString(next.owner()) + ").";
     }
 
-    private ExitCode released(Audit audit, ObservedTable observed, long token) throws InterruptedException {
-        Optional<ObservedHolder> next = observed.key(key, PATIENCE_SECONDS, now -> tokenOf(now) != token)
+    private ExitCode released(CommandAudit audit, ObservedTable observed, long token) throws InterruptedException {
+        Optional<ObservedHolder> next = observed.key(key, TIMEOUT_SECONDS, now -> tokenOf(now) != token)
                 .flatMap(now -> Optional.ofNullable(now.holder()));
         if (next.isPresent() && next.get().fencingToken() == token) {
-            return tellReleased("released " + key + "; the next holder is not yet known", "");
+            return printReleased("released " + key + "; the next holder is not yet known", "");
         }
-        audit.ended(new RequestStatus.Released(after(next)));
+        audit.recordOutcome(new RequestStatus.Released(after(next)));
         return next.isEmpty()
-                ? tellReleased("released " + key + "; nobody holds it now", "")
-                : tellReleased(
-                        "released " + key + " and handed to " + who(next.get()) + " with token "
+                ? printReleased("released " + key + "; nobody holds it now", "")
+                : printReleased(
+                        "released " + key + " and handed to " + describeClient(next.get()) + " with token "
                                 + Long.toUnsignedString(next.get().fencingToken()),
                         Long.toUnsignedString(next.get().fencingToken()));
     }
 
-    private static After after(Optional<ObservedHolder> next) {
-        return next.<After>map(holder -> new After.HeldBy(holder.owner(), holder.fencingToken(), holder.address()))
-                .orElseGet(After.Nobody::new);
+    private static NextHolder after(Optional<ObservedHolder> next) {
+        return next.<NextHolder>map(
+                        holder -> new NextHolder.HeldBy(holder.owner(), holder.fencingToken(), holder.address()))
+                .orElseGet(NextHolder.Nobody::new);
     }
 
     private static long tokenOf(Optional<ReportedKey> key) {
@@ -287,19 +293,19 @@ final class ForceReleaseCommand extends BaseCommand {
                 .orElse(0L);
     }
 
-    private ExitCode tellReleased(String sentence, String nextToken) {
+    private ExitCode printReleased(String sentence, String nextToken) {
         new Printer(out(), json)
                 .print(sentence, "outcome", "released", "key", key.text(), "nextFencingToken", nextToken);
         return ExitCode.OK;
     }
 
     private ExitCode notCurrent(ObservedTable observed, long token) throws InterruptedException {
-        Optional<ReportedKey> seen = observed.key(key, PATIENCE_SECONDS, state -> tokenOf(state) != token);
+        Optional<ReportedKey> seen = observed.key(key, TIMEOUT_SECONDS, state -> tokenOf(state) != token);
         if (tokenOf(seen) == token) {
             return notCurrent("The current holder is not yet known.");
         }
         return notCurrent(seen.flatMap(state -> Optional.ofNullable(state.holder()))
-                .map(holder -> who(holder) + " holds " + key + " now with token "
+                .map(holder -> describeClient(holder) + " holds " + key + " now with token "
                         + Long.toUnsignedString(holder.fencingToken()) + ".")
                 .orElseGet(() -> "Nobody holds " + key + " now."));
     }

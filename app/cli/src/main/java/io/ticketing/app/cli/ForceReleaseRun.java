@@ -1,6 +1,6 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.release.ReleaseOrder;
+import io.ticketing.app.release.ForceReleaseRequest;
 import io.ticketing.app.release.ReleaseResult;
 import io.ticketing.app.release.SeenLock;
 import io.ticketing.app.state.Target;
@@ -34,7 +34,7 @@ final class ForceReleaseRun {
     boolean isConfirmed(String question, List<SeenLock> locks) throws InterruptedException {
         boolean production = markedTarget().safeguards().production();
         errors.line(question + " A holder is not notified and may still be working. Type "
-                + (production ? ReleaseOrder.confirmationOf(locks) : "yes") + " to release:");
+                + (production ? ForceReleaseRequest.confirmationOf(locks) : "yes") + " to release:");
         CompletableFuture<String> typed =
                 CompletableFuture.supplyAsync(StandardStreams::readLine, Thread::startVirtualThread);
         // Keep following the cluster, because the leader may change before the user answers.
@@ -48,8 +48,9 @@ final class ForceReleaseRun {
     /**
      * Builds the order. A script that runs with {@code --yes} has named every token, which counts as its confirmation.
      */
-    private ReleaseOrder order(List<SeenLock> locks) {
-        return new ReleaseOrder(locks, reason, answer.orElseGet(() -> ReleaseOrder.confirmationOf(locks)));
+    private ForceReleaseRequest order(List<SeenLock> locks) {
+        return new ForceReleaseRequest(
+                locks, reason, answer.orElseGet(() -> ForceReleaseRequest.confirmationOf(locks)));
     }
 
     private Target markedTarget() {
@@ -57,9 +58,9 @@ final class ForceReleaseRun {
     }
 
     /** Releases the locks and returns one result for each, in the same order. */
-    List<ReleaseResult> send(Audit audit, ClientOptions options, List<SeenLock> locks) {
+    List<ReleaseResult> send(CommandAudit audit, ClientOptions options, List<SeenLock> locks) {
         try (NettyTicketingClient client = NettyTicketingClient.open(toLeader(options))) {
-            return audit.force(markedTarget(), client, order(locks));
+            return audit.forceRelease(markedTarget(), client, order(locks));
         }
     }
 
@@ -69,7 +70,10 @@ final class ForceReleaseRun {
      */
     private ClientOptions toLeader(ClientOptions typed) {
         boolean hasLeader = typed.addresses().size() >= observed.nodes().all().size()
-                || observed.nodes().leader().filter(leader -> !leader.told()).isPresent();
+                || observed.nodes()
+                        .leader()
+                        .filter(leader -> !leader.isDiscovered())
+                        .isPresent();
         return hasLeader && !observed.clientAddresses().containsAll(typed.addresses())
                 ? typed
                 : typed.withAddresses(observed.clientAddresses());

@@ -25,7 +25,7 @@ final class GuardedProgram {
 
     private final List<String> command;
     private final Printer err;
-    private final CompletableFuture<?> toldToEnd;
+    private final CompletableFuture<?> shutdownRequested;
     private final LeaseEstimate lease;
     private final int leaseSeconds;
     private boolean hasWarned;
@@ -33,26 +33,30 @@ final class GuardedProgram {
     /**
      * Prepares the program without starting it.
      *
-     * @param toldToEnd completes when this process receives a signal to exit
+     * @param shutdownRequested completes when this process receives a signal to exit
      */
     GuardedProgram(
-            List<String> command, Printer err, CompletableFuture<?> toldToEnd, LeaseEstimate lease, int leaseSeconds) {
+            List<String> command,
+            Printer err,
+            CompletableFuture<?> shutdownRequested,
+            LeaseEstimate lease,
+            int leaseSeconds) {
         this.command = List.copyOf(command);
         this.err = err;
-        this.toldToEnd = toldToEnd;
+        this.shutdownRequested = shutdownRequested;
         this.lease = lease;
         this.leaseSeconds = leaseSeconds;
     }
 
     /** Runs the program until it exits, and then calls {@code release}. */
     ExitCode run(long token, Supplier<ExitCode> release) throws InterruptedException {
-        ExitCode ran = toldToEnd.isDone() ? ExitCode.OK : runToItsEnd(token);
+        ExitCode ran = shutdownRequested.isDone() ? ExitCode.OK : runUntilExit(token);
         ExitCode after = release.get();
-        if (toldToEnd.isDone() && after == ExitCode.OK) {
+        if (shutdownRequested.isDone() && after == ExitCode.OK) {
             err.line("ticketing: Stopped by a signal. No process of " + command.getFirst()
                     + " is running, and the lock is released.");
         }
-        if (!toldToEnd.isDone() && ran == ExitCode.OK && after != ExitCode.OK) {
+        if (!shutdownRequested.isDone() && ran == ExitCode.OK && after != ExitCode.OK) {
             err.line("ticketing: Only the release failed. " + command.getFirst() + " ran and exited with code 0.");
         }
         return ran == ExitCode.OK ? after : ran;
@@ -62,7 +66,7 @@ final class GuardedProgram {
      * Runs the program with the fencing token in its environment, so that it can pass the token to the resources that
      * it writes to.
      */
-    private ExitCode runToItsEnd(long token) throws InterruptedException {
+    private ExitCode runUntilExit(long token) throws InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
         builder.environment().put("TICKETING_FENCING_TOKEN", Long.toUnsignedString(token));
         try (ProcessTree tree = ProcessTree.start(builder)) {
@@ -86,7 +90,7 @@ final class GuardedProgram {
 
     private void awaitProgramOrSignal(ProcessTree tree) throws InterruptedException {
         for (long tick = 1;
-                !toldToEnd.isDone() && !tree.program().waitFor(TICK_MILLIS, TimeUnit.MILLISECONDS);
+                !shutdownRequested.isDone() && !tree.program().waitFor(TICK_MILLIS, TimeUnit.MILLISECONDS);
                 tick++) {
             warnIfLeaseHasEnded();
             // Look for child processes only once a second, because that scans all processes of the machine.
@@ -110,7 +114,8 @@ final class GuardedProgram {
     }
 
     private List<ProcessHandle> left(ProcessTree tree) {
-        return toldToEnd.isDone() || ENDED_BY_SIGNAL.contains(tree.program().exitValue())
+        return shutdownRequested.isDone()
+                        || ENDED_BY_SIGNAL.contains(tree.program().exitValue())
                 ? tree.terminate()
                 : tree.running();
     }

@@ -1,6 +1,6 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.drill.HistoryFile;
+import io.ticketing.app.drill.ClientHistoryFile;
 import io.ticketing.app.words.Formats;
 import io.ticketing.file.UnreadableText;
 import io.ticketing.history.History;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
         description = "Check whether a correct lock service could have given the replies in a client history.",
         footer = "  ticketing drill --history drill.jsonl && ticketing history check drill.jsonl")
 final class HistoryCheckCommand extends BaseCommand {
-    private static final int MOST_SHOWN = 10;
+    private static final int MAX_SHOWN = 10;
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     @Option(
@@ -42,7 +42,7 @@ final class HistoryCheckCommand extends BaseCommand {
     @Override
     ExitCode run() {
         try {
-            return check(HistoryFile.read(file));
+            return check(ClientHistoryFile.read(file));
         } catch (UnreadableText unreadable) {
             return fail(ExitCode.USAGE, unreadable.sentence(file.toString()));
         } catch (IOException unreadable) {
@@ -50,7 +50,7 @@ final class HistoryCheckCommand extends BaseCommand {
         }
     }
 
-    private ExitCode check(HistoryFile.Content content) {
+    private ExitCode check(ClientHistoryFile.Content content) {
         History history = content.history();
         HistoryChecker checker = new HistoryChecker(slackMillis * NANOS_PER_MILLI, HistoryChecker.STRICT.maxSteps());
         return switch (checker.check(history)) {
@@ -74,25 +74,27 @@ final class HistoryCheckCommand extends BaseCommand {
     }
 
     private ExitCode possible(Verdict.Possible possible) {
-        words().line(Formats.counted(possible.operations(), "operation")
-                + ": a correct lock service could have given these replies.");
+        textOut()
+                .line(Formats.counted(possible.operations(), "operation")
+                        + ": a correct lock service could have given these replies.");
         return ExitCode.OK;
     }
 
     private ExitCode broken(List<Violation> violations, long originNanos) {
-        words().line("No correct lock service could have given these replies. Violations: " + violations.size() + ".");
-        violations.stream().limit(MOST_SHOWN).forEach(violation -> show(violation, originNanos));
-        if (violations.size() > MOST_SHOWN) {
-            words().line("");
-            words().line("And " + (violations.size() - MOST_SHOWN) + " more.");
+        textOut()
+                .line("No correct lock service could have given these replies. Violations: " + violations.size() + ".");
+        violations.stream().limit(MAX_SHOWN).forEach(violation -> show(violation, originNanos));
+        if (violations.size() > MAX_SHOWN) {
+            textOut().line("");
+            textOut().line("And " + (violations.size() - MAX_SHOWN) + " more.");
         }
         return ExitCode.VIOLATED;
     }
 
     private void show(Violation violation, long originNanos) {
-        words().line("");
-        words().line(violation.rule().title() + ". " + violation.sentence());
-        violation.evidence().forEach(operation -> words().line(OperationText.line(operation, originNanos)));
+        textOut().line("");
+        textOut().line(violation.rule().title() + ". " + violation.sentence());
+        violation.evidence().forEach(operation -> textOut().line(OperationText.line(operation, originNanos)));
     }
 
     private static long origin(History history) {

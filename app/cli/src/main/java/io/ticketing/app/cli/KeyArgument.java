@@ -18,7 +18,7 @@ final class KeyArgument extends CommandPart {
     Key read() {
         String text = escaped.read(typed);
         Key.problemOf(text).map(KeyProblem::sentence).ifPresent(sentence -> {
-            throw wrong(sentence);
+            throw usageError(sentence);
         });
         if (hasCodePoint()) {
             suggestEscaped();
@@ -35,7 +35,7 @@ final class KeyArgument extends CommandPart {
      * Returns {@code code} unchanged. If the key was not held and looks as if it was copied from a table, it first
      * suggests {@code --escaped}.
      */
-    ExitCode explained(ExitCode code) {
+    ExitCode withEscapeHint(ExitCode code) {
         if (code == ExitCode.NOT_CURRENT && !hasCodePoint()) {
             suggestEscaped();
         }

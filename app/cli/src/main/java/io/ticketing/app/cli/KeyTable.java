@@ -1,7 +1,7 @@
 package io.ticketing.app.cli;
 
 import io.ticketing.app.export.Cell;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.names.Service;
 import io.ticketing.app.table.Column;
 import io.ticketing.app.table.Columns;
@@ -16,9 +16,9 @@ import java.util.function.Function;
 /** Lays out {@link KeyColumns} as lines of a terminal. */
 final class KeyTable {
     /** The maximum width of the key column. A longer key shifts only the rest of its own line. */
-    static final int MOST_KEY_COLUMNS = 80;
+    static final int MAX_KEY_COLUMNS = 80;
 
-    private static final int LEAST_KEY_COLUMNS = 8;
+    private static final int MIN_KEY_COLUMNS = 8;
     private static final List<Column<ReportedKey>> ALL =
             KeyColumns.ALL.inTerminal("KEY", "STATE", "LEFT", "WAITERS", "WAITING", "TOKEN");
     private static final Column<ReportedKey> KEY = KeyColumns.ALL.get("KEY");
@@ -34,10 +34,10 @@ final class KeyTable {
     }
 
     /** Prints the table without truncating anything, so that keys can be searched for and copied. */
-    static void print(Printer out, List<ReportedKey> keys, long nowNanos, Names names) {
+    static void print(Printer out, List<ReportedKey> keys, long nowNanos, NameLookup lookup) {
         KeyTable table = new KeyTable(false);
-        table.fit(KEY, keys, KEY_COLUMNS, MOST_KEY_COLUMNS);
-        table.addNames(keys, names, Integer.MAX_VALUE);
+        table.fit(KEY, keys, KEY_COLUMNS, MAX_KEY_COLUMNS);
+        table.addNames(keys, lookup, Integer.MAX_VALUE);
         out.line(table.header());
         out.lines(keys.stream().map(key -> table.line(key, nowNanos)));
     }
@@ -46,16 +46,16 @@ final class KeyTable {
      * Returns a layout for a screen of this width. Keys get the space that the other columns leave, and are truncated
      * to fit. On a narrow screen the columns after the token are dropped, so that tokens are never truncated.
      */
-    static KeyTable fitting(List<ReportedKey> keys, int columns, Names names) {
+    static KeyTable fitting(List<ReportedKey> keys, int columns, NameLookup lookup) {
         KeyTable table = new KeyTable(true);
         table.fit(TOKEN, keys, TOKEN.heading().length(), TOKEN.characters());
-        int keyColumns = table.fit(KEY, keys, LEAST_KEY_COLUMNS, KEY_COLUMNS);
+        int keyColumns = table.fit(KEY, keys, MIN_KEY_COLUMNS, KEY_COLUMNS);
         if (table.width() > columns) {
             ALL.subList(ALL.indexOf(TOKEN) + 1, ALL.size()).forEach(table.widths::remove);
         }
-        table.addNames(keys, names, columns);
+        table.addNames(keys, lookup, columns);
         int room = columns - table.width() + keyColumns;
-        table.fit(KEY, keys, Math.clamp(room, LEAST_KEY_COLUMNS, KEY_COLUMNS), room);
+        table.fit(KEY, keys, Math.clamp(room, MIN_KEY_COLUMNS, KEY_COLUMNS), room);
         return table;
     }
 
@@ -63,11 +63,11 @@ final class KeyTable {
      * Appends the service and client columns, each only if it fits into the given width. They come last, so that the
      * other columns keep their positions for scripts.
      */
-    private void addNames(List<ReportedKey> keys, Names names, int columns) {
-        if (names.isEmpty()) {
+    private void addNames(List<ReportedKey> keys, NameLookup lookup, int columns) {
+        if (lookup.isEmpty()) {
             return;
         }
-        for (Column<ReportedKey> column : new ServiceColumns(names).inTerminal()) {
+        for (Column<ReportedKey> column : new ServiceColumns(lookup).inTerminal()) {
             fit(column, keys, column.heading().length(), -column.characters());
             if (width() > columns) {
                 widths.remove(column);
@@ -75,8 +75,8 @@ final class KeyTable {
         }
     }
 
-    private int fit(Column<ReportedKey> column, List<ReportedKey> keys, int least, int most) {
-        int width = TerminalText.widest(keys.stream().map(key -> column.printedText(key, 0)), least, most);
+    private int fit(Column<ReportedKey> column, List<ReportedKey> keys, int min, int max) {
+        int width = TerminalText.widest(keys.stream().map(key -> column.printedText(key, 0)), min, max);
         widths.put(column, width);
         return width;
     }
@@ -107,10 +107,10 @@ final class KeyTable {
     }
 
     private static final class ServiceColumns extends Columns<ReportedKey> {
-        ServiceColumns(Names names) {
+        ServiceColumns(NameLookup lookup) {
             field(
                             "",
-                            key -> Cell.text(names.ofKey(key.key().text())
+                            key -> Cell.text(lookup.ofKey(key.key().text())
                                     .map(Service::name)
                                     .orElse("")))
                     .printed("SERVICE", -24);
@@ -119,7 +119,7 @@ final class KeyTable {
                             key -> Cell.text(
                                     key.holder() == null
                                             ? ""
-                                            : names.clientName(key.holder().address())
+                                            : lookup.clientName(key.holder().address())
                                                     .orElse("")))
                     .printed("CLIENT", -24);
         }

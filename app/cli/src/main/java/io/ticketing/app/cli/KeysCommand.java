@@ -1,10 +1,10 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.export.Instants;
+import io.ticketing.app.export.ClockMapping;
+import io.ticketing.app.history.ServerAssessor;
 import io.ticketing.app.insight.InsightQuery;
-import io.ticketing.app.insight.pattern.PatternFigures;
-import io.ticketing.app.names.Names;
-import io.ticketing.app.past.ServerAssessor;
+import io.ticketing.app.insight.pattern.PatternSummary;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.replay.Assessment;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.table.KeyColumns;
@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
             "  ticketing keys --patterns"
         })
 final class KeysCommand extends BaseCommand {
-    private static final long PATIENCE_SECONDS = 15;
+    private static final long TIMEOUT_SECONDS = 15;
 
     @Mixin
     private ServerOption server = new ServerOption();
@@ -53,20 +53,20 @@ final class KeysCommand extends BaseCommand {
 
     @Override
     ExitCode run() throws InterruptedException {
-        checkOneShape(json, csv);
+        checkOneFormat(json, csv);
         if (patterns) {
             return printPatterns();
         }
         ObserverSubscription subscription = filter.subscription(false);
         try (ObservedTable observed = ObservedTable.at(server.observedTarget(), subscription)) {
-            Optional<List<ReportedKey>> keys = observed.snapshot(PATIENCE_SECONDS);
+            Optional<List<ReportedKey>> keys = observed.snapshot(TIMEOUT_SECONDS);
             if (keys.isEmpty()) {
                 return fail(ExitCode.NO_CONNECTION, observed.problem());
             }
-            if (observed.isCopy() && subscription.contendedOnly()) {
+            if (observed.isFromFollower() && subscription.contendedOnly()) {
                 return fail(ExitCode.NO_CONNECTION, "Only the leader knows the waiters. " + observed.problem());
             }
-            if (observed.isCopy()) {
+            if (observed.isFromFollower()) {
                 warn(observed.problem());
             }
             print(filter.apply(keys.get()));
@@ -75,12 +75,12 @@ final class KeysCommand extends BaseCommand {
     }
 
     private ExitCode printPatterns() throws InterruptedException {
-        English.speak();
-        Predicate<Key> passes = filter.checkedKeys();
+        EnglishLocale.makeDefault();
+        Predicate<Key> passes = filter.validatedKeyMatcher();
         filter.warnWithoutTable("patterns");
         Target target = server.observedTarget();
-        Names names = server.names();
-        InsightQuery query = InsightQuery.FIRST.withPrefixes(names.prefixes());
+        NameLookup lookup = server.names();
+        InsightQuery query = InsightQuery.DEFAULT.withPrefixes(lookup.prefixes());
         try (ServerAssessor assessor = new ServerAssessor(target, ObservedTable.overTcp(target), query, List.of())) {
             Assessment now = assessor.assess();
             if (!assessor.state().link().isLive()) {
@@ -88,17 +88,17 @@ final class KeysCommand extends BaseCommand {
                         ExitCode.NO_CONNECTION,
                         LinkProblem.of(assessor.state().nodes()).orElse("The server did not answer in time."));
             }
-            HistoryNote.of(assessor.history()).ifPresent(this::warn);
-            List<PatternFigures> rows = now.patterns().stream()
+            MissingHistoryWarning.of(assessor.history()).ifPresent(this::warn);
+            List<PatternSummary> rows = now.patterns().stream()
                     .filter(row -> passes(row.pattern().text(), passes))
                     .sorted(Comparator.comparing(row -> row.pattern().text()))
                     .toList();
             if (csv) {
-                new CsvPrinter(out(), names).patterns(rows, now.at());
+                new CsvPrinter(out(), lookup).patterns(rows, now.at());
             } else if (json) {
-                words().list(rows.stream().map(PatternColumns.ALL.json(now.at(), names)));
+                textOut().list(rows.stream().map(PatternColumns.ALL.json(now.at(), lookup)));
             } else {
-                PatternTable.print(words(), rows);
+                PatternTable.print(textOut(), rows);
             }
             return ExitCode.OK;
         }
@@ -110,16 +110,16 @@ final class KeysCommand extends BaseCommand {
     }
 
     private void print(List<ReportedKey> keys) {
-        Instants now = new Instants(System.nanoTime(), System.currentTimeMillis());
-        Names names = server.names();
+        ClockMapping now = new ClockMapping(System.nanoTime(), System.currentTimeMillis());
+        NameLookup lookup = server.names();
         if (csv) {
-            new CsvPrinter(out(), names).keys(keys, now);
+            new CsvPrinter(out(), lookup).keys(keys, now);
             return;
         }
         if (json) {
-            words().list(keys.stream().map(KeyColumns.ALL.json(now, names)));
+            textOut().list(keys.stream().map(KeyColumns.ALL.json(now, lookup)));
             return;
         }
-        KeyTable.print(words(), keys, now.nowNanos(), names);
+        KeyTable.print(textOut(), keys, now.nowNanos(), lookup);
     }
 }

@@ -18,7 +18,7 @@ final class LinkNotices {
     }
 
     /** Prints a line if the state has changed since the last call. */
-    void tell(Nodes nodes) {
+    void report(Nodes nodes) {
         if (nodes.link().isLive()) {
             found(nodes);
         } else if (!isLost && !LinkProblem.isFinal(nodes)) {

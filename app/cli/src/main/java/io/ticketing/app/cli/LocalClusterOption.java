@@ -57,10 +57,10 @@ final class LocalClusterOption extends CommandPart {
      */
     ClusterPlan plan(Optional<IdentityFingerprint> identity) {
         if (nodes != 3 && nodes != 5) {
-            throw wrong("A cluster must have 3 or 5 nodes, not " + nodes + ".");
+            throw usageError("A cluster must have 3 or 5 nodes, not " + nodes + ".");
         }
         if (port < 1 || port > HIGHEST_PORT) {
-            throw wrong("--port must be from 1 to " + HIGHEST_PORT
+            throw usageError("--port must be from 1 to " + HIGHEST_PORT
                     + ", which leaves room for the cluster's other ports, not " + port + ".");
         }
         Path data = directory();
@@ -74,15 +74,15 @@ final class LocalClusterOption extends CommandPart {
                     ? Files.createTempDirectory("ticketing-cluster-")
                     : Files.createDirectories(directory).toAbsolutePath();
         } catch (IOException failed) {
-            throw wrong("The data directory cannot be created (" + failed + "). Choose another with --data-dir.");
+            throw usageError("The data directory cannot be created (" + failed + "). Choose another with --data-dir.");
         }
     }
 
     private IdentityFingerprint identityOf(Path data) {
         try {
-            return ClusterIdentity.keptIn(data);
+            return ClusterIdentity.loadOrCreate(data);
         } catch (IOException failed) {
-            throw wrong(String.valueOf(failed.getMessage()));
+            throw usageError(String.valueOf(failed.getMessage()));
         }
     }
 
@@ -97,7 +97,7 @@ final class LocalClusterOption extends CommandPart {
             return;
         }
         try {
-            DataRemoval.of(plan.directory());
+            DataRemoval.deleteRecursively(plan.directory());
         } catch (IOException failed) {
             warn(plan.directory() + " could not be deleted (" + failed + "). Delete it by hand.");
         }

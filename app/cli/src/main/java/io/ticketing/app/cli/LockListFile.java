@@ -75,7 +75,7 @@ final class LockListFile {
 
     private static Optional<SeenLock> parse(String line) {
         String[] fields = line.trim().split("[ \\t]+", 3);
-        OptionalLong token = fields.length < 2 ? OptionalLong.empty() : UnsignedText.read(fields[1]);
+        OptionalLong token = fields.length < 2 ? OptionalLong.empty() : UnsignedText.parse(fields[1]);
         return KeyText.unescaped(fields[0])
                 .filter(key -> Key.problemOf(key).isEmpty() && token.orElse(0) != 0)
                 .map(key -> new SeenLock(Key.of(key), token.getAsLong()));

@@ -1,6 +1,6 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.names.Names;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.release.HolderStates;
 import io.ticketing.app.release.ReleaseResult;
 import io.ticketing.app.release.SeenLock;
@@ -33,7 +33,7 @@ final class LockListPrinter {
     private final List<SeenLock> locks;
     private final Map<Key, ReportedKey> keys;
     private final HolderStates states;
-    private final Names names;
+    private final NameLookup lookup;
     private final Printer errors;
 
     /**
@@ -41,11 +41,11 @@ final class LockListPrinter {
      *
      * @param keys all keys of the server
      */
-    LockListPrinter(List<SeenLock> locks, List<ReportedKey> keys, Names names, Printer errors) {
+    LockListPrinter(List<SeenLock> locks, List<ReportedKey> keys, NameLookup lookup, Printer errors) {
         this.locks = locks;
         this.keys = keys.stream().collect(Collectors.toMap(ReportedKey::key, state -> state));
         this.states = HolderStates.among(keys::stream);
-        this.names = names;
+        this.lookup = lookup;
         this.errors = errors;
     }
 
@@ -73,7 +73,7 @@ final class LockListPrinter {
         String others = lock.otherKeys().stream().map(KeyText::escaped).collect(Collectors.joining(" + "));
         return Stream.of(
                         pair(lock),
-                        names.client(addressOf(lock)),
+                        lookup.client(addressOf(lock)),
                         stateOf(lock),
                         others.isEmpty() ? "" : "with " + others)
                 .filter(part -> !part.isEmpty())
@@ -116,34 +116,35 @@ final class LockListPrinter {
 
     /** Prints a line for each lock, and returns the code of the outcome that needs the most attention. */
     ExitCode printResults(Printer out, List<ReleaseResult> results) {
-        List<OutcomePrinter.Ending> endings =
+        List<OutcomePrinter.PrintableOutcome> endings =
                 results.stream().map(LockListPrinter::ending).toList();
         for (int i = 0; i < locks.size(); i++) {
-            OutcomePrinter.Ending ending = endings.get(i);
+            OutcomePrinter.PrintableOutcome outcome = endings.get(i);
             SeenLock lock = locks.get(i);
             out.print(
-                    pair(lock) + "  " + ending.outcome(), fields(lock, ending.outcome(), "message", ending.message()));
+                    pair(lock) + "  " + outcome.outcome(),
+                    fields(lock, outcome.outcome(), "message", outcome.message()));
         }
-        errors.line("Outcomes: " + tally(endings.stream().map(OutcomePrinter.Ending::outcome)) + ".");
+        errors.line("Outcomes: " + tally(endings.stream().map(OutcomePrinter.PrintableOutcome::outcome)) + ".");
         endings.stream()
                 .filter(ending -> ending.code() != ExitCode.OK && ending.code() != ExitCode.NOT_CURRENT)
-                .map(OutcomePrinter.Ending::message)
+                .map(OutcomePrinter.PrintableOutcome::message)
                 .distinct()
                 .limit(MAX_MESSAGES)
                 .forEach(message -> errors.line("ticketing: " + message));
         return endings.stream()
-                .map(OutcomePrinter.Ending::code)
+                .map(OutcomePrinter.PrintableOutcome::code)
                 .max(Comparator.comparingInt(BY_URGENCY::indexOf))
                 .orElseThrow();
     }
 
-    private static OutcomePrinter.Ending ending(ReleaseResult result) {
+    private static OutcomePrinter.PrintableOutcome ending(ReleaseResult result) {
         return switch (result) {
             case ReleaseResult.Attempted(ReleaseOutcome outcome) -> OutcomePrinter.ending("The key", outcome);
             case ReleaseResult.Forbidden(Problem problem) ->
-                new OutcomePrinter.Ending(ExitCode.USAGE, "not sent", problem.toString());
+                new OutcomePrinter.PrintableOutcome(ExitCode.USAGE, "not sent", problem.toString());
             case ReleaseResult.Skipped _ ->
-                new OutcomePrinter.Ending(
+                new OutcomePrinter.PrintableOutcome(
                         ExitCode.NO_CONNECTION,
                         "not sent",
                         AppProblem.of("release.skipped").toString());

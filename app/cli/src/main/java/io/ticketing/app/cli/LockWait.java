@@ -34,31 +34,31 @@ final class LockWait {
     /** The wait is over, and the one extra attempt after it also got a stale grant. */
     record TooLate() implements Result {}
 
-    record ToldToEnd(String message) implements Result {}
+    record ShutdownRequested(String message) implements Result {}
 
     private final TicketingClient client;
-    private final Audit audit;
+    private final CommandAudit audit;
     private final Printer err;
-    private final CompletableFuture<?> toldToEnd;
+    private final CompletableFuture<?> shutdownRequested;
 
-    LockWait(TicketingClient client, Audit audit, Printer err, CompletableFuture<?> toldToEnd) {
+    LockWait(TicketingClient client, CommandAudit audit, Printer err, CompletableFuture<?> shutdownRequested) {
         this.client = client;
         this.audit = audit;
         this.err = err;
-        this.toldToEnd = toldToEnd;
+        this.shutdownRequested = shutdownRequested;
     }
 
     /** Acquires the key. After a stale grant it retries for the rest of the wait, or once more if the wait is over. */
     Result await(AcquireRequest first) {
         long startNanos = System.nanoTime();
-        Optional<Result> result = ask(first);
+        Optional<Result> result = attempt(first);
         while (result.isEmpty()) {
-            if (toldToEnd.isDone()) {
-                return new ToldToEnd(interrupted().toString());
+            if (shutdownRequested.isDone()) {
+                return new ShutdownRequested(interrupted().toString());
             }
             long waitedSeconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
             int leftSeconds = (int) Math.max(0, first.waitSeconds() - waitedSeconds);
-            result = ask(new AcquireRequest(first.keys(), leftSeconds, first.leaseSeconds(), first.owner()));
+            result = attempt(new AcquireRequest(first.keys(), leftSeconds, first.leaseSeconds(), first.owner()));
             if (result.isEmpty() && leftSeconds == 0) {
                 return new TooLate();
             }
@@ -67,18 +67,18 @@ final class LockWait {
     }
 
     /** Sends one acquire. The result is empty if the grant was stale. */
-    private Optional<Result> ask(AcquireRequest request) {
+    private Optional<Result> attempt(AcquireRequest request) {
         Key key = request.keys().first();
-        audit.acquires(key, request.waitSeconds(), request.leaseSeconds(), request.owner());
+        audit.recordAcquire(key, request.waitSeconds(), request.leaseSeconds(), request.owner());
         LeaseEstimate lease = LeaseEstimate.start(request);
         CompletableFuture<AcquireOutcome> reply = client.acquire(request, lease).whenComplete((_, _) -> lease.stop());
         awaitReplyOrSignal(reply);
         if (!reply.isDone()) {
-            audit.ended(new RequestStatus.Unknown(interrupted()));
-            return Optional.of(new ToldToEnd(interrupted().toString()));
+            audit.recordOutcome(new RequestStatus.Unknown(interrupted()));
+            return Optional.of(new ShutdownRequested(interrupted().toString()));
         }
         AcquireOutcome outcome = reply.join();
-        audit.ended(RequestStatuses.acquire(outcome));
+        audit.recordOutcome(RequestStatuses.acquire(outcome));
         if (!(outcome instanceof AcquireOutcome.Granted grant)) {
             return Optional.of(new NotGranted(outcome));
         }
@@ -87,7 +87,7 @@ final class LockWait {
         }
         // Writing the warning can block for any time. Nothing that can block may come between these checks and the use
         // of the grant.
-        if (toldToEnd.isDone()) {
+        if (shutdownRequested.isDone()) {
             return Optional.of(releaseAtSignal(key, grant));
         }
         if (!lease.isUsable()) {
@@ -101,7 +101,7 @@ final class LockWait {
     }
 
     private void awaitReplyOrSignal(CompletableFuture<AcquireOutcome> reply) {
-        CompletableFuture.anyOf(reply, toldToEnd).join();
+        CompletableFuture.anyOf(reply, shutdownRequested).join();
         if (!reply.isDone() && client.connection() instanceof ConnectionState.Connected) {
             reply.thenApply(_ -> true)
                     .completeOnTimeout(false, GRACE_MILLIS, TimeUnit.MILLISECONDS)
@@ -113,9 +113,9 @@ final class LockWait {
      * Releases a grant that arrived after a signal. The process will exit with the signal's code, so no script would go
      * on to release the lock.
      */
-    private ToldToEnd releaseAtSignal(Key key, AcquireOutcome.Granted grant) {
+    private ShutdownRequested releaseAtSignal(Key key, AcquireOutcome.Granted grant) {
         boolean isReleased = audit.release(client, key, grant.fencingToken()) instanceof ReleaseOutcome.Released;
-        return new ToldToEnd(
+        return new ShutdownRequested(
                 interrupted()
                         + (isReleased
                                 ? " The grant that still arrived is released."

@@ -58,12 +58,12 @@ final class MembersCommand extends BaseCommand {
             name = "list",
             description = "List the cluster's current members with their slots, Raft addresses and roles.")
     int list() {
-        return with((_, admin) -> {
+        return withAdmin((_, admin) -> {
             List<Member> members = admin.list();
             members.forEach(
-                    member -> words().line("slot " + member.slot() + "  " + member.raft() + "  " + roleOf(member)));
+                    member -> textOut().line("slot " + member.slot() + "  " + member.raft() + "  " + roleOf(member)));
             return members.isEmpty()
-                    ? fail(ExitCode.NO_CONNECTION, admin.whyNobodyAnswers().toString())
+                    ? fail(ExitCode.NO_CONNECTION, admin.unreachableProblem().toString())
                     : ExitCode.OK;
         });
     }
@@ -78,14 +78,14 @@ final class MembersCommand extends BaseCommand {
             name = "transfer",
             description = "Transfer leadership to the node at SLOT, or to any follower if SLOT is omitted.")
     int transfer(@Parameters(paramLabel = "SLOT", arity = "0..1", description = SLOT_HELP) @Nullable Integer slot) {
-        return with((_, admin) -> {
+        return withAdmin((_, admin) -> {
             Optional<Integer> successor = Optional.ofNullable(slot).or(() -> anyFollower(admin));
             return successor.isEmpty()
                     ? fail(
                             ExitCode.NO_CONNECTION,
                             "No voting follower responds, so leadership cannot be transferred. Check the nodes with"
                                     + " ticketing members list.")
-                    : tell(admin.transferTo(successor.get()), "The node at slot " + successor.get() + " leads now.");
+                    : report(admin.transferTo(successor.get()), "The node at slot " + successor.get() + " leads now.");
         });
     }
 
@@ -100,8 +100,8 @@ final class MembersCommand extends BaseCommand {
             name = "remove",
             description = "Remove the node at SLOT from the cluster permanently. The node then stops by itself.")
     int remove(@Parameters(paramLabel = "SLOT", description = SLOT_HELP) int slot) {
-        return with((_, admin) ->
-                tell(admin.remove(slot), "The node at slot " + slot + " does not belong to the cluster any more."));
+        return withAdmin((_, admin) ->
+                report(admin.remove(slot), "The node at slot " + slot + " does not belong to the cluster any more."));
     }
 
     @CommandLine.Command(
@@ -110,8 +110,8 @@ final class MembersCommand extends BaseCommand {
     int add(
             @Parameters(paramLabel = "SLOT", description = SLOT_HELP) int slot,
             @Parameters(paramLabel = "HOST:PORT", description = "The Raft address of the new node.") String address) {
-        return with((cluster, admin) -> tell(
-                admin.add(slot, logAddress(address, slot, cluster)),
+        return withAdmin((cluster, admin) -> report(
+                admin.add(slot, raftAddress(address, slot, cluster)),
                 "The node at slot " + slot + " belongs to the cluster now."));
     }
 
@@ -119,7 +119,7 @@ final class MembersCommand extends BaseCommand {
      * Parses a node's Raft address. A missing host or port is taken from the peer at that slot, or from the last peer
      * if there is no such slot.
      */
-    private HostPort logAddress(String typed, int slot, ClusterConfig cluster) {
+    private HostPort raftAddress(String typed, int slot, ClusterConfig cluster) {
         try {
             return AddressText.toConnect(
                     typed,
@@ -127,11 +127,11 @@ final class MembersCommand extends BaseCommand {
                             .get(Math.clamp(slot, 0, cluster.nodes().size() - 1))
                             .raft());
         } catch (IllegalArgumentException unreadable) {
-            throw wrong(String.valueOf(unreadable.getMessage()));
+            throw usageError(String.valueOf(unreadable.getMessage()));
         }
     }
 
-    private int with(BiFunction<ClusterConfig, ClusterAdmin, ExitCode> task) {
+    private int withAdmin(BiFunction<ClusterConfig, ClusterAdmin, ExitCode> task) {
         try {
             ClusterConfig cluster = ClusterConfigReader.read(System.getenv(), serverFlags());
             try (ClusterAdmin admin = ClusterAdmin.of(cluster)) {
@@ -143,11 +143,11 @@ final class MembersCommand extends BaseCommand {
         }
     }
 
-    private ExitCode tell(MembershipOutcome outcome, String done) {
+    private ExitCode report(MembershipOutcome outcome, String done) {
         return switch (outcome) {
             case MembershipOutcome.Failed(Problem problem) -> fail(ExitCode.UNKNOWN, problem.toString());
             case MembershipOutcome.Done _ -> {
-                words().line(done);
+                textOut().line(done);
                 yield ExitCode.OK;
             }
         };

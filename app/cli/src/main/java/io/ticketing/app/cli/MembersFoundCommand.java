@@ -7,7 +7,7 @@ import io.ticketing.observer.ObserverToken;
 import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.server.config.ClusterConfig;
-import io.ticketing.server.raft.NewGeneration;
+import io.ticketing.server.raft.GenerationBootstrap;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +33,7 @@ final class MembersFoundCommand extends NewGenerationCommand {
      * The gap left above the highest observed token if the server did not confirm its final state. It is far more than
      * a server can grant between its last message to an observer and its exit.
      */
-    private static final long UNSEEN_TOKENS = 1_000_000_000L;
+    private static final long TOKEN_SAFETY_GAP = 1_000_000_000L;
 
     private static final String LOSS =
             "any lock that is stored only on an unreachable node. If this cluster has served clients before, wait"
@@ -54,7 +54,7 @@ final class MembersFoundCommand extends NewGenerationCommand {
     @Override
     ExitCode run(ClusterConfig node, ObserverToken token) throws IOException, InterruptedException {
         Optional<ObserverOptions> server = Optional.ofNullable(from).map(address -> observerAt(address, token));
-        try (NewGeneration generation = NewGeneration.founding(node)) {
+        try (GenerationBootstrap generation = GenerationBootstrap.founding(node)) {
             if (!isConfirmed(node, generation, LOSS)) {
                 return declined();
             }
@@ -68,11 +68,11 @@ final class MembersFoundCommand extends NewGenerationCommand {
                     .withObserverToken(token)
                     .withTls(tls.tls());
         } catch (IllegalArgumentException unreadable) {
-            throw wrong("--from: " + unreadable.getMessage());
+            throw usageError("--from: " + unreadable.getMessage());
         }
     }
 
-    private ExitCode follow(ObserverOptions server, ClusterConfig node, NewGeneration generation)
+    private ExitCode follow(ObserverOptions server, ClusterConfig node, GenerationBootstrap generation)
             throws IOException, InterruptedException {
         ServerCopy copy = new ServerCopy();
         try (var _ = ObserverClient.start(server, ObserverSubscription.EVERYTHING.withoutEvents(), copy)) {
@@ -80,20 +80,23 @@ final class MembersFoundCommand extends NewGenerationCommand {
             if (problem.isPresent()) {
                 return fail(ExitCode.NO_CONNECTION, problem.get() + " Nothing was changed.");
             }
-            words().line("Following the locks of " + server.address()
-                    + ". Stop that server now, with SIGTERM or Ctrl-C, and make sure that nothing restarts it.");
+            textOut()
+                    .line(
+                            "Following the locks of " + server.address()
+                                    + ". Stop that server now, with SIGTERM or Ctrl-C, and make sure that nothing restarts it.");
             return beginWith(copy.awaitEnd(), node, generation);
         }
     }
 
-    private ExitCode beginWith(ServerCopy.Result copy, ClusterConfig node, NewGeneration generation)
+    private ExitCode beginWith(ServerCopy.Result copy, ClusterConfig node, GenerationBootstrap generation)
             throws IOException {
         Optional<String> doubt = copy.doubt();
-        words().line("Kept: the server's " + (doubt.isEmpty() ? "final state" : "state as last seen") + "; holders: "
-                + copy.holders().size() + "; highest fencing token: " + copy.highestToken() + ".");
+        textOut()
+                .line("Kept: the server's " + (doubt.isEmpty() ? "final state" : "state as last seen") + "; holders: "
+                        + copy.holders().size() + "; highest fencing token: " + copy.highestToken() + ".");
         try {
             ExitCode done = begin(
-                    node, generation, copy.holders(), copy.highestToken() + (doubt.isEmpty() ? 0 : UNSEEN_TOKENS));
+                    node, generation, copy.holders(), copy.highestToken() + (doubt.isEmpty() ? 0 : TOKEN_SAFETY_GAP));
             return doubt.map(this::unconfirmed).orElse(done);
         } catch (IOException failed) {
             throw new IOException(

@@ -2,7 +2,7 @@ package io.ticketing.app.cli;
 
 import io.ticketing.observer.ObserverToken;
 import io.ticketing.server.config.ClusterConfig;
-import io.ticketing.server.raft.NewGeneration;
+import io.ticketing.server.raft.GenerationBootstrap;
 import io.ticketing.server.replica.Replica;
 import java.io.IOException;
 import picocli.CommandLine;
@@ -19,12 +19,13 @@ import picocli.CommandLine;
 final class MembersRecoverCommand extends NewGenerationCommand {
     @Override
     ExitCode run(ClusterConfig node, ObserverToken token) throws IOException {
-        try (NewGeneration generation = NewGeneration.recovering(node)) {
-            Replica.Copy known = generation.known();
-            words().line("Kept: the log up to term " + generation.lastTerm() + ", entry "
-                    + known.progress().appliedIndex() + "; holders: "
-                    + known.holders().size() + "; highest fencing token: "
-                    + Long.toUnsignedString(known.progress().highestToken()) + ".");
+        try (GenerationBootstrap generation = GenerationBootstrap.recovering(node)) {
+            Replica.Copy known = generation.recoveredState();
+            textOut()
+                    .line("Kept: the log up to term " + generation.lastTerm() + ", entry "
+                            + known.progress().appliedIndex() + "; holders: "
+                            + known.holders().size() + "; highest fencing token: "
+                            + Long.toUnsignedString(known.progress().highestToken()) + ".");
             return isConfirmed(
                             node,
                             generation,

@@ -43,7 +43,7 @@ final class MomentArgument {
         long ageMillis =
                 isOffset() ? 0 : nowMillis - wallMillis(nowMillis).min().orElseThrow();
         if (ageMillis < 0) {
-            throw command.wrong("--at " + typed + " is in the future.");
+            throw command.usageError("--at " + typed + " is in the future.");
         }
         return Duration.ofMillis(ageMillis);
     }
@@ -65,7 +65,7 @@ final class MomentArgument {
         long[] inside = readings.filter(nanos -> nanos >= recording.startNanos() && nanos <= recording.endNanos())
                 .toArray();
         if (inside.length == 0) {
-            throw command.wrong("--at " + typed + " is outside " + what + ", which runs from "
+            throw command.usageError("--at " + typed + " is outside " + what + ", which runs from "
                     + Instant.ofEpochMilli(recording.startWallMillis()) + " to "
                     + Instant.ofEpochMilli(recording.wallMillis(recording.endNanos())) + ".");
         }
@@ -84,7 +84,7 @@ final class MomentArgument {
     private long offset(Recording recording) {
         return recording.startNanos()
                 + DurationText.read(typed.strip().substring(1), ChronoUnit.SECONDS)
-                        .orElseThrow(() -> command.wrong(
+                        .orElseThrow(() -> command.usageError(
                                 "--at " + typed + " is not a valid offset. Use a form such as +12.5 or +2min."))
                         .toNanos();
     }
@@ -94,7 +94,7 @@ final class MomentArgument {
         long[] readings =
                 new TimeText(ZoneId.systemDefault(), endMillis).readings(typed).toArray();
         if (readings.length == 0) {
-            throw command.wrong("--at " + typed
+            throw command.usageError("--at " + typed
                     + " is not a valid time. Use a form such as 19:25:48, 2026-03-02 12:03, +90s or -5m.");
         }
         return LongStream.of(readings);

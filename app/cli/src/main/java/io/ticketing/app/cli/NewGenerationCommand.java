@@ -6,7 +6,7 @@ import io.ticketing.server.config.ConfigOutcome;
 import io.ticketing.server.config.ServerConfigReader;
 import io.ticketing.server.config.ServerSettings;
 import io.ticketing.server.lock.InitialHolder;
-import io.ticketing.server.raft.NewGeneration;
+import io.ticketing.server.raft.GenerationBootstrap;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -61,7 +61,7 @@ abstract class NewGenerationCommand extends BaseCommand {
     @Override
     final ExitCode run() throws InterruptedException {
         if (aboveToken < 0) {
-            throw wrong("--above must be below 2^63, so that enough fencing tokens remain.");
+            throw usageError("--above must be below 2^63, so that enough fencing tokens remain.");
         }
 
         try {
@@ -74,8 +74,8 @@ abstract class NewGenerationCommand extends BaseCommand {
                     run(
                             valid.config()
                                     .cluster()
-                                    .orElseThrow(
-                                            () -> wrong("No cluster node is configured. Identify the node as for serve:"
+                                    .orElseThrow(() ->
+                                            usageError("No cluster node is configured. Identify the node as for serve:"
                                                     + " with --config, or with --self and --peers.")),
                             valid.config().observerToken());
             };
@@ -85,13 +85,14 @@ abstract class NewGenerationCommand extends BaseCommand {
     }
 
     /** Prints the data directory and what will be lost, and asks for confirmation unless {@code --yes} is given. */
-    final boolean isConfirmed(ClusterConfig node, NewGeneration generation, String loss) {
-        words().line("Data directory: " + node.dataDirectory() + ". Start the node with the same directory.");
-        words().line("Lost: " + loss);
-        words().line("Other nodes that have data must be stopped, and their data directories emptied before they"
-                + " restart.");
-        if (!generation.unheard().isEmpty()) {
-            warn("The ports of the slots " + generation.unheard()
+    final boolean isConfirmed(ClusterConfig node, GenerationBootstrap generation, String loss) {
+        textOut().line("Data directory: " + node.dataDirectory() + ". Start the node with the same directory.");
+        textOut().line("Lost: " + loss);
+        textOut()
+                .line("Other nodes that have data must be stopped, and their data directories emptied before they"
+                        + " restart.");
+        if (!generation.unresponsiveSlots().isEmpty()) {
+            warn("The ports of the slots " + generation.unresponsiveSlots()
                     + " are open, but do not answer this command. Any nodes running there would be shut"
                     + " down permanently and lose their locks. Give this command the nodes' TLS settings"
                     + " and fingerprint.");
@@ -110,17 +111,20 @@ abstract class NewGenerationCommand extends BaseCommand {
      * Writes the new generation, whose fencing tokens start above {@code highestToken} and {@code --above}, and prints
      * the next steps.
      */
-    final ExitCode begin(ClusterConfig node, NewGeneration generation, List<InitialHolder> holders, long highestToken)
+    final ExitCode begin(
+            ClusterConfig node, GenerationBootstrap generation, List<InitialHolder> holders, long highestToken)
             throws IOException {
-        generation.write(holders, Math.max(highestToken, aboveToken)).ifPresent(kept -> words().line(
-                        "The previous data is kept in " + kept + "."));
-        words().line("The node at slot " + node.slot()
-                + " is the cluster's only member now. Start it, then start the other nodes with"
-                + " empty data directories and --join, and add them:");
+        generation.write(holders, Math.max(highestToken, aboveToken)).ifPresent(kept -> textOut()
+                .line("The previous data is kept in " + kept + "."));
+        textOut()
+                .line("The node at slot " + node.slot()
+                        + " is the cluster's only member now. Start it, then start the other nodes with"
+                        + " empty data directories and --join, and add them:");
         for (int slot = 0; slot < node.nodes().size(); slot++) {
             if (slot != node.slot()) {
-                words().line("  ticketing members add " + slot + " "
-                        + node.nodes().get(slot).raft());
+                textOut()
+                        .line("  ticketing members add " + slot + " "
+                                + node.nodes().get(slot).raft());
             }
         }
         return ExitCode.OK;

@@ -42,10 +42,10 @@ final class ObservedTable implements AutoCloseable {
     private static final long CATCH_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** Multiplies the timeout while the server is still sending its table, which may have a million keys. */
-    private static final int PATIENCES_FOR_A_TABLE = 8;
+    private static final int SNAPSHOT_TIMEOUT_FACTOR = 8;
 
     /** How long to wait for a leader before using a follower's keys. It is longer than an election takes. */
-    private static final long LEADER_PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long LEADER_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final BlockingQueue<Pending> pending = new LinkedBlockingQueue<>(MAX_PENDING);
     private final Map<HostPort, KeyMirror> keysByNode = new HashMap<>();
@@ -66,10 +66,10 @@ final class ObservedTable implements AutoCloseable {
     ObservedTable(
             Target target,
             ObserverSubscription subscription,
-            ObserveOnlyConnections.Observing network,
+            ObserveOnlyConnections.SessionOpener network,
             LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
-        store = Store.ofCaller(nanoTime);
+        store = Store.onCallingThread(nanoTime);
         watching = new ObserveOnlyConnections(
                 store,
                 target,
@@ -84,7 +84,7 @@ final class ObservedTable implements AutoCloseable {
     }
 
     /** Returns the factory with which commands open observer sessions to the nodes of this target. */
-    static ObserveOnlyConnections.Observing overTcp(Target target) {
+    static ObserveOnlyConnections.SessionOpener overTcp(Target target) {
         return (node, subscription, signals) ->
                 ObserverClient.start(target.observerOptions(node, "ticketing command line"), subscription, signals);
     }
@@ -128,7 +128,7 @@ final class ObservedTable implements AutoCloseable {
     }
 
     /** Returns whether the keys come from a follower. A follower does not know the waiters. */
-    boolean isCopy() {
+    boolean isFromFollower() {
         return follower().isPresent();
     }
 
@@ -143,12 +143,12 @@ final class ObservedTable implements AutoCloseable {
     Optional<List<ReportedKey>> snapshot(long seconds) throws InterruptedException {
         await(seconds, () -> currentKeys().isPresent());
         await(
-                PATIENCES_FOR_A_TABLE * seconds,
+                SNAPSHOT_TIMEOUT_FACTOR * seconds,
                 () -> currentKeys().isPresent() || !nodes().link().isReading());
         if (currentKeys().isEmpty() && problem.isEmpty()) {
             problem = nodes().link().isReading()
                     ? "The server answers, but it has not sent all its keys within "
-                            + (1 + PATIENCES_FOR_A_TABLE) * seconds + " s. Try again when it is less busy."
+                            + (1 + SNAPSHOT_TIMEOUT_FACTOR) * seconds + " s. Try again when it is less busy."
                     : "The server did not answer within " + seconds + " s.";
         }
         return currentKeys().map(_ -> keys());
@@ -205,7 +205,7 @@ final class ObservedTable implements AutoCloseable {
     private void chooseFollower() {
         boolean isNeeded = nodes().link() instanceof Link.NoLeader none
                 && !problem.isEmpty()
-                && nanoTime.getAsLong() - none.sinceNanos() >= LEADER_PATIENCE_NANOS;
+                && nanoTime.getAsLong() - none.sinceNanos() >= LEADER_TIMEOUT_NANOS;
         Optional<NodeState> chosen =
                 isNeeded ? follower().filter(NodeState::isLive).or(this::furthestFollower) : Optional.empty();
         if (!chosen.equals(follower())) {

@@ -15,7 +15,7 @@ final class OutcomePrinter {
         this.err = err;
     }
 
-    ExitCode tell(Key key, long owner, AcquireOutcome outcome) {
+    ExitCode report(Key key, long owner, AcquireOutcome outcome) {
         return switch (outcome) {
             case AcquireOutcome.Granted granted -> granted(key, owner, granted.fencingToken());
             case AcquireOutcome.TimedOut _ ->
@@ -56,7 +56,7 @@ final class OutcomePrinter {
         return ExitCode.OK;
     }
 
-    ExitCode tell(Key key, ReleaseOutcome outcome) {
+    ExitCode report(Key key, ReleaseOutcome outcome) {
         if (outcome instanceof ReleaseOutcome.Released) {
             out.print("released " + key, "outcome", "released", "key", key.text());
             return ExitCode.OK;
@@ -70,45 +70,45 @@ final class OutcomePrinter {
      * @param outcome the value of the JSON field "outcome"
      * @param message the text for the user; empty after a success
      */
-    record Ending(ExitCode code, String outcome, String message) {}
+    record PrintableOutcome(ExitCode code, String outcome, String message) {}
 
     /**
      * Maps the outcome of a release to an exit code and a message.
      *
      * @param key the text that refers to the key in the message
      */
-    static Ending ending(String key, ReleaseOutcome outcome) {
+    static PrintableOutcome ending(String key, ReleaseOutcome outcome) {
         return switch (outcome) {
-            case ReleaseOutcome.Released _ -> new Ending(ExitCode.OK, "released", "");
+            case ReleaseOutcome.Released _ -> new PrintableOutcome(ExitCode.OK, "released", "");
             case ReleaseOutcome.NotCurrent _ ->
-                new Ending(
+                new PrintableOutcome(
                         ExitCode.NOT_CURRENT,
                         "not current",
                         key + " is not held with this token; nothing was released.");
             case ReleaseOutcome.OtherKeySet _ ->
-                new Ending(
+                new PrintableOutcome(
                         ExitCode.NOT_CURRENT,
                         "other key set",
                         "The token belongs to a set of keys, so nothing was released. Use force-release to release"
                                 + " the whole set.");
             case ReleaseOutcome.Moved moved -> moved(moved.leader().toString());
             case ReleaseOutcome.Refused refused -> refused(refused.refusal());
-            case ReleaseOutcome.Unknown unknown -> new Ending(ExitCode.UNKNOWN, "unknown", unknown.what());
+            case ReleaseOutcome.Unknown unknown -> new PrintableOutcome(ExitCode.UNKNOWN, "unknown", unknown.what());
         };
     }
 
-    private static Ending moved(String leader) {
-        return new Ending(
+    private static PrintableOutcome moved(String leader) {
+        return new PrintableOutcome(
                 ExitCode.NO_CONNECTION, "moved", "The leader is " + leader + ". Connect to it with --server.");
     }
 
-    private static Ending refused(Refusal refusal) {
+    private static PrintableOutcome refused(Refusal refusal) {
         ExitCode code = refusal.reason() == Refusal.Reason.BAD_REQUEST ? ExitCode.USAGE : ExitCode.NO_CONNECTION;
-        return new Ending(code, "refused", refusal.sentence());
+        return new PrintableOutcome(code, "refused", refusal.sentence());
     }
 
-    private ExitCode failed(Key key, Ending ending) {
-        return failed(ending.code(), key, ending.outcome(), ending.message());
+    private ExitCode failed(Key key, PrintableOutcome outcome) {
+        return failed(outcome.code(), key, outcome.outcome(), outcome.message());
     }
 
     ExitCode failed(ExitCode code, Key key, String outcome, String sentence) {

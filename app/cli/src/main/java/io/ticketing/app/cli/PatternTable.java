@@ -1,6 +1,6 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.insight.pattern.PatternFigures;
+import io.ticketing.app.insight.pattern.PatternSummary;
 import io.ticketing.app.table.Column;
 import io.ticketing.app.table.PatternColumns;
 import java.util.ArrayList;
@@ -13,27 +13,27 @@ import java.util.function.Function;
 final class PatternTable {
     private PatternTable() {}
 
-    static void print(Printer out, List<PatternFigures> rows) {
-        Map<Column<PatternFigures>, Integer> widths = new LinkedHashMap<>();
-        for (Column<PatternFigures> column : PatternColumns.ALL.inTerminal()) {
+    static void print(Printer out, List<PatternSummary> rows) {
+        Map<Column<PatternSummary>, Integer> widths = new LinkedHashMap<>();
+        for (Column<PatternSummary> column : PatternColumns.ALL.inTerminal()) {
             widths.put(
                     column,
                     TerminalText.widest(
                             rows.stream().map(row -> text(column, row)),
                             Math.abs(column.characters()),
-                            KeyTable.MOST_KEY_COLUMNS));
+                            KeyTable.MAX_KEY_COLUMNS));
         }
         out.line(line(widths, Column::heading));
         out.lines(rows.stream().map(row -> line(widths, column -> text(column, row))));
     }
 
-    private static String text(Column<PatternFigures> column, PatternFigures row) {
+    private static String text(Column<PatternSummary> column, PatternSummary row) {
         String text = column.text(row, 0);
         return text.isEmpty() ? "-" : text;
     }
 
     private static String line(
-            Map<Column<PatternFigures>, Integer> widths, Function<Column<PatternFigures>, String> text) {
+            Map<Column<PatternSummary>, Integer> widths, Function<Column<PatternSummary>, String> text) {
         List<String> cells = new ArrayList<>();
         widths.forEach((column, width) -> {
             String cell = text.apply(column);

@@ -33,8 +33,8 @@ final class PortCheck {
             Consumer<String> warnings) {
         try {
             for (Endpoint endpoint : target.endpoints()) {
-                if (!endpoint.isByConvention() && differs(endpoint, pairings.get(), mayAsk, warnings)) {
-                    return Optional.of(PortPairing.difference(endpoint));
+                if (!endpoint.hasDefaultObserverPort() && differs(endpoint, pairings.get(), mayAsk, warnings)) {
+                    return Optional.of(PortPairing.mismatchProblem(endpoint));
                 }
             }
         } catch (InterruptedException ending) {
@@ -51,7 +51,7 @@ final class PortCheck {
             return false;
         }
         if (!mayAsk.test(PortPairing.clientAddresses(welcome.get()))) {
-            warnings.accept(PortPairing.doubt(endpoint).toString());
+            warnings.accept(PortPairing.uncheckedProblem(endpoint).toString());
             return false;
         }
         return pairing.check(endpoint) == PortPairing.Verdict.DIFFERENT;

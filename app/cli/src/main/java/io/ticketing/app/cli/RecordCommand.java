@@ -66,10 +66,10 @@ final class RecordCommand extends BaseCommand {
     @Override
     ExitCode run() throws InterruptedException {
         if (limitMebibytes < 1 || limitMebibytes > MAX_LIMIT_MEBIBYTES) {
-            throw wrong("--limit must be from 1 to " + MAX_LIMIT_MEBIBYTES + ", not " + limitMebibytes + ".");
+            throw usageError("--limit must be from 1 to " + MAX_LIMIT_MEBIBYTES + ", not " + limitMebibytes + ".");
         }
         Target target = server.observedTarget();
-        try (DeferredShutdown _ = DeferredShutdown.telling(() -> isStopped = true)) {
+        try (DeferredShutdown _ = DeferredShutdown.withGracePeriod(() -> isStopped = true)) {
             Recorder begun = begin();
             warnOfOlderHalf();
             ExitCode code = recordInto(begun, target);
@@ -85,16 +85,16 @@ final class RecordCommand extends BaseCommand {
         try {
             return Recorder.create(file, limitMebibytes * BYTES_PER_MEBIBYTE, System::nanoTime, InstantSource.system());
         } catch (FileAlreadyExistsException _) {
-            throw wrong(file + " already exists and was not changed. Choose a new file name.");
+            throw usageError(file + " already exists and was not changed. Choose a new file name.");
         } catch (IOException failed) {
-            throw wrong(file + " cannot be written: " + AppProblem.ofWriting(failed)
+            throw usageError(file + " cannot be written: " + AppProblem.ofWriting(failed)
                     + ". Free some disk space, or choose another path.");
         }
     }
 
     /** Warns if FILE.1 exists. This is not an error, because scripts may delete only FILE before each run. */
     private void warnOfOlderHalf() {
-        Path older = Recorder.olderHalfOf(file);
+        Path older = Recorder.rotatedPathOf(file);
         if (Files.exists(older)) {
             warn(older
                     + " is not part of this recording, and will be overwritten when the recording reaches"
@@ -129,8 +129,8 @@ final class RecordCommand extends BaseCommand {
         }
     }
 
-    private static ObserveOnlyConnections.Observing reporting(
-            ObserveOnlyConnections.Observing network, BlockingQueue<Reported> reports) {
+    private static ObserveOnlyConnections.SessionOpener reporting(
+            ObserveOnlyConnections.SessionOpener network, BlockingQueue<Reported> reports) {
         return (node, subscription, signals) -> network.observe(node, subscription, signal -> {
             put(reports, new Reported(node, signal));
             signals.accept(signal);
@@ -158,7 +158,7 @@ final class RecordCommand extends BaseCommand {
             if (report != null) {
                 take(report, recorder);
             }
-            notices.tell(store.state().nodes());
+            notices.report(store.state().nodes());
             if (LinkProblem.isFinal(store.state().nodes())) {
                 takeRest(reports, recorder);
                 return ExitCode.NO_CONNECTION;
@@ -198,11 +198,11 @@ final class RecordCommand extends BaseCommand {
     private void take(Reported report, Recorder recorder) throws IOException {
         recorder.accept(report.node(), report.signal());
         hasConnected |= report.signal() instanceof Signal.Connected;
-        tell(report.signal());
+        reportConnection(report.signal());
     }
 
     /** Prints a line when a node accepts or refuses the connection. */
-    private void tell(Signal signal) {
+    private void reportConnection(Signal signal) {
         if (signal instanceof Signal.Refused refused) {
             errors().line("ticketing: " + refused.problem());
         } else if (signal instanceof Signal.Connected connected) {

@@ -1,8 +1,8 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.recording.Flaw;
-import io.ticketing.app.recording.NoRecording;
+import io.ticketing.app.recording.InvalidRecordingException;
 import io.ticketing.app.recording.Recording;
+import io.ticketing.app.recording.RecordingDefect;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
@@ -21,23 +21,23 @@ final class RecordingFile {
 
     static ExitCode read(Path file, CommandPart command, Reader reader) {
         try (Recording recording = Recording.open(file)) {
-            warnOf(file, recording.flaws(), command);
+            warnOf(file, recording.defects(), command);
             return reader.read(recording);
         } catch (NoSuchFileException missing) {
-            throw command.wrong("There is no file " + missing.getFile() + ".");
+            throw command.usageError("There is no file " + missing.getFile() + ".");
         } catch (UncheckedIOException changed) {
-            if (changed.getCause() instanceof NoRecording none) {
-                throw command.wrong(String.valueOf(none.getMessage()));
+            if (changed.getCause() instanceof InvalidRecordingException none) {
+                throw command.usageError(String.valueOf(none.getMessage()));
             }
-            throw command.wrong("The rest of the recording cannot be read: "
+            throw command.usageError("The rest of the recording cannot be read: "
                     + Objects.requireNonNull(changed.getCause()).getMessage()
                     + ". Use a complete copy that is not being written to.");
         } catch (IOException unreadable) {
-            throw command.wrong(String.valueOf(unreadable.getMessage()));
+            throw command.usageError(String.valueOf(unreadable.getMessage()));
         }
     }
 
-    static void warnOf(Path file, List<Flaw> flaws, CommandPart command) {
-        flaws.forEach(flaw -> command.warn(file + ": " + flaw.problem()));
+    static void warnOf(Path file, List<RecordingDefect> flaws, CommandPart command) {
+        flaws.forEach(defect -> command.warn(file + ": " + defect.problem()));
     }
 }

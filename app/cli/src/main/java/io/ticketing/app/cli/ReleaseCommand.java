@@ -33,10 +33,10 @@ final class ReleaseCommand extends BaseCommand {
     @Override
     ExitCode run() {
         Key key = keyArgument.read();
-        Audit audit = new Audit(server, errors());
+        CommandAudit audit = new CommandAudit(server, errors());
         try (NettyTicketingClient client = server.openClient()) {
             ReleaseOutcome outcome = audit.release(client, key, token);
-            return keyArgument.explained(outcomes(json).tell(key, outcome));
+            return keyArgument.withEscapeHint(outcomes(json).report(key, outcome));
         }
     }
 }

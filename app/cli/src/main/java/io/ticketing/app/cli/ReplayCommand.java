@@ -1,13 +1,13 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.compare.AlignedMoment;
+import io.ticketing.app.compare.AlignedState;
 import io.ticketing.app.compare.Comparison;
-import io.ticketing.app.compare.KeyFigures;
 import io.ticketing.app.compare.KeyPair;
+import io.ticketing.app.compare.KeyTotals;
 import io.ticketing.app.compare.RecordingTotals;
-import io.ticketing.app.export.Instants;
+import io.ticketing.app.export.ClockMapping;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.names.NameTable;
-import io.ticketing.app.names.Names;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.replay.StoreSeeker;
 import io.ticketing.app.table.KeyColumns;
@@ -79,21 +79,21 @@ final class ReplayCommand extends BaseCommand {
     private boolean csv;
 
     private Predicate<Key> wanted = _ -> true;
-    private Names names = NameTable.EMPTY;
+    private NameLookup lookup = NameTable.EMPTY;
 
     @Override
     ExitCode run() {
-        checkOneShape(json, csv);
+        checkOneFormat(json, csv);
         if (speed != null && !(speed >= MIN_SPEED && speed <= MAX_SPEED)) {
-            throw wrong("--speed must be from 0.1 to 100, not " + speed + ".");
+            throw usageError("--speed must be from 0.1 to 100, not " + speed + ".");
         }
         if (csv && other != null) {
-            throw wrong("--compare cannot be combined with --csv. Use --json, or omit both for text.");
+            throw usageError("--compare cannot be combined with --csv. Use --json, or omit both for text.");
         }
-        wanted = filter.checkedKeys();
+        wanted = filter.validatedKeyMatcher();
         return RecordingFile.read(file, this, recording -> {
             if (!recording.nodes().isEmpty()) {
-                names = SavedNames.of(StoreSeeker.targetOf(recording), this::warn);
+                lookup = SavedNames.of(StoreSeeker.targetOf(recording), this::warn);
             }
             if (other != null) {
                 compare(recording, other);
@@ -121,22 +121,22 @@ final class ReplayCommand extends BaseCommand {
         filter.warnWithoutTable("a comparison without --at");
         Stream.of(comparison.first(), comparison.second())
                 .filter(totals -> totals.leftOut() > 0)
-                .forEach(totals -> warn(totals.file() + " has more than " + RecordingTotals.MOST_KEYS
+                .forEach(totals -> warn(totals.file() + " has more than " + RecordingTotals.MAX_KEYS
                         + " keys. The remaining keys are included in the totals, but are not listed."));
-        List<KeyFigures> keys = comparison.figures().stream()
+        List<KeyTotals> keys = comparison.keyTotals().stream()
                 .filter(key -> wanted.test(key.key()))
                 .toList();
         if (json) {
-            words().document(ComparisonReport.json(comparison.first(), comparison.second(), keys, names));
+            textOut().document(ComparisonReport.json(comparison.first(), comparison.second(), keys, lookup));
         } else {
-            ComparisonReport.print(words(), comparison.first(), comparison.second(), keys, names);
+            ComparisonReport.print(textOut(), comparison.first(), comparison.second(), keys, lookup);
         }
     }
 
     private void compareKeys(Comparison comparison, long offsetNanos) {
         filter.warnWithoutOrder("a comparison");
-        comparison.blindAfter(offsetNanos).forEach(this::warnOfUnseen);
-        AlignedMoment then = comparison.after(offsetNanos);
+        comparison.filesWithoutDataAt(offsetNanos).forEach(this::warnOfUnseen);
+        AlignedState then = comparison.stateAt(offsetNanos);
         List<KeyPair> keys = then.keys().stream()
                 .filter(key -> wanted.test(key.key()))
                 .filter(key -> key.first()
@@ -148,17 +148,17 @@ final class ReplayCommand extends BaseCommand {
                 .filter(key -> !key.differences().isEmpty())
                 .toList();
         if (json) {
-            words().list(keys.stream().map(key -> ComparisonReport.json(then, key, names)));
+            textOut().list(keys.stream().map(key -> ComparisonReport.json(then, key, lookup)));
         } else {
-            ComparisonReport.print(words(), then, keys, names);
+            ComparisonReport.print(textOut(), then, keys, lookup);
         }
     }
 
     private void events(Recording recording) {
         filter.warnWithoutTable("events");
         long beganNanos = System.nanoTime();
-        Optional<CsvPrinter> table = csv ? Optional.of(new CsvPrinter(out(), names)) : Optional.empty();
-        EventPrinter printer = new EventPrinter(wanted, new Printer(out(), json), table, names);
+        Optional<CsvPrinter> table = csv ? Optional.of(new CsvPrinter(out(), lookup)) : Optional.empty();
+        EventPrinter printer = new EventPrinter(wanted, new Printer(out(), json), table, lookup);
         recording.forEach(entry -> {
             if (entry.signal() instanceof Signal.Events batch) {
                 await(beganNanos, entry.atNanos() - recording.startNanos());
@@ -192,15 +192,15 @@ final class ReplayCommand extends BaseCommand {
         List<ReportedKey> keys = filter.apply(seeker.keysAt(atNanos).values().stream()
                 .filter(filter.subscribedAt(atNanos))
                 .toList());
-        Instants then = new Instants(atNanos, recording.wallMillis(atNanos));
+        ClockMapping then = new ClockMapping(atNanos, recording.wallMillis(atNanos));
         if (csv) {
-            new CsvPrinter(out(), names).keys(keys, then);
+            new CsvPrinter(out(), lookup).keys(keys, then);
             return;
         }
         if (json) {
-            words().list(keys.stream().map(KeyColumns.ALL.json(then, names)));
+            textOut().list(keys.stream().map(KeyColumns.ALL.json(then, lookup)));
             return;
         }
-        KeyTable.print(words(), keys, atNanos, names);
+        KeyTable.print(textOut(), keys, atNanos, lookup);
     }
 }

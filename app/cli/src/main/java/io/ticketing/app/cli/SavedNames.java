@@ -1,7 +1,7 @@
 package io.ticketing.app.cli;
 
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.names.NameTable;
-import io.ticketing.app.names.Names;
 import io.ticketing.app.names.NamesFile;
 import io.ticketing.app.settings.SettingsFile;
 import io.ticketing.app.state.Target;
@@ -23,8 +23,8 @@ final class SavedNames {
      * Returns the names that can be read. An invalid file does not stop the command; its errors are passed to
      * {@code warn}.
      */
-    static Names of(Target target, Consumer<String> warn) {
-        return SettingsFile.standard()
+    static NameLookup of(Target target, Consumer<String> warn) {
+        return SettingsFile.ofCurrentUser()
                 .flatMap(settings -> fileOf(target, settings))
                 .map(file -> read(file, warn))
                 .orElse(NameTable.EMPTY);
@@ -38,7 +38,7 @@ final class SavedNames {
         }
     }
 
-    private static Names read(String file, Consumer<String> warn) {
+    private static NameLookup read(String file, Consumer<String> warn) {
         try {
             NamesFile.Content content = new NamesFile(PathText.readPasted(file)).read();
             content.warnings().forEach(warning -> warn.accept(file + ": " + warning));

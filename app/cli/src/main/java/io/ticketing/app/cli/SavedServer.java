@@ -3,7 +3,7 @@ package io.ticketing.app.cli;
 import io.ticketing.app.keyring.TokenStore;
 import io.ticketing.app.keyring.TokenStore.Lookup;
 import io.ticketing.app.settings.Profile;
-import io.ticketing.app.settings.TokenPlace;
+import io.ticketing.app.settings.TokenStorage;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
 import io.ticketing.observer.ObserverToken;
@@ -60,13 +60,13 @@ final class SavedServer {
     }
 
     ClientToken clientToken() {
-        return profile.tokens() == TokenPlace.ASKED
+        return profile.tokens() == TokenStorage.ASKED
                 ? ClientToken.of(new String(ask("Client token of " + profile.name() + ":")))
                 : kept().client();
     }
 
     ObserverToken observerToken() {
-        return profile.tokens() == TokenPlace.ASKED
+        return profile.tokens() == TokenStorage.ASKED
                 ? ObserverToken.of(new String(ask("Observer token of " + profile.name() + ":")))
                 : kept().observer();
     }
@@ -89,8 +89,8 @@ final class SavedServer {
         return switch (tokenStore.find(profile.tokens(), profile.client())) {
             case Lookup.Found(Tokens tokens) -> tokens;
             case Lookup.Failed(Problem problem) -> throw noTokens(problem);
-            case Lookup.Sealed(boolean isNew) when isNew -> Tokens.NONE;
-            case Lookup.Sealed _ -> {
+            case Lookup.NeedsPassphrase(boolean isNew) when isNew -> Tokens.NONE;
+            case Lookup.NeedsPassphrase _ -> {
                 tokenStore.open(ask("Passphrase of the token file:")).ifPresent(problem -> {
                     throw noTokens(problem);
                 });

@@ -67,7 +67,7 @@ final class ScenarioRunCommand extends BaseCommand {
         int broken = 0;
         for (ReadOutcome outcome : read) {
             Scenario scenario = ((ReadOutcome.Valid) outcome).scenario();
-            broken += (isOnServer ? passesThere(scenario) : passes(scenario)) ? 0 : 1;
+            broken += (isOnServer ? passesOnServer(scenario) : passes(scenario)) ? 0 : 1;
         }
         return broken == 0 ? ExitCode.OK : ExitCode.VIOLATED;
     }
@@ -89,15 +89,17 @@ final class ScenarioRunCommand extends BaseCommand {
     }
 
     private boolean passes(Scenario scenario) {
-        return told(scenario, ScenarioRun.firstMismatch(scenario));
+        return printResult(scenario, ScenarioRun.firstMismatch(scenario));
     }
 
-    private boolean told(Scenario scenario, Optional<StepReport> mismatch) {
+    private boolean printResult(Scenario scenario, Optional<StepReport> mismatch) {
         mismatch.ifPresentOrElse(
-                report -> words().line("failed  " + scenario.place(report.step()) + ": "
-                        + report.mismatch().orElseThrow()),
-                () -> words().line("passed  " + scenario.name() + ", "
-                        + Formats.counted(scenario.steps().size(), "step")));
+                report -> textOut()
+                        .line("failed  " + scenario.locationOf(report.step()) + ": "
+                                + report.mismatch().orElseThrow()),
+                () -> textOut()
+                        .line("passed  " + scenario.name() + ", "
+                                + Formats.counted(scenario.steps().size(), "step")));
         return mismatch.isEmpty();
     }
 
@@ -105,17 +107,17 @@ final class ScenarioRunCommand extends BaseCommand {
      * Runs the scenario on the real server. A scenario that cannot run there is reported as "not run" and does not
      * count as failed.
      */
-    private boolean passesThere(Scenario scenario) throws InterruptedException {
+    private boolean passesOnServer(Scenario scenario) throws InterruptedException {
         boolean cluster = server.clientOptions().addresses().size() > 1;
         String prefix = "scenario-" + HexFormat.of().toHexDigits(new SecureRandom().nextInt()) + ":";
         Optional<String> problem = RealServerCheck.problem(scenario, prefix, cluster, limitSeconds);
         if (problem.isPresent()) {
-            words().line("not run " + scenario.name() + ": " + problem.get());
+            textOut().line("not run " + scenario.name() + ": " + problem.get());
             return true;
         }
         try (ServerRun run =
                 new ServerRun(scenario, prefix, _ -> server.openClient(), System::nanoTime, limitSeconds)) {
-            return told(scenario, run.firstMismatch());
+            return printResult(scenario, run.firstMismatch());
         }
     }
 }

@@ -37,7 +37,7 @@ final class ServeCommand extends BaseCommand {
     private static final Logger LOG = LoggerFactory.getLogger(ServeCommand.class);
 
     /** The timeout for closing the server. With a broken Raft log or a hanging disk, closing may never finish. */
-    private static final Duration LONGEST_STOP = Duration.ofSeconds(20);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(20);
 
     @Option(
             names = "--config",
@@ -76,11 +76,11 @@ final class ServeCommand extends BaseCommand {
             when check ->
                 checkReport().print(valid.warnings(), new StartCheck(valid.config(), InstantSource.system()).check());
             case ConfigOutcome.Invalid invalid -> {
-                invalid.problems().forEach(problem -> complain(problem.toString()));
+                invalid.problems().forEach(problem -> reportError(problem.toString()));
                 yield ExitCode.USAGE;
             }
             case ConfigOutcome.Valid valid -> {
-                valid.warnings().forEach(warning -> complain("warning: " + warning));
+                valid.warnings().forEach(warning -> reportError("warning: " + warning));
                 logEvents(valid.config().settings());
                 yield start(TicketingServer.start(valid.config()));
             }
@@ -95,7 +95,7 @@ final class ServeCommand extends BaseCommand {
     }
 
     /** Reports a problem in the log's format, so that standard error never mixes JSON and plain lines. */
-    private void complain(String problem) {
+    private void reportError(String problem) {
         if (logsJson()) {
             LOG.error(problem);
         } else {
@@ -104,7 +104,7 @@ final class ServeCommand extends BaseCommand {
     }
 
     private CheckReport checkReport() {
-        return new CheckReport(words());
+        return new CheckReport(textOut());
     }
 
     private static void logEvents(SettingValues settings) {
@@ -117,7 +117,7 @@ final class ServeCommand extends BaseCommand {
     private ExitCode start(StartOutcome outcome) {
         return switch (outcome) {
             case StartOutcome.Failed(String problem, boolean isTransient) -> {
-                complain(problem);
+                reportError(problem);
                 // The service definitions give up at USAGE and restart the server at any other failure.
                 yield isTransient ? ExitCode.BROKEN : ExitCode.USAGE;
             }
@@ -126,10 +126,10 @@ final class ServeCommand extends BaseCommand {
     }
 
     private void announce(TicketingServer server) {
-        server.addresses()
-                .forEach(listener -> words().line("serving " + listener.wire().label() + " on " + listener.address()));
-        server.observerAddress().ifPresent(address -> words().line("observers on " + address));
-        server.metricsAddress().ifPresent(address -> words().line("metrics and health on http://" + address));
+        server.addresses().forEach(listener -> textOut()
+                .line("serving " + listener.wire().label() + " on " + listener.address()));
+        server.observerAddress().ifPresent(address -> textOut().line("observers on " + address));
+        server.metricsAddress().ifPresent(address -> textOut().line("metrics and health on http://" + address));
     }
 
     private ExitCode serve(TicketingServer server) {
@@ -143,7 +143,7 @@ final class ServeCommand extends BaseCommand {
         }
         String problem = server.broken().toCompletableFuture().join();
         try {
-            complain(problem);
+            reportError(problem);
             stop(server, ExitCode.BROKEN, "stopped: " + problem);
         } finally {
             // Stopping can itself run out of memory, and the other threads would then keep the process alive.
@@ -172,14 +172,14 @@ final class ServeCommand extends BaseCommand {
         try {
             Thread closing =
                     Thread.ofPlatform().daemon().name("ticketing-close").start(server::close);
-            if (!closing.join(LONGEST_STOP)) {
-                complain("The server did not shut down within " + LONGEST_STOP.toSeconds()
+            if (!closing.join(STOP_TIMEOUT)) {
+                reportError("The server did not shut down within " + STOP_TIMEOUT.toSeconds()
                         + " s, so it exits without finishing. Check its disk.");
             }
         } catch (InterruptedException hurried) {
             Thread.currentThread().interrupt();
         }
-        words().line(lastWords);
+        textOut().line(lastWords);
         Runtime.getRuntime().halt(code.number());
     }
 }

@@ -72,7 +72,7 @@ final class ServerCopy implements Consumer<Signal> {
         keys.apply(changes);
         changes.keys().forEach(this::noteToken);
         switch (signal) {
-            case Signal.Connected(HostPort address, Welcome welcome) -> welcomed(address, welcome);
+            case Signal.Connected(HostPort address, Welcome welcome) -> onWelcome(address, welcome);
             case Signal.Snapshot _ -> begun.complete(Optional.empty());
             case Signal.Figures told -> read(told.figures());
             // The next connection attempt shows whether the server has stopped or only the connection broke.
@@ -87,7 +87,7 @@ final class ServerCopy implements Consumer<Signal> {
                 && delta.gone().isEmpty();
     }
 
-    private void welcomed(HostPort address, Welcome welcome) {
+    private void onWelcome(HostPort address, Welcome welcome) {
         if (begun.isDone() && !welcome.getServerId().equals(serverId)) {
             end(Optional.of("Another server has started at " + address + ". Stop it."));
         } else if (welcome.getMode() != Mode.MODE_SINGLE) {

@@ -2,7 +2,7 @@ package io.ticketing.app.cli;
 
 import io.ticketing.app.doctor.PortPairing;
 import io.ticketing.app.keyring.TokenStore;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.Profiles;
 import io.ticketing.app.settings.SettingsFile;
@@ -29,7 +29,7 @@ final class ServerOption extends CommandPart {
      * The options that cannot be combined with {@code --profile}, so that a hurried user cannot weaken the profile's
      * settings.
      */
-    private static final List<String> SAID_BY_PROFILE = List.of("--server", "--tls", "--tls-ca", "--tls-insecure");
+    private static final List<String> EXCLUDED_BY_PROFILE = List.of("--server", "--tls", "--tls-ca", "--tls-insecure");
 
     @Option(
             names = {"-s", "--server"},
@@ -65,24 +65,27 @@ final class ServerOption extends CommandPart {
 
     private Optional<SavedServer> saved() {
         if (saved == null && profile != null) {
-            SettingsFile settings = SettingsFile.standard()
-                    .orElseThrow(() ->
-                            wrong("Saved servers cannot be found, because this user has no home folder. Set HOME."));
+            SettingsFile settings = SettingsFile.ofCurrentUser()
+                    .orElseThrow(() -> usageError(
+                            "Saved servers cannot be found, because this user has no home folder. Set HOME."));
             saved = new SavedServer(
-                    named(profile, settings), TokenStore.beside(settings), SavedServer.Prompt::atTerminal, this::wrong);
+                    named(profile, settings),
+                    TokenStore.beside(settings),
+                    SavedServer.Prompt::atTerminal,
+                    this::usageError);
         }
         return Optional.ofNullable(saved);
     }
 
     private Profile named(String name, SettingsFile settings) {
-        SAID_BY_PROFILE.stream().filter(this::isGiven).findFirst().ifPresent(option -> {
-            throw wrong("Give --profile or " + option + ", not both.");
+        EXCLUDED_BY_PROFILE.stream().filter(this::isGiven).findFirst().ifPresent(option -> {
+            throw usageError("Give --profile or " + option + ", not both.");
         });
-        Profiles profiles = KnownAccess.profiles(settings, this::wrong);
+        Profiles profiles = SavedServerLookup.profiles(settings, this::usageError);
         return profiles.named(name)
                 .map(profiles::withAllMarks)
-                .orElseThrow(
-                        () -> wrong("The console has saved no server with the name \"" + name + "\" on this machine."));
+                .orElseThrow(() ->
+                        usageError("The console has saved no server with the name \"" + name + "\" on this machine."));
     }
 
     /** Returns the server without its tokens. */
@@ -93,7 +96,7 @@ final class ServerOption extends CommandPart {
     private Target named() {
         if (named == null) {
             Target typed = typed();
-            Target known = KnownAccess.to(typed, servers);
+            Target known = SavedServerLookup.withSavedSettings(typed, servers);
             named = observer == null ? known : known.observedAs(typed);
         }
         return named;
@@ -115,12 +118,12 @@ final class ServerOption extends CommandPart {
         try {
             return new Endpoint(client(), AddressText.observer(typed, client()));
         } catch (IllegalArgumentException bad) {
-            throw wrong("--observer: " + bad.getMessage());
+            throw usageError("--observer: " + bad.getMessage());
         }
     }
 
     /** Reads the server's saved table of names from disk. */
-    Names names() {
+    NameLookup names() {
         return SavedNames.of(target(), this::warn);
     }
 
@@ -139,12 +142,12 @@ final class ServerOption extends CommandPart {
     }
 
     private Safeguards safeguardsOf(List<HostPort> nodes) {
-        return target().safeguards().and(KnownAccess.profilesIfReadable().safeguardsOf(nodes));
+        return target().safeguards().and(SavedServerLookup.profilesIfReadable().safeguardsOf(nodes));
     }
 
     private void checkWritable(Safeguards safeguards) {
         if (safeguards.readOnly()) {
-            throw wrong(target().clientText()
+            throw usageError(target().clientText()
                     + " is marked as read-only, so nothing was sent. In the console, remove the mark from"
                     + " every saved server that includes one of its nodes.");
         }
@@ -152,7 +155,7 @@ final class ServerOption extends CommandPart {
 
     /** Returns the options for sending requests. Throws a usage error if the server is marked as read-only. */
     ClientOptions clientOptions() {
-        KnownAccess.requireMarks(this::wrong);
+        SavedServerLookup.requireReadableMarks(this::usageError);
         Target target = target();
         checkWritable(target.safeguards());
         return target.clientOptions()
@@ -205,10 +208,11 @@ final class ServerOption extends CommandPart {
                         observed.with(new Tokens(
                                 tokens.clientToken(), observed.tokens().observer())),
                         tokens.identity()),
-                nodes -> KnownAccess.areMarksKnown() && !safeguardsOf(nodes).readOnly(),
+                nodes -> SavedServerLookup.areMarksKnown()
+                        && !safeguardsOf(nodes).readOnly(),
                 this::warn);
         if (mismatch.isPresent()) {
-            throw wrong(mismatch.get().toString());
+            throw usageError(mismatch.get().toString());
         }
     }
 }

@@ -2,7 +2,7 @@ package io.ticketing.app.cli;
 
 import static io.ticketing.server.config.ServerSettings.LIMIT_OPTION;
 
-import io.ticketing.server.config.NearName;
+import io.ticketing.server.config.NameSuggester;
 import io.ticketing.server.config.ServerFlags;
 import io.ticketing.server.config.Setting;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ abstract class SettingOptions implements CommandLine.IModelTransformer {
     }
 
     private static OptionSpec.Builder option(Setting<?> setting) {
-        String defaults = Stream.of(setting.variable().isEmpty() ? "" : "$" + setting.variable(), setting.byDefault())
+        String defaults = Stream.of(setting.variable().isEmpty() ? "" : "$" + setting.variable(), setting.defaultText())
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(", or "));
         OptionSpec.Builder option = OptionSpec.builder(setting.flag())
@@ -80,7 +80,7 @@ abstract class SettingOptions implements CommandLine.IModelTransformer {
         String name = typed.toLowerCase(Locale.ROOT).replace('_', '-');
         if (!limits.containsKey(name)) {
             throw new CommandLine.TypeConversionException(
-                    "there is no limit \"" + typed + "\"; " + NearName.hint(name, limits.keySet()));
+                    "there is no limit \"" + typed + "\"; " + NameSuggester.hint(name, limits.keySet()));
         }
         return name;
     }

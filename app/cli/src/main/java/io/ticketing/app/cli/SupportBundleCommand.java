@@ -21,8 +21,9 @@ final class SupportBundleCommand extends BaseCommand {
     ExitCode run() {
         try {
             List<String> names = SupportBundle.ofThisProgram().writeTo(file);
-            words().line(file + " contains " + String.join(", ", names)
-                    + ". Tokens are left out. Review the file before you share it.");
+            textOut()
+                    .line(file + " contains " + String.join(", ", names)
+                            + ". Tokens are left out. Review the file before you share it.");
             return ExitCode.OK;
         } catch (FileAlreadyExistsException there) {
             return fail(ExitCode.USAGE, file + " already exists. Choose another file name.");

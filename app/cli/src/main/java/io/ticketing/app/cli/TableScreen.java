@@ -24,7 +24,7 @@ final class TableScreen implements AutoCloseable {
     private static final int DISABLED = 0;
 
     private final Terminal terminal;
-    private final Attributes found;
+    private final Attributes originalAttributes;
     private final Display display;
     private final Thread restoring = new Thread(this::restoreAtEnd, "ticketing-screen");
     private Size size = new Size();
@@ -33,7 +33,7 @@ final class TableScreen implements AutoCloseable {
 
     private TableScreen(Terminal terminal) {
         this.terminal = terminal;
-        this.found = terminal.getAttributes();
+        this.originalAttributes = terminal.getAttributes();
         this.display = new Display(terminal, true);
     }
 
@@ -74,11 +74,11 @@ final class TableScreen implements AutoCloseable {
         size = new Size();
     }
 
-    private void giveBack() {
+    private void restoreTerminal() {
         terminal.puts(Capability.cursor_normal);
         terminal.puts(Capability.exit_ca_mode);
         terminal.flush();
-        terminal.setAttributes(found);
+        terminal.setAttributes(originalAttributes);
     }
 
     /**
@@ -86,7 +86,7 @@ final class TableScreen implements AutoCloseable {
      * waiting for it ends after fg.
      */
     private void suspend() throws InterruptedException {
-        giveBack();
+        restoreTerminal();
         try {
             new ProcessBuilder("/bin/sh", "-c", "kill -s TSTP 0").start().waitFor();
         } catch (IOException noJobControl) {
@@ -140,7 +140,7 @@ final class TableScreen implements AutoCloseable {
      */
     OptionalInt pressed(long millis) throws IOException, InterruptedException {
         int key = isRestored() ? -1 : terminal.reader().read(millis);
-        if (key > DISABLED && key == found.getControlChar(ControlChar.VSUSP)) {
+        if (key > DISABLED && key == originalAttributes.getControlChar(ControlChar.VSUSP)) {
             suspend();
         }
         return key < 0 ? OptionalInt.empty() : OptionalInt.of(key);
@@ -170,7 +170,7 @@ final class TableScreen implements AutoCloseable {
         if (isEnding()) {
             return;
         }
-        giveBack();
+        restoreTerminal();
         terminal.close();
     }
 

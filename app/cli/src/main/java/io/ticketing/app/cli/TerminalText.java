@@ -21,8 +21,8 @@ final class TerminalText {
     }
 
     /** Returns the width of the widest text, clamped to the given bounds. */
-    static int widest(Stream<String> texts, int least, int most) {
-        return Math.clamp(texts.mapToInt(TerminalText::width).max().orElse(0), least, Math.max(least, most));
+    static int widest(Stream<String> texts, int min, int max) {
+        return Math.clamp(texts.mapToInt(TerminalText::width).max().orElse(0), min, Math.max(min, max));
     }
 
     /** Wraps the text at spaces into lines of at most this width. A longer word gets a line of its own. */

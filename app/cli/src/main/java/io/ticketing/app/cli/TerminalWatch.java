@@ -1,6 +1,6 @@
 package io.ticketing.app.cli;
 
-import io.ticketing.app.names.Names;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.table.KeyStatus;
 import io.ticketing.app.words.Formats;
 import io.ticketing.observer.ReportedKey;
@@ -21,15 +21,15 @@ final class TerminalWatch {
 
     private final ObservedTable observed;
     private final FilterOption filter;
-    private final Names names;
+    private final NameLookup lookup;
     private final Printer err;
     private final boolean colours = StandardStreams.allowsColour();
     private String name = "";
     private boolean typing;
     private volatile boolean quit;
 
-    TerminalWatch(ObservedTable observed, FilterOption filter, Names names, Printer err) {
-        this.names = names;
+    TerminalWatch(ObservedTable observed, FilterOption filter, NameLookup lookup, Printer err) {
+        this.lookup = lookup;
         this.observed = observed;
         this.filter = filter;
         this.err = err;
@@ -133,7 +133,7 @@ final class TerminalWatch {
         List<AttributedString> lines = new ArrayList<>();
         lines.add(styled(title(page.total()), AttributedStyle.BOLD, width));
         List<ReportedKey> shown = page.keys();
-        KeyTable table = KeyTable.fitting(shown, width - 1, names);
+        KeyTable table = KeyTable.fitting(shown, width - 1, lookup);
         lines.add(styled(table.header(), AttributedStyle.DEFAULT.faint(), width));
         shown.forEach(key -> lines.add(styled(table.line(key, now), styleOf(key, now), width)));
         while (lines.size() < height) {
@@ -144,11 +144,11 @@ final class TerminalWatch {
 
     private String title(int shown) {
         String problem = observed.problem().isEmpty() ? "" : "   " + observed.problem();
-        return name + Formats.counted(shown, "key") + " by " + filter.sortName() + filterWords() + problem
+        return name + Formats.counted(shown, "key") + " by " + filter.sortName() + filterLabel() + problem
                 + "   q quit  s order  / filter";
     }
 
-    private String filterWords() {
+    private String filterLabel() {
         if (!typing && filter.text().isEmpty()) {
             return "";
         }

@@ -41,7 +41,7 @@ final class TlsOption extends CommandPart {
 
     private ClientTls checked(ClientTls tls) {
         if (TlsSetup.of(tls) instanceof TlsSetup.Broken broken) {
-            throw wrong(broken.sentence());
+            throw usageError(broken.sentence());
         }
         if (tls instanceof ClientTls.Insecure) {
             warn("--tls-insecure does not verify the certificate, so anybody can pretend to be the server.");

@@ -57,7 +57,7 @@ final class TokenOption extends CommandPart {
         Map<String, String> environment = System.getenv();
         Optional<String> option = Optional.ofNullable(file);
         return switch (SecretLookup.of(name, environment, SecretLookup.fileOf(name, option, environment))) {
-            case SecretLookup.Refused(SecretNote problem) -> throw wrong(problem.toString());
+            case SecretLookup.Refused(SecretNote problem) -> throw usageError(problem.toString());
             case SecretLookup.Found(SecretText secret, Optional<SecretNote> warning) -> {
                 warning.ifPresent(note -> warn(note.toString()));
                 yield secret.reveal();
@@ -70,7 +70,7 @@ final class TokenOption extends CommandPart {
         try {
             return IdentityFingerprint.ofVariable(System.getenv(IdentityFingerprint.VARIABLE));
         } catch (IllegalArgumentException unreadable) {
-            throw wrong(IdentityFingerprint.VARIABLE + ": " + unreadable.getMessage());
+            throw usageError(IdentityFingerprint.VARIABLE + ": " + unreadable.getMessage());
         }
     }
 }

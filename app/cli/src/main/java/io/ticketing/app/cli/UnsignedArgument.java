@@ -8,7 +8,7 @@ import picocli.CommandLine.TypeConversionException;
 final class UnsignedArgument implements ITypeConverter<Long> {
     @Override
     public Long convert(String text) {
-        return UnsignedText.read(text)
+        return UnsignedText.parse(text)
                 .orElseThrow(() -> new TypeConversionException(
                         "The value must be a number from 0 to 18446744073709551615, not \"" + text + "\"."));
     }

@@ -1,10 +1,10 @@
 package io.ticketing.app.cli;
 
 import io.ticketing.app.intent.ObserveOnlyConnections;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
-import io.ticketing.app.threshold.Moment;
+import io.ticketing.app.threshold.ClockReading;
 import io.ticketing.app.threshold.Threshold;
 import io.ticketing.app.threshold.ThresholdMonitor;
 import io.ticketing.observer.ObserverSubscription;
@@ -66,7 +66,7 @@ final class WatchCommand extends BaseCommand {
 
     @Override
     ExitCode run() throws InterruptedException {
-        checkOneShape(json, csv);
+        checkOneFormat(json, csv);
         if (!thresholds.isEmpty()) {
             return failIf();
         }
@@ -84,19 +84,19 @@ final class WatchCommand extends BaseCommand {
 
     private EventPrinter eventPrinter() {
         filter.warnWithoutTable("events");
-        Names names = server.names();
-        Optional<CsvPrinter> table = csv ? Optional.of(new CsvPrinter(out(), names)) : Optional.empty();
-        return new EventPrinter(filter.checkedKeys(), new Printer(out(), json), table, names);
+        NameLookup lookup = server.names();
+        Optional<CsvPrinter> table = csv ? Optional.of(new CsvPrinter(out(), lookup)) : Optional.empty();
+        return new EventPrinter(filter.validatedKeyMatcher(), new Printer(out(), json), table, lookup);
     }
 
     private ExitCode failIf() throws InterruptedException {
         if (events || csv) {
-            throw wrong(
+            throw usageError(
                     "--fail-if prints alarms, so it cannot be combined with --events or --csv, which print events.");
         }
         filter.warnWithoutTable("alarms");
-        ThresholdMonitor monitor = new ThresholdMonitor(filter.checkedKeys());
-        FailIf judge = new FailIf(
+        ThresholdMonitor monitor = new ThresholdMonitor(filter.validatedKeyMatcher());
+        FailIfEvaluator judge = new FailIfEvaluator(
                 thresholds,
                 monitor,
                 new AlarmPrinter(new Printer(out(), json), server.names()),
@@ -109,7 +109,7 @@ final class WatchCommand extends BaseCommand {
         }
     }
 
-    private ExitCode watch(Store store, FailIf judge) throws InterruptedException {
+    private ExitCode watch(Store store, FailIfEvaluator judge) throws InterruptedException {
         Target target = server.observedTarget();
         // No threshold depends on the state of a key without waiters.
         ObserverSubscription wanted = ObserverSubscription.EVERYTHING.withContendedOnly();
@@ -124,7 +124,7 @@ final class WatchCommand extends BaseCommand {
         }
     }
 
-    private static Moment now() {
-        return new Moment(System.nanoTime(), System.currentTimeMillis());
+    private static ClockReading now() {
+        return new ClockReading(System.nanoTime(), System.currentTimeMillis());
     }
 }

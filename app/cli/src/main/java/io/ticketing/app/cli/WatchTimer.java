@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class WatchTimer {
     /** How long to wait for the keys of a server that accepts the connection but never sends them. */
-    static final long READING_PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
+    static final long SNAPSHOT_TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final long seconds;
     private long startNanos;
@@ -23,7 +23,7 @@ final class WatchTimer {
      */
     WatchTimer(long seconds, long nowNanos) {
         this.seconds = seconds;
-        this.startNanos = nowNanos + READING_PATIENCE_NANOS;
+        this.startNanos = nowNanos + SNAPSHOT_TIMEOUT_NANOS;
     }
 
     boolean isLimited() {

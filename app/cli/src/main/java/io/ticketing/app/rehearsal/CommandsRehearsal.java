@@ -9,7 +9,7 @@ import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.Profiles;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
-import io.ticketing.app.settings.TokenPlace;
+import io.ticketing.app.settings.TokenStorage;
 import io.ticketing.app.state.Target;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -75,10 +75,10 @@ public final class CommandsRehearsal {
         Path folder = Files.createTempDirectory("ticketing-rehearsal");
         SettingsFile file = new SettingsFile(folder.resolve("console.json"));
         Profile profile =
-                Profile.of(server, "", ProfileMarks.NONE, TokenPlace.NONE).usedAt(Instant.EPOCH);
-        file.save(Settings.FIRST.with(new Profiles(List.of(profile))));
+                Profile.of(server, "", ProfileMarks.NONE, TokenStorage.NONE).usedAt(Instant.EPOCH);
+        file.save(Settings.DEFAULT.with(new Profiles(List.of(profile))));
         var _ = file.load();
-        var _ = file.profiles().known(server.clients()).flatMap(Profile::target);
+        var _ = file.profiles().settingsFor(server.clients()).flatMap(Profile::target);
         try (Stream<Path> written = Files.list(folder)) {
             for (Path each : written.toList()) {
                 Files.delete(each);

@@ -16,7 +16,7 @@ public final class Rehearsal {
     /** Exits with code 0, or with 1 if a part of the run failed. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         CommandsRehearsal.run();
-        LeadersInTurn leaders = new LeadersInTurn();
+        LeadershipRotation leaders = new LeadershipRotation();
         Thread cluster = Thread.ofPlatform().name("rehearsal-cluster").start(leaders);
         int code = Main.run("demo", "--port", "0", "--seconds", SECONDS);
         cluster.join();

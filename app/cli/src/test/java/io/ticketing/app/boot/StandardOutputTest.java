@@ -23,7 +23,7 @@ class StandardOutputTest {
             }
         });
         new PrintWriter(output, true, StandardCharsets.UTF_8).println("all of it");
-        return output.codeAfter(code, new PrintWriter(errors, true));
+        return output.finalExitCode(code, new PrintWriter(errors, true));
     }
 
     @Test
@@ -42,7 +42,7 @@ class StandardOutputTest {
             out.println("all of it");
 
             assertThat(out.checkError()).isTrue();
-            assertThat(output.codeAfter(0, new PrintWriter(errors, true))).isZero();
+            assertThat(output.finalExitCode(0, new PrintWriter(errors, true))).isZero();
         }
         assertThat(errors.toString()).isEmpty();
     }

@@ -10,7 +10,7 @@ import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.Profiles;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
-import io.ticketing.app.settings.TokenPlace;
+import io.ticketing.app.settings.TokenStorage;
 import io.ticketing.app.state.Target;
 import io.ticketing.server.TicketingServer;
 import java.io.IOException;
@@ -68,23 +68,24 @@ class AuditedCommandsTest {
 
     @Test
     void aSavedServerIsWrittenByItsName() throws IOException {
-        SettingsFile settings = SettingsFile.standard().orElseThrow();
+        SettingsFile settings = SettingsFile.ofCurrentUser().orElseThrow();
         Target saved = Target.at(server.addresses().getFirst().address()).named("orders");
-        assertThat(settings.save(Settings.FIRST.with(
-                        Profiles.NONE.with(Profile.of(saved, "", ProfileMarks.NONE, TokenPlace.NONE)))))
+        assertThat(settings.save(Settings.DEFAULT.with(
+                        Profiles.NONE.with(Profile.of(saved, "", ProfileMarks.NONE, TokenStorage.NONE)))))
                 .isEmpty();
         PrintWriter out = new PrintWriter(said, true);
         try {
             CommandLines.run(out, out, "acquire", key, "--profile", "orders");
         } finally {
-            settings.save(Settings.FIRST);
+            settings.save(Settings.DEFAULT);
         }
 
         assertThat(written()).extracting(AuditLine::profile).containsOnly("orders");
     }
 
     private List<AuditLine> written() throws IOException {
-        AuditFile file = new AuditFile(SettingsFile.standard().orElseThrow().auditPath());
+        AuditFile file =
+                new AuditFile(SettingsFile.ofCurrentUser().orElseThrow().auditPath());
         return file.read().lines().stream()
                 .filter(line -> line.key().equals(key))
                 .toList();

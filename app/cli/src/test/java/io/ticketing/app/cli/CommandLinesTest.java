@@ -227,7 +227,7 @@ class CommandLinesTest {
             assertThat(onServer("acquire", "k", "--wait", "60")).isZero();
 
             Files.delete(busy);
-            outlived.endedWith(ExitCode.NOT_CURRENT.number());
+            outlived.assertExitCode(ExitCode.NOT_CURRENT.number());
             assertThat(outlived.err()).contains("sh ran and exited with code 0");
         }
     }

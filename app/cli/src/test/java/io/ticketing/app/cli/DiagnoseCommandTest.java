@@ -55,7 +55,7 @@ class DiagnoseCommandTest {
             for (int second = 45; second <= 3 * 3_600; second += 5) {
                 now[0] = second * SECOND;
                 if (second == 7_200) {
-                    recorder.accept(node, new Signal.Lost(node, Link.NO_PAST, now[0]));
+                    recorder.accept(node, new Signal.Lost(node, Link.NO_HISTORY, now[0]));
                 } else if (second == 7_800) {
                     connect(recorder, now[0]);
                 } else if (second < 7_200 || second > 7_800) {
@@ -73,8 +73,9 @@ class DiagnoseCommandTest {
 
     @Test
     void aWholeRecordingCountsAFindingThatEndedHoursBeforeItsEnd() {
-        String out =
-                new RunningCommand("diagnose", file, "--json").endedWith(12).out();
+        String out = new RunningCommand("diagnose", file, "--json")
+                .assertExitCode(12)
+                .out();
 
         assertThat(out).containsOnlyOnce("lease-overrun");
         JsonNode finding = JsonMapper.shared().readTree(out.lines().findFirst().orElseThrow());
@@ -90,7 +91,7 @@ class DiagnoseCommandTest {
 
     @Test
     void theTextSaysWhatToDoAndCoversTheWholeRecordingWithItsGap() {
-        assertThat(new RunningCommand("diagnose", file).endedWith(12).out())
+        assertThat(new RunningCommand("diagnose", file).assertExitCode(12).out())
                 .startsWith("CRITICAL  Lease overrun")
                 .contains("What to do: Ask for a lease of at least", "covers the 3 h since", "10 min 05 s of that");
     }
@@ -98,7 +99,7 @@ class DiagnoseCommandTest {
     @Test
     void aFindingThatStandsAtTheMomentHasNoEnd() {
         assertThat(new RunningCommand("diagnose", file, "--at", "+60", "--json")
-                        .endedWith(12)
+                        .assertExitCode(12)
                         .out())
                 .contains("lease-overrun")
                 .doesNotContain("until");
@@ -106,7 +107,7 @@ class DiagnoseCommandTest {
 
     @Test
     void aFindingThatHadEndedByTheMomentIsListedAndDoesNotCount() {
-        RunningCommand command = new RunningCommand("diagnose", file, "--at", "+50min").endedWith(0);
+        RunningCommand command = new RunningCommand("diagnose", file, "--at", "+50min").assertExitCode(0);
 
         assertThat(command.out()).containsSubsequence("No trouble was found at", "Ended in the hour", "Lease overrun");
         assertThat(command.err()).isEmpty();
@@ -115,11 +116,11 @@ class DiagnoseCommandTest {
     @Test
     void aMomentThatWasNotObservedIsNotCalledCalm() {
         assertThat(new RunningCommand("diagnose", file, "--at", "+125min")
-                        .endedWith(0)
+                        .assertExitCode(0)
                         .out())
                 .doesNotContain("No trouble");
         assertThat(new RunningCommand("diagnose", file, "--at", "+125min", "--json")
-                        .endedWith(0)
+                        .assertExitCode(0)
                         .err())
                 .contains("The locks were not observed at");
     }
@@ -127,7 +128,7 @@ class DiagnoseCommandTest {
     @Test
     void aMomentOutsideOfTheRecordingIsAWrongArgument() {
         assertThat(new RunningCommand("diagnose", file, "--at", "+4h")
-                        .endedWith(2)
+                        .assertExitCode(2)
                         .err())
                 .contains("is outside the recording");
     }
@@ -135,7 +136,7 @@ class DiagnoseCommandTest {
     @Test
     void aRecordingAndAServerCannotBothBeNamed() {
         assertThat(new RunningCommand("diagnose", file, "--profile", "prod")
-                        .endedWith(2)
+                        .assertExitCode(2)
                         .err())
                 .contains("Give a recording or --profile, not both.");
     }

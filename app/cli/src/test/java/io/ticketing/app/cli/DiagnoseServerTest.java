@@ -43,11 +43,11 @@ class DiagnoseServerTest {
 
     private static void overrunALease(TicketingServer server) {
         String token = run(server, "acquire", "job:1", "--lease", "1")
-                .endedWith(0)
+                .assertExitCode(0)
                 .out()
                 .strip();
-        run(server, "acquire", "job:1", "--wait", "60", "--lease", "30").endedWith(0);
-        run(server, "release", "job:1", token).endedWith(ExitCode.NOT_CURRENT.number());
+        run(server, "acquire", "job:1", "--wait", "60", "--lease", "30").assertExitCode(0);
+        run(server, "release", "job:1", token).assertExitCode(ExitCode.NOT_CURRENT.number());
     }
 
     @ParameterizedTest
@@ -56,7 +56,7 @@ class DiagnoseServerTest {
         try (TicketingServer server = start(keepsHistory ? "16" : "0")) {
             overrunALease(server);
 
-            RunningCommand command = run(server, "diagnose").endedWith(12);
+            RunningCommand command = run(server, "diagnose").assertExitCode(12);
 
             assertThat(command.out()).startsWith("CRITICAL  Lease overrun");
             assertThat(command.err().contains("The server keeps no history")).isEqualTo(!keepsHistory);
@@ -67,9 +67,9 @@ class DiagnoseServerTest {
     void patternsAreJudgedByTheHistoryAndChosenByTheKeyFilter() {
         try (TicketingServer server = start("16")) {
             overrunALease(server);
-            run(server, "acquire", "user:7:profile", "--lease", "600").endedWith(0);
+            run(server, "acquire", "user:7:profile", "--lease", "600").assertExitCode(0);
 
-            assertThat(run(server, "keys", "--patterns").endedWith(0).out().lines())
+            assertThat(run(server, "keys", "--patterns").assertExitCode(0).out().lines())
                     .satisfiesExactly(
                             line -> assertThat(line).startsWith("PATTERN"),
                             line -> assertThat(line).startsWith("job:*").contains("1–30 s", "too short: ask for"),
@@ -77,13 +77,13 @@ class DiagnoseServerTest {
                                     .startsWith("user:*:profile")
                                     .endsWith("not judged yet"));
             assertThat(run(server, "keys", "--patterns", "--json", "--prefix", "job")
-                            .endedWith(0)
+                            .assertExitCode(0)
                             .out())
                     .startsWith("[{\"pattern\":\"job:*\",\"held\":1,")
                     .contains("\"lateReleases\":1,", "\"overlaps\":1,", "\"verdict\":\"too-short\"")
                     .doesNotContain("user");
             assertThat(run(server, "keys", "--patterns", "--csv", "--filter", "prof")
-                            .endedWith(0)
+                            .assertExitCode(0)
                             .out()
                             .lines())
                     .hasSize(2)
@@ -98,7 +98,7 @@ class DiagnoseServerTest {
         try (TicketingServer server = start("16")) {
             overrunALease(server);
 
-            assertThat(run(server, "diagnose", "--at", "+0.5").endedWith(0).out())
+            assertThat(run(server, "diagnose", "--at", "+0.5").assertExitCode(0).out())
                     .doesNotContain("Lease overrun");
         }
     }
@@ -108,7 +108,7 @@ class DiagnoseServerTest {
         String closed = TestPorts.next().toString();
 
         assertThat(new RunningCommand("diagnose", "--json", "-s", closed, "-o", closed)
-                        .endedWith(6)
+                        .assertExitCode(6)
                         .out())
                 .contains("\"kind\":\"unreachable\"");
     }

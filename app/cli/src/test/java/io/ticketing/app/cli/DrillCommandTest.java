@@ -3,8 +3,8 @@ package io.ticketing.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.drill.DrillRecord;
+import io.ticketing.app.drill.DrillReportFormatter;
 import io.ticketing.app.drill.DrillResults;
-import io.ticketing.app.drill.ReportText;
 import io.ticketing.app.localcluster.FreePorts;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.TicketingServer;
@@ -29,12 +29,13 @@ class DrillCommandTest {
 
         assertThat(output).endsWith("exit 0\n");
         DrillResults listed = new DrillResults();
-        listed.keepBeside(folder.resolve("home/ticketing/settings.json"));
+        listed.storeNextTo(folder.resolve("home/ticketing/settings.json"));
         assertThat(listed.all()).singleElement().satisfies(kept -> {
             assertThat(kept.release()).isEqualTo(TicketingServer.version());
             assertThat(kept.setup()).isEqualTo(new DrillRecord.Setup("ticketing drill", 3, 2, 8, 0));
             assertThat(kept.result().grantsPerTenth()).anyMatch(grants -> grants > 0);
-            assertThat(output).contains(ReportText.ENGLISH.millis(kept.result().outageMillis()));
+            assertThat(output)
+                    .contains(DrillReportFormatter.ENGLISH.millis(kept.result().outageMillis()));
         });
     }
 }

@@ -11,7 +11,7 @@ import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.Profiles;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
-import io.ticketing.app.settings.TokenPlace;
+import io.ticketing.app.settings.TokenStorage;
 import io.ticketing.app.state.Observations;
 import io.ticketing.app.state.Target;
 import io.ticketing.observer.Signal;
@@ -63,9 +63,9 @@ abstract class ExampleFixture {
     }
 
     void saveProfile(Target target) {
-        Profile profile = Profile.of(target, "", ProfileMarks.NONE, TokenPlace.NONE);
+        Profile profile = Profile.of(target, "", ProfileMarks.NONE, TokenStorage.NONE);
         assertThat(new SettingsFile(directory.resolve("home/ticketing/console.json"))
-                        .save(Settings.FIRST.with(new Profiles(List.of(profile)))))
+                        .save(Settings.DEFAULT.with(new Profiles(List.of(profile)))))
                 .isEmpty();
     }
 

@@ -96,7 +96,7 @@ final class ExampleNodes implements AutoCloseable {
     /** Waits until every running node knows a leader. A new cluster has none until all three nodes have started. */
     void awaitLeader() {
         await().until(() -> running.values().stream().allMatch(server -> CompletableFuture.supplyAsync(
-                        () -> server.place().getLeaderSlot() >= 0, server.loop())
+                        () -> server.raftState().getLeaderSlot() >= 0, server.loop())
                 .join()));
     }
 

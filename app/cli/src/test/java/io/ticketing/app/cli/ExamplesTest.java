@@ -96,7 +96,7 @@ class ExamplesTest extends ExampleFixture {
     private void holdItsKey(Target target) throws IOException {
         String key = arguments.get(1).startsWith("--") ? "shard:007" : arguments.get(1);
         String token = new RunningCommand("acquire", key, "--lease", "240", "-s", target.clientText())
-                .endedWith(0)
+                .assertExitCode(0)
                 .out()
                 .strip();
         Collections.replaceAll(arguments, "5012", token);
@@ -165,12 +165,12 @@ class ExamplesTest extends ExampleFixture {
     private void assertServes(String variables, int port) throws Exception {
         Process server = shell.start("exec env " + variables + line());
         try {
-            await().atMost(RunningCommand.PATIENCE)
+            await().atMost(RunningCommand.TIMEOUT)
                     .until(() -> !server.isAlive() || shell.output().matches("(?s).*(observers on|leads, term).*"));
             assertThat(server.isAlive()).as(shell.output()).isTrue();
             assertThat(shell.output()).contains("127.0.0.1:" + port);
             server.destroy();
-            assertThat(server.onExit()).succeedsWithin(RunningCommand.PATIENCE);
+            assertThat(server.onExit()).succeedsWithin(RunningCommand.TIMEOUT);
 
         } finally {
             Shell.kill(server);

@@ -60,7 +60,7 @@ final class HeldLocks implements AutoCloseable {
 
     /** Acquires one more key as soon as possible, and returns its token. */
     long take() {
-        return await().atMost(RunningCommand.PATIENCE)
+        return await().atMost(RunningCommand.TIMEOUT)
                 .until(this::tryOne, OptionalLong::isPresent)
                 .orElseThrow();
     }

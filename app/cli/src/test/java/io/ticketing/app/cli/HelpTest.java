@@ -45,7 +45,7 @@ class HelpTest {
     private static String help(String command) {
         return new RunningCommand(
                         Stream.of((command + " --help").split(" ")).skip(1).toArray(String[]::new))
-                .endedWith(0)
+                .assertExitCode(0)
                 .out();
     }
 
@@ -102,7 +102,7 @@ class HelpTest {
 
     @Test
     void theHelpCommandKnowsTheOptionsOfAnother() {
-        assertThat(new RunningCommand("help", "serve").endedWith(0).out()).contains("--listen=", "--check");
+        assertThat(new RunningCommand("help", "serve").assertExitCode(0).out()).contains("--listen=", "--check");
     }
 
     @Test
@@ -131,7 +131,7 @@ class HelpTest {
                                     "off",
                                     "--limit",
                                     name + "=many")
-                            .endedWith(2))
+                            .assertExitCode(2))
                     .satisfies(ended -> assertThat(ended.out() + ended.err()).contains("--limit " + limit + ":"));
         }
     }

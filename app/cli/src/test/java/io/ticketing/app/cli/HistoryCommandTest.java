@@ -2,7 +2,7 @@ package io.ticketing.app.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.drill.HistoryFile;
+import io.ticketing.app.drill.ClientHistoryFile;
 import io.ticketing.history.HistoryRecorder;
 import io.ticketing.history.Operation;
 import io.ticketing.history.Outcome;
@@ -59,7 +59,7 @@ class HistoryCommandTest {
         for (Outcome outcome : outcomes) {
             recorder.called("c1", new Request.Acquire(KEY, -1, 0, 10_000_000)).returned(outcome);
         }
-        HistoryFile.write(file(), history);
+        ClientHistoryFile.write(file(), history);
     }
 
     @Test
@@ -72,9 +72,9 @@ class HistoryCommandTest {
                 new Operation(5, "c", new Request.Release(KEY, -2), 0, 1, new Outcome.NotCurrent()),
                 new Operation(6, "c", new Request.Release(KEY, -2), 0, 1, new Outcome.NothingDone()),
                 Operation.open(7, "c", new Request.Release(KEY, -2), Long.MAX_VALUE - 1));
-        HistoryFile.write(file(), operations);
+        ClientHistoryFile.write(file(), operations);
 
-        assertThat(HistoryFile.read(file()).history().operations()).isEqualTo(operations);
+        assertThat(ClientHistoryFile.read(file()).history().operations()).isEqualTo(operations);
     }
 
     @Test

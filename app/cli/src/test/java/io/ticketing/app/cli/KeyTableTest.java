@@ -3,9 +3,9 @@ package io.ticketing.app.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.Observed;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.names.NameRow;
 import io.ticketing.app.names.NameTable;
-import io.ticketing.app.names.Names;
 import io.ticketing.app.names.Service;
 import io.ticketing.observer.ReportedKey;
 import java.util.List;
@@ -45,10 +45,10 @@ class KeyTableTest {
     @Test
     void namesGiveWayBeforeTheHolderDoes() {
         List<ReportedKey> keys = List.of(Observed.held("order:42", 7, 0));
-        Names names = new NameTable(List.of(new NameRow("order:", "", new Service("shop", "", "", ""))));
+        NameLookup lookup = new NameTable(List.of(new NameRow("order:", "", new Service("shop", "", "", ""))));
 
-        assertThat(KeyTable.fitting(keys, 120, names).line(keys.getFirst(), 0)).endsWith(" shop    -");
-        assertThat(KeyTable.fitting(keys, 79, names).header())
+        assertThat(KeyTable.fitting(keys, 120, lookup).line(keys.getFirst(), 0)).endsWith(" shop    -");
+        assertThat(KeyTable.fitting(keys, 79, lookup).header())
                 .contains("HOLDER")
                 .endsWith("ROW");
     }

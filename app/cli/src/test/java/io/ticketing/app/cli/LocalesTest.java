@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LocalesTest extends ShellWithServer {
 
     private void acquire(String key) {
-        new RunningCommand("acquire", key, "--wait", "60", "--lease", "240", "-s", address.toString()).endedWith(0);
+        new RunningCommand("acquire", key, "--wait", "60", "--lease", "240", "-s", address.toString())
+                .assertExitCode(0);
     }
 
     /** Compiles a locale in the test's directory, and returns the shell line that selects it. */

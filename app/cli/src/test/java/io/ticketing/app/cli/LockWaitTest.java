@@ -44,7 +44,7 @@ class LockWaitTest {
     void aProcessThatIsToldToEndDoesNotAskAgain() {
         LockWait.Result result = acquire(1, Duration.ZERO, () -> toldToEnd.complete(true));
 
-        assertThat(result).isInstanceOf(LockWait.ToldToEnd.class);
+        assertThat(result).isInstanceOf(LockWait.ShutdownRequested.class);
         assertThat(leases).hasSize(1);
         assertThat(releasedTokens).containsExactly(1L);
     }
@@ -60,7 +60,7 @@ class LockWaitTest {
                 false);
         Options options = new Options();
         var _ = new CommandLine(options).parseArgs();
-        Audit audit = new Audit(options.server, new Printer(new PrintWriter(Writer.nullWriter()), false));
+        CommandAudit audit = new CommandAudit(options.server, new Printer(new PrintWriter(Writer.nullWriter()), false));
         return new LockWait(new SlowClient(leftAtFirstGrant), audit, err, toldToEnd)
                 .await(new AcquireRequest(KeySet.of(Key.of("k")), 0, leaseSeconds, 1));
     }

@@ -77,7 +77,7 @@ final class ManualShell implements AutoCloseable {
                 .append("{ " + typed + "\n} < /dev/null; printf '" + end + "'\n")
                 .flush();
         try {
-            await().atMost(RunningCommand.PATIENCE)
+            await().atMost(RunningCommand.TIMEOUT)
                     .until(() -> printed().contains(end) || printed().contains("FAILED with"));
             assertThat(printed()).doesNotContain("FAILED with");
         } catch (ConditionTimeoutException | AssertionError failed) {
@@ -112,7 +112,7 @@ final class ManualShell implements AutoCloseable {
         bash.destroyForcibly();
         started.forEach(ProcessHandle::destroyForcibly);
         // An orphan that has not been reaped still counts as alive, but no longer has a command.
-        await().atMost(RunningCommand.PATIENCE).until(() -> started.stream()
+        await().atMost(RunningCommand.TIMEOUT).until(() -> started.stream()
                 .allMatch(process -> process.info().command().isEmpty()));
     }
 }

@@ -8,7 +8,7 @@ import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.Profiles;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
-import io.ticketing.app.settings.TokenPlace;
+import io.ticketing.app.settings.TokenStorage;
 import io.ticketing.app.state.Endpoint;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
@@ -36,14 +36,14 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class MarkedServersTest {
     private final TicketingServer server = Servers.start();
-    private final SettingsFile settings = SettingsFile.standard().orElseThrow();
+    private final SettingsFile settings = SettingsFile.ofCurrentUser().orElseThrow();
     private final StringWriter said = new StringWriter();
     private final InputStream keyboard = System.in;
 
     @AfterEach
     void stop() {
         System.setIn(keyboard);
-        settings.save(Settings.FIRST);
+        settings.save(Settings.DEFAULT);
         server.close();
     }
 
@@ -56,7 +56,7 @@ class MarkedServersTest {
         Target target = new Target("prod", nodes, Tokens.NONE, new ClientTls.Off());
         ProfileMarks marks = new ProfileMarks(ProfileMarks.Colour.NONE, production, readOnly);
         assertThat(settings.save(
-                        Settings.FIRST.with(new Profiles(List.of(Profile.of(target, "", marks, TokenPlace.NONE))))))
+                        Settings.DEFAULT.with(new Profiles(List.of(Profile.of(target, "", marks, TokenStorage.NONE))))))
                 .isEmpty();
     }
 
@@ -100,8 +100,8 @@ class MarkedServersTest {
     void anUnmarkedProfileIsNoWayPastTheMarkOfItsCluster(String command) throws IOException {
         mark(false, true, Endpoint.at(new HostPort("db8", 5225)));
         Target node = Target.at(server.addresses().getFirst().address()).named("node");
-        assertThat(settings.save(Settings.FIRST.with(
-                        settings.profiles().with(Profile.of(node, "", ProfileMarks.NONE, TokenPlace.NONE)))))
+        assertThat(settings.save(Settings.DEFAULT.with(
+                        settings.profiles().with(Profile.of(node, "", ProfileMarks.NONE, TokenStorage.NONE)))))
                 .isEmpty();
         PrintWriter out = new PrintWriter(said, true);
 

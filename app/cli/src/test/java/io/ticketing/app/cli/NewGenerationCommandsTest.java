@@ -35,7 +35,7 @@ import io.ticketing.server.config.TlsFiles;
 import io.ticketing.server.lock.InitialHolder;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.loop.Clocks;
-import io.ticketing.server.raft.NewGeneration;
+import io.ticketing.server.raft.GenerationBootstrap;
 import io.ticketing.server.replica.Replica;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -97,7 +97,7 @@ final class NewGenerationCommandsTest {
                         peers,
                         "--data-dir",
                         directory.toString())
-                .endedWith(0);
+                .assertExitCode(0);
         ServerFlags flags = ServerFlags.NONE
                 .with(ServerSettings.SELF, self())
                 .with(ServerSettings.PEERS, peers)
@@ -114,7 +114,7 @@ final class NewGenerationCommandsTest {
         try (var _ = Servers.start(config)) {
             meant.forEach(
                     (typed, address) -> assertThat(new RunningCommand("members", "add", "1", typed, "--peers", peers)
-                                    .endedWith(7)
+                                    .assertExitCode(7)
                                     .err())
                             .contains("No node of this cluster answers at " + address + "."));
         }
@@ -126,7 +126,7 @@ final class NewGenerationCommandsTest {
         try (ServerSocket wantsTls = new ServerSocket(plan.raft(1).port())) {
             Thread.startVirtualThread(() -> hangUpOnAll(wantsTls));
 
-            assertThat(members("found").endedWith(8).err())
+            assertThat(members("found").assertExitCode(8).err())
                     .containsSubsequence("The ports of the slots [1] are open", "Type yes");
         }
     }
@@ -150,7 +150,7 @@ final class NewGenerationCommandsTest {
         directory = directory.resolve("nodes/first");
         answer("no\n");
 
-        assertThat(members("found").endedWith(8).out()).contains("Data directory: " + directory);
+        assertThat(members("found").assertExitCode(8).out()).contains("Data directory: " + directory);
 
         for (Path made : List.of(
                 directory.resolve("node.lock"),
@@ -163,27 +163,27 @@ final class NewGenerationCommandsTest {
     @Test
     void foundingNamesTheLossAsksAndSaysHowToTakeTheOthersIn() {
         answer("Yes \n");
-        RunningCommand found = members("found").endedWith(0);
+        RunningCommand found = members("found").assertExitCode(0);
         assertThat(found.err()).contains("Type yes to continue:");
         assertThat(found.out())
                 .contains("Lost: any lock", "members add 1 " + plan.raft(1), "members add 2 " + plan.raft(2))
                 .doesNotContain("members add 0");
-        assertThat(members("found", "--yes").endedWith(2).err()).contains("already has data of a cluster");
+        assertThat(members("found", "--yes").assertExitCode(2).err()).contains("already has data of a cluster");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "no\n", "\n"})
     void anyOtherAnswerFoundsNothing(String typed) {
         answer(typed);
-        assertThat(members("found").endedWith(8).err()).contains("Nothing was changed.");
-        assertThat(members("recover", "--yes").endedWith(2).err()).contains("no data to recover");
+        assertThat(members("found").assertExitCode(8).err()).contains("Nothing was changed.");
+        assertThat(members("recover", "--yes").assertExitCode(2).err()).contains("no data to recover");
     }
 
     @Test
     void recoveringSaysWhatIsKeptAndChangesNothingUntilItIsConfirmed() throws IOException {
-        members("found", "--yes", "--above", "41").endedWith(0);
+        members("found", "--yes", "--above", "41").assertExitCode(0);
         answer("no\n");
-        String declined = members("recover", "--above", "99").endedWith(8).out();
+        String declined = members("recover", "--above", "99").assertExitCode(8).out();
         assertThat(declined)
                 .contains(
                         "Kept: the log up to term ",
@@ -191,7 +191,7 @@ final class NewGenerationCommandsTest {
                         "highest fencing token: 41.",
                         "Lost: every grant and release after");
 
-        RunningCommand confirmed = members("recover", "--above", "99", "--yes").endedWith(0);
+        RunningCommand confirmed = members("recover", "--above", "99", "--yes").assertExitCode(0);
         assertThat(confirmed.out()).startsWith(declined).contains("kept in " + directory.resolve("given-up-"));
         assertThat(confirmed.err()).isEmpty();
         assertThat(written().progress().highestToken()).isEqualTo(99);
@@ -200,12 +200,12 @@ final class NewGenerationCommandsTest {
     @Test
     void wrongValuesAreNamed() {
         assertThat(members("found", "--above", "9223372036854775808")
-                        .endedWith(2)
+                        .assertExitCode(2)
                         .err())
                 .contains("below 2^63");
-        assertThat(members("found", "--from", "127.0.0.1:x").endedWith(2).err())
+        assertThat(members("found", "--from", "127.0.0.1:x").assertExitCode(2).err())
                 .contains("--from: A port must be a number");
-        assertThat(new RunningCommand("members", "recover").endedWith(2).err())
+        assertThat(new RunningCommand("members", "recover").assertExitCode(2).err())
                 .contains("Identify the node as for serve");
     }
 
@@ -228,7 +228,7 @@ final class NewGenerationCommandsTest {
             owners = List.of(ownerAt(server, "a"), ownerAt(server, "late"));
         }
 
-        assertThat(found.endedWith(0).out())
+        assertThat(found.assertExitCode(0).out())
                 .contains("the server's final state; holders: 2; highest fencing token: 3.");
         Replica.Copy written = written();
         assertThat(written.progress().highestToken()).isEqualTo(3);
@@ -258,12 +258,12 @@ final class NewGenerationCommandsTest {
         RunningCommand found;
         try {
             assertThat(server.inputReader().readLine()).startsWith("serving");
-            new RunningCommand("acquire", "a", "--lease", "600", "--server", self()).endedWith(0);
+            new RunningCommand("acquire", "a", "--lease", "600", "--server", self()).assertExitCode(0);
             found = following(plan.observer(0), "--above=5");
         } finally {
             server.destroyForcibly();
         }
-        assertThat(found.endedWith(13).err())
+        assertThat(found.assertExitCode(13).err())
                 .contains("last grants and releases may be missing", "wait for the longest lease");
         assertThat(written().holders()).hasSize(1);
         assertThat(written().progress().highestToken()).isEqualTo(1_000_000_001L);
@@ -283,18 +283,18 @@ final class NewGenerationCommandsTest {
         try (TicketingServer server = Servers.start(ServerConfig.sandbox().withTls(tls))) {
             found = following(server.observerAddress().orElseThrow(), "--tls-ca=" + pem);
         }
-        assertThat(found.endedWith(0).out()).contains("the server's final state");
+        assertThat(found.assertExitCode(0).out()).contains("the server's final state");
     }
 
     @Test
     void aServerThatCannotBeReadFoundsNothing() {
-        members("found", "--yes", "--from=" + plan.observer(0)).endedWith(6);
+        members("found", "--yes", "--from=" + plan.observer(0)).assertExitCode(6);
         try (TicketingServer server = serverWithToken("another")) {
             assertThat(members(
                                     "found",
                                     "--yes",
                                     "--from=" + server.observerAddress().orElseThrow())
-                            .endedWith(6)
+                            .assertExitCode(6)
                             .err())
                     .contains("observer token", "Nothing was changed.");
         }
@@ -325,7 +325,7 @@ final class NewGenerationCommandsTest {
 
     private RunningCommand following(HostPort observer, String flag) {
         RunningCommand found = members("found", "--yes", "--from=" + observer, flag);
-        await().atMost(RunningCommand.PATIENCE)
+        await().atMost(RunningCommand.TIMEOUT)
                 .untilAsserted(() -> assertThat(found.out()).as(found.err()).contains("Stop that server now"));
         return found;
     }
@@ -355,9 +355,9 @@ final class NewGenerationCommandsTest {
                 .with(ServerSettings.PEERS, List.of(plan.addressList()))
                 .with(DATA_DIRECTORY, directory.toString());
         var read = (ConfigOutcome.Valid) ServerConfigReader.read(Optional.empty(), System.getenv(), node);
-        try (NewGeneration generation =
-                NewGeneration.recovering(read.config().cluster().orElseThrow())) {
-            return generation.known();
+        try (GenerationBootstrap generation =
+                GenerationBootstrap.recovering(read.config().cluster().orElseThrow())) {
+            return generation.recoveredState();
         }
     }
 

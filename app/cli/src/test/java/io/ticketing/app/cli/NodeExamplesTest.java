@@ -141,7 +141,7 @@ class NodeExamplesTest extends ExampleFixture {
             Matcher said = expected.matcher(shell.output());
             assertThat(said.find()).as(shell.output()).isTrue();
             reaction.to(example, said.group(1));
-            assertThat(example.onExit()).succeedsWithin(RunningCommand.PATIENCE);
+            assertThat(example.onExit()).succeedsWithin(RunningCommand.TIMEOUT);
             assertThat(example.exitValue()).as(shell.output()).isZero();
         } finally {
             Shell.kill(example);

@@ -74,7 +74,7 @@ class ObservedClusterTest {
     private Optional<ObservedTable.EventsOfNode> report(int slot, Signal signal) throws InterruptedException {
         Objects.requireNonNull(sessions.get(observer(slot))).accept(signal);
         Optional<ObservedTable.EventsOfNode> told = observed.next(0);
-        notices.tell(observed.nodes());
+        notices.report(observed.nodes());
         return told;
     }
 
@@ -139,7 +139,7 @@ class ObservedClusterTest {
         join(0, follows(2, 1, 4));
         join(1, follows(2, 1, 5));
         report(2, lost(2, nowNanos));
-        assertThat(observed.isCopy()).isFalse();
+        assertThat(observed.isFromFollower()).isFalse();
 
         nowNanos += TimeUnit.SECONDS.toNanos(5);
         report(2, lost(2, nowNanos));

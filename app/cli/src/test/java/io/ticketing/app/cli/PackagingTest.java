@@ -159,7 +159,7 @@ class PackagingTest {
                             "--observer=" + server.observerAddress().orElseThrow(),
                             "--seconds=1",
                             recording.toString())
-                    .endedWith(0);
+                    .assertExitCode(0);
         }
         String types = "installer/linux/ticketing-mime.xml";
         Element magic = firstElement(types, "match");

@@ -31,7 +31,7 @@ class PipeExamplesTest extends ExampleFixture {
     void jqFindsWhatItIsAskedFor(Example example) throws Exception {
         shell.needs("jq");
         arguments.addAll(example.arguments());
-        acquire("order:42").endedWith(0);
+        acquire("order:42").assertExitCode(0);
         String expected =
                 switch (example.command()) {
                     case "scenario" -> "a5-full-queue";
@@ -77,14 +77,14 @@ class PipeExamplesTest extends ExampleFixture {
                 new RunningCommand("record", "-s", target.clientText(), "-o", target.observerText(), file)) {
             await().untilAsserted(() -> {
                 causeARefusal();
-                assertThat(new RunningCommand("replay", file).endedWith(0).out())
+                assertThat(new RunningCommand("replay", file).assertExitCode(0).out())
                         .contains("A5");
             });
         }
     }
 
     private void causeARefusal() {
-        acquire("another").endedWith(ExitCode.BUSY.number());
+        acquire("another").assertExitCode(ExitCode.BUSY.number());
     }
 
     private RunningCommand acquire(String key) {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.Observed;
 import io.ticketing.app.diagnosis.Finding;
 import io.ticketing.app.diagnosis.FindingKind;
+import io.ticketing.app.diagnosis.FindingMessage;
 import io.ticketing.app.diagnosis.NextStep;
-import io.ticketing.app.diagnosis.Sentence;
 import io.ticketing.app.diagnosis.Severity;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.WireVersion;
@@ -35,7 +35,7 @@ class ReleaseHintTest {
                 OptionalLong.empty(),
                 0,
                 List.of(),
-                new Sentence("", List.of()),
+                new FindingMessage("", List.of()),
                 new NextStep.Release(held),
                 new LinkedHashMap<>(),
                 Optional.empty());

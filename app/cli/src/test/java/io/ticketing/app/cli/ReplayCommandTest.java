@@ -120,7 +120,7 @@ class ReplayCommandTest {
     @Test
     void aKeyBeyondThoseThatOneRecordingCountsIsNotShownAsGone() throws IOException {
         EventScript many = new EventScript(0);
-        IntStream.rangeClosed(1, RecordingTotals.MOST_KEYS).forEach(i -> many.granted(i, i, "order:" + i));
+        IntStream.rangeClosed(1, RecordingTotals.MAX_KEYS).forEach(i -> many.granted(i, i, "order:" + i));
         write("many.rec", many.granted(1, 1, "calm"));
 
         assertThat(replay("full.rec --compare many.rec --prefix calm")).isZero();

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Runs a command line on a thread of this process, until it exits or is closed. */
 final class RunningCommand implements AutoCloseable {
-    static final Duration PATIENCE = Duration.ofMinutes(2);
+    static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
@@ -23,8 +23,8 @@ final class RunningCommand implements AutoCloseable {
     }
 
     /** Waits for the command to exit, and asserts its exit code. */
-    RunningCommand endedWith(int expected) {
-        assertThat(code).succeedsWithin(PATIENCE).as("%s%s", out, err).isEqualTo(expected);
+    RunningCommand assertExitCode(int expected) {
+        assertThat(code).succeedsWithin(TIMEOUT).as("%s%s", out, err).isEqualTo(expected);
         return this;
     }
 
@@ -39,6 +39,6 @@ final class RunningCommand implements AutoCloseable {
     @Override
     public void close() {
         thread.interrupt();
-        assertThat(code).succeedsWithin(PATIENCE);
+        assertThat(code).succeedsWithin(TIMEOUT);
     }
 }

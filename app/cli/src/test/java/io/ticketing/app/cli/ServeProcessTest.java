@@ -81,7 +81,7 @@ class ServeProcessTest {
     @Test
     void anAddressThatIsNotAssignedYetEndsItWithACodeThatSystemdRestarts() throws IOException {
         new RunningCommand("serve", "--listen=0.3=127.0.0.1:0", "--observer=off", "--metrics=192.0.2.1:9464")
-                .endedWith(ExitCode.BROKEN.number());
+                .assertExitCode(ExitCode.BROKEN.number());
 
         assertThat(Files.readAllLines(Path.of("../../installer/systemd/ticketing.service")))
                 .contains("Restart=on-failure", "RestartPreventExitStatus=" + ExitCode.USAGE.number());

@@ -39,7 +39,7 @@ class TerminalTest extends ShellWithServer {
         int before = shell.output().length();
         terminal.getOutputStream().write(keys.getBytes(StandardCharsets.UTF_8));
         terminal.getOutputStream().flush();
-        await().atMost(RunningCommand.PATIENCE)
+        await().atMost(RunningCommand.TIMEOUT)
                 .untilAsserted(
                         () -> assertThat(shell.output().substring(before)).containsSubsequence(expected));
         return shell.output().substring(before);

@@ -11,7 +11,7 @@ import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.Profiles;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
-import io.ticketing.app.settings.TokenPlace;
+import io.ticketing.app.settings.TokenStorage;
 import io.ticketing.app.state.Target;
 import io.ticketing.server.TicketingServer;
 import io.ticketing.server.config.ServerConfig;
@@ -36,7 +36,7 @@ class TlsCommandsTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
 
-    private final SettingsFile settings = SettingsFile.standard().orElseThrow();
+    private final SettingsFile settings = SettingsFile.ofCurrentUser().orElseThrow();
 
     @TempDir
     private Path folder;
@@ -65,7 +65,7 @@ class TlsCommandsTest {
 
     @AfterEach
     void stop() {
-        settings.save(Settings.FIRST);
+        settings.save(Settings.DEFAULT);
         server.close();
     }
 
@@ -100,8 +100,8 @@ class TlsCommandsTest {
                         server.addresses().getFirst().address(),
                         server.observerAddress().orElseThrow())
                 .with(new ClientTls.CaFile(files.certificate()));
-        Profile profile = Profile.of(target, "", ProfileMarks.NONE, TokenPlace.NONE);
-        assertThat(settings.save(Settings.FIRST.with(new Profiles(List.of(profile)))))
+        Profile profile = Profile.of(target, "", ProfileMarks.NONE, TokenStorage.NONE);
+        assertThat(settings.save(Settings.DEFAULT.with(new Profiles(List.of(profile)))))
                 .isEmpty();
 
         assertThat(run("acquire", "k", "--wait", "60", "--lease", "600")).isZero();

@@ -79,7 +79,7 @@ final class TutorialTest {
         assertThat(next("sh")).startsWith("rm ");
         assertThat(blocks).isEmpty();
         cluster.process().destroy();
-        assertThat(cluster.process().onExit()).succeedsWithin(RunningCommand.PATIENCE);
+        assertThat(cluster.process().onExit()).succeedsWithin(RunningCommand.TIMEOUT);
     }
 
     private Terminal startTheCluster() throws IOException {
@@ -103,7 +103,7 @@ final class TutorialTest {
         Shell shell = newShell();
         String command = withServer(next("sh"));
         String shown = withoutTimesAndAddresses(next("text"));
-        await().atMost(RunningCommand.PATIENCE)
+        await().atMost(RunningCommand.TIMEOUT)
                 .untilAsserted(() ->
                         assertThat(withoutTimesAndAddresses(shell.run(command))).isEqualTo(shown));
     }
@@ -113,7 +113,7 @@ final class TutorialTest {
         String command = withServer(next("sh"));
         String shown = next("text");
         String title = shown.substring(0, shown.indexOf(", since"));
-        await().atMost(RunningCommand.PATIENCE)
+        await().atMost(RunningCommand.TIMEOUT)
                 .untilAsserted(() -> assertThat(shell.run(command)).contains(title, lineWith("--token", shown)));
     }
 
@@ -129,7 +129,7 @@ final class TutorialTest {
                 "node " + leader + " serves, process (\\d+)", cluster.shell().output());
         assertThat(newShell().run(next("sh").replace("PID", processId))).isEmpty();
         assertThat(next("text")).contains(" leads, term ");
-        await().atMost(RunningCommand.PATIENCE)
+        await().atMost(RunningCommand.TIMEOUT)
                 .until(() ->
                         !lastMatch("node (\\d) leads", cluster.shell().output()).equals(leader));
     }
@@ -180,7 +180,7 @@ final class TutorialTest {
     /** A command that keeps running while the test goes on to the next step. */
     private record Terminal(Shell shell, Process process) {
         void awaitOutput(String expected) {
-            await().atMost(RunningCommand.PATIENCE)
+            await().atMost(RunningCommand.TIMEOUT)
                     .untilAsserted(() -> assertThat(shell.output()).contains(expected));
         }
 

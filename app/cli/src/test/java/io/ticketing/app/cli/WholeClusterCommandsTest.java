@@ -12,7 +12,7 @@ import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.Profiles;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
-import io.ticketing.app.settings.TokenPlace;
+import io.ticketing.app.settings.TokenStorage;
 import io.ticketing.app.state.Target;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.AcquireRequest;
@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("clusters")
 class WholeClusterCommandsTest {
-    private static final ConditionFactory SOON = await().atMost(RunningCommand.PATIENCE);
+    private static final ConditionFactory SOON = await().atMost(RunningCommand.TIMEOUT);
 
     @TempDir
     private Path directory;
@@ -52,7 +52,7 @@ class WholeClusterCommandsTest {
         ClusterPlan plan = FreePorts.planOn(WireVersion.V0_3, directory);
         try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {})) {
             cluster.start();
-            cluster.awaitWhole(ObserverToken.NONE, RunningCommand.PATIENCE);
+            cluster.awaitCaughtUp(ObserverToken.NONE, RunningCommand.TIMEOUT);
             int leader = leaderOf(plan);
             String follower = "localhost:" + plan.client((leader + 1) % 3).port();
             String leaderFirst = plan.slots()
@@ -71,45 +71,46 @@ class WholeClusterCommandsTest {
                 cluster.node(leader).kill();
                 SOON.until(
                         () -> watch.err().contains("leads now") && record.err().contains("leads now"));
-                new RunningCommand("acquire", "other", "-s", plan.addressList()).endedWith(0);
+                new RunningCommand("acquire", "other", "-s", plan.addressList()).assertExitCode(0);
                 waitersAreSeenAndTheKeyHandedOver(plan, leaderFirst, "look:after");
                 assertThat(questionOfForceRelease(follower, "look:before"))
                         .contains("held by a client of unknown address (owner 2)");
 
                 SOON.untilAsserted(
                         () -> assertThat(watch.out()).contains("look:after").doesNotContain("other"));
-                SOON.untilAsserted(() -> assertThat(
-                                new RunningCommand("replay", file).endedWith(0).out())
+                SOON.untilAsserted(() -> assertThat(new RunningCommand("replay", file)
+                                .assertExitCode(0)
+                                .out())
                         .contains("look:before", "look:after"));
             }
         }
     }
 
     private static void aMarkOfTheLeaderCountsThroughAFollower(HostPort leader, String follower) {
-        SettingsFile settings = SettingsFile.standard().orElseThrow();
+        SettingsFile settings = SettingsFile.ofCurrentUser().orElseThrow();
         Profile readOnly = Profile.of(
-                Target.at(leader), "", new ProfileMarks(ProfileMarks.Colour.NONE, false, true), TokenPlace.NONE);
+                Target.at(leader), "", new ProfileMarks(ProfileMarks.Colour.NONE, false, true), TokenStorage.NONE);
         try {
-            assertThat(settings.save(Settings.FIRST.with(new Profiles(List.of(readOnly)))))
+            assertThat(settings.save(Settings.DEFAULT.with(new Profiles(List.of(readOnly)))))
                     .isEmpty();
             assertThat(new RunningCommand("force-release", "k", "-s", follower)
-                            .endedWith(2)
+                            .assertExitCode(2)
                             .err())
                     .contains("marked as read-only");
         } finally {
-            settings.save(Settings.FIRST);
+            settings.save(Settings.DEFAULT);
         }
     }
 
     private static int leaderOf(ClusterPlan plan) throws InterruptedException {
         try (ObservedTable observed = ObservedTable.at(Target.at(plan.client(0)), ObserverSubscription.EVERYTHING)) {
-            assertThat(observed.snapshot(RunningCommand.PATIENCE.toSeconds())).isPresent();
+            assertThat(observed.snapshot(RunningCommand.TIMEOUT.toSeconds())).isPresent();
             return observed.nodes().leader().orElseThrow().slot();
         }
     }
 
     private static boolean isSeen(RunningCommand watch, ClusterPlan plan) {
-        new RunningCommand("release", "look:probe", "1", "-s", plan.addressList()).endedWith(5);
+        new RunningCommand("release", "look:probe", "1", "-s", plan.addressList()).assertExitCode(5);
         return watch.out().contains("look:probe");
     }
 
@@ -121,7 +122,7 @@ class WholeClusterCommandsTest {
                     .isInstanceOf(AcquireOutcome.Granted.class);
             CompletableFuture<AcquireOutcome> waiter = client.acquire(new AcquireRequest(keys, 120, 240, 2));
             SOON.untilAsserted(() -> assertThat(new RunningCommand("keys", "--contended", "--json", "-s", server)
-                            .endedWith(0)
+                            .assertExitCode(0)
                             .out())
                     .contains(key, "\"waiters\":1"));
 
@@ -135,7 +136,7 @@ class WholeClusterCommandsTest {
         System.setIn(new ByteArrayInputStream("yes\n".getBytes(StandardCharsets.UTF_8)));
         try {
             return new RunningCommand("force-release", key, "-s", server)
-                    .endedWith(0)
+                    .assertExitCode(0)
                     .err();
         } finally {
             System.setIn(before);

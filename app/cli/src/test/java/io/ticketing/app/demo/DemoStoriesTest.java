@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.diagnosis.Finding;
+import io.ticketing.app.diagnosis.FindingFormatter;
 import io.ticketing.app.diagnosis.FindingKind;
-import io.ticketing.app.diagnosis.FindingWords;
 import io.ticketing.app.diagnosis.Severity;
-import io.ticketing.app.export.Instants;
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.insight.InsightFeed;
 import io.ticketing.app.intent.ObserveOnlyConnections;
 import io.ticketing.app.intent.Sandbox;
@@ -16,7 +16,7 @@ import io.ticketing.app.settings.AlarmSettings;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.threshold.AlarmFeed;
-import io.ticketing.app.threshold.ThresholdReader;
+import io.ticketing.app.threshold.ThresholdParser;
 import io.ticketing.observer.ObserverClient;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -51,7 +51,7 @@ class DemoStoriesTest {
     @Test
     void everyKindOfFindingHasAStory() {
         assertThat(FindingKind.values())
-                .allMatch(kind -> Story.labelled(kind.id()).isPresent());
+                .allMatch(kind -> Story.byLabel(kind.id()).isPresent());
     }
 
     @Test
@@ -69,7 +69,7 @@ class DemoStoriesTest {
     private void play(Predicate<Story> which) {
         Map<Story, Supplier<List<Finding>>> findings = new EnumMap<>(Story.class);
         Arrays.stream(FindingKind.values())
-                .map(kind -> Story.labelled(kind.id()).orElseThrow())
+                .map(kind -> Story.byLabel(kind.id()).orElseThrow())
                 .filter(which)
                 .forEach(story -> findings.put(story, watch(story)));
 
@@ -86,11 +86,11 @@ class DemoStoriesTest {
                             .isTrue();
                 }));
 
-        FindingWords words =
-                new FindingWords(NameTable.EMPTY, new Instants(System.nanoTime(), System.currentTimeMillis()));
+        FindingFormatter formatter =
+                new FindingFormatter(NameTable.EMPTY, new ClockMapping(System.nanoTime(), System.currentTimeMillis()));
         findings.forEach((story, standing) -> standing.get()
                 .forEach(finding -> System.out.println(story.label() + ": "
-                        + finding.severity().id() + " " + finding.kind().id() + ": " + words.summary(finding))));
+                        + finding.severity().id() + " " + finding.kind().id() + ": " + formatter.summary(finding))));
     }
 
     private Supplier<List<Finding>> watch(Story story) {
@@ -100,15 +100,15 @@ class DemoStoriesTest {
         Store store = keep(new Store(System::nanoTime));
         InsightFeed insights = keep(new InsightFeed(store, System::nanoTime));
         AlarmFeed alarms = keep(new AlarmFeed(store, System::nanoTime, InstantSource.system()));
-        alarms.watch(AlarmSettings.FIRST.everywhere().stream()
-                .map(text -> ((ThresholdReader.Reading.Valid) ThresholdReader.read(text)).threshold())
+        alarms.watch(AlarmSettings.DEFAULT.everywhere().stream()
+                .map(text -> ((ThresholdParser.Reading.Valid) ThresholdParser.read(text)).threshold())
                 .toList());
         keep(new ObserveOnlyConnections(
                 store,
                 target,
                 (node, wanted, signals) ->
                         ObserverClient.start(target.observerOptions(node, "test"), wanted, signals)));
-        return () -> insights.newest().diagnosisWith(alarms.newest()).standing();
+        return () -> insights.newest().diagnosisWith(alarms.newest()).active();
     }
 
     private <T extends AutoCloseable> T keep(T part) {

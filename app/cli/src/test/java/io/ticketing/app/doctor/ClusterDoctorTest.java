@@ -25,7 +25,7 @@ class ClusterDoctorTest {
     @TempDir
     private Path directory;
 
-    private static List<Diagnosis> examine(ClusterPlan plan, List<String> addresses) throws Exception {
+    private static List<DoctorResult> examine(ClusterPlan plan, List<String> addresses) throws Exception {
         DoctorRequest question = new DoctorRequest(
                 addresses,
                 List.of(),
@@ -43,9 +43,9 @@ class ClusterDoctorTest {
         List<String> addresses = List.of(plan.addressList(WireVersion.V0_4).split(","));
         try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {})) {
             cluster.start();
-            cluster.awaitWhole(ObserverToken.NONE, Duration.ofMinutes(2));
+            cluster.awaitCaughtUp(ObserverToken.NONE, Duration.ofMinutes(2));
 
-            List<Diagnosis> sound = examine(plan, addresses);
+            List<DoctorResult> sound = examine(plan, addresses);
             assertThat(sound).hasSize(4);
             assertThat(sound)
                     .allSatisfy(one -> assertThat(one.count(CheckStatus.FAILED)).isZero());
@@ -58,13 +58,13 @@ class ClusterDoctorTest {
                     .extracting(CheckResult::verdict)
                     .containsExactly(CheckStatus.WARNED);
 
-            List<Diagnosis> wrongOrder = examine(plan, addresses.reversed());
+            List<DoctorResult> wrongOrder = examine(plan, addresses.reversed());
             assertThat(wrongOrder.getLast().steps().getFirst().detail())
                     .contains("but you gave [")
                     .contains("are configured with the addresses");
 
             cluster.node(2).kill();
-            List<Diagnosis> withoutOne = examine(plan, addresses);
+            List<DoctorResult> withoutOne = examine(plan, addresses);
             assertThat(withoutOne.get(2).count(CheckStatus.FAILED)).isOne();
             assertThat(withoutOne.getLast().steps())
                     .extracting(CheckResult::verdict)

@@ -55,14 +55,14 @@ final class ChaosRun implements AutoCloseable {
     private final List<Load> loads = new ArrayList<>();
     private final Map<Integer, Long> processIds = new ConcurrentHashMap<>();
     private final Map<Integer, End> ends = new ConcurrentHashMap<>();
-    private final Queue<LeaderWord> leaderWords = new ConcurrentLinkedQueue<>();
+    private final Queue<LeaderReport> leaderReports = new ConcurrentLinkedQueue<>();
     private volatile int leader = -1;
     private volatile long lastStartNanos;
 
     record End(int exitCode, List<String> lastLines) {}
 
     /** A report from the node at this slot that it is the leader. */
-    record LeaderWord(int slot, long atNanos) {}
+    record LeaderReport(int slot, long atNanos) {}
 
     private ChaosRun(Path directory, int round, UnaryOperator<ClusterPlan> change)
             throws IOException, InterruptedException {
@@ -111,7 +111,7 @@ final class ChaosRun implements AutoCloseable {
     }
 
     /** Adds workers that use the same keys but connect only to this node. */
-    void insistOn(int slot) {
+    void addLoadOn(int slot) {
         load(List.of(plan.client(slot)), STUBBORN_WORKERS);
     }
 
@@ -144,10 +144,10 @@ final class ChaosRun implements AutoCloseable {
     }
 
     /** Returns the leadership reports since the previous call. Their times come from {@link System#nanoTime()}. */
-    List<LeaderWord> leaderWords() {
-        List<LeaderWord> taken = new ArrayList<>();
-        for (LeaderWord word = leaderWords.poll(); word != null; word = leaderWords.poll()) {
-            taken.add(word);
+    List<LeaderReport> leaderReports() {
+        List<LeaderReport> taken = new ArrayList<>();
+        for (LeaderReport report = leaderReports.poll(); report != null; report = leaderReports.poll()) {
+            taken.add(report);
         }
         return taken;
     }
@@ -166,7 +166,7 @@ final class ChaosRun implements AutoCloseable {
     }
 
     void awaitWhole() throws IOException, InterruptedException {
-        cluster.awaitWhole(ObserverToken.NONE, PATIENCE);
+        cluster.awaitCaughtUp(ObserverToken.NONE, PATIENCE);
     }
 
     /** Waits until this node's process has exited, for any reason. */
@@ -175,14 +175,14 @@ final class ChaosRun implements AutoCloseable {
     }
 
     /** Restarts each node that has exited, as a service manager would, until all nodes have caught up. */
-    void mend() throws IOException, InterruptedException {
+    void restartExitedNodes() throws IOException, InterruptedException {
         long end = System.nanoTime() + PATIENCE.toNanos();
         while (true) {
             for (int slot = 0; slot < plan.size(); slot++) {
                 cluster.node(slot).start();
             }
             try {
-                cluster.awaitWhole(ObserverToken.NONE, LOOK_AGAIN);
+                cluster.awaitCaughtUp(ObserverToken.NONE, LOOK_AGAIN);
                 return;
             } catch (IOException notYet) {
                 if (System.nanoTime() > end) {
@@ -213,8 +213,8 @@ final class ChaosRun implements AutoCloseable {
     }
 
     /** Stops the load, checks its client history, and starts a new load once no earlier lock is held. */
-    void judgeAndGoOn() throws InterruptedException {
-        judge();
+    void checkHistoryAndContinue() throws InterruptedException {
+        checkHistory();
         loads.clear();
         TimeUnit.SECONDS.sleep(LEASE_SECONDS + 1);
         load(plan.clients(), WORKERS);
@@ -222,11 +222,11 @@ final class ChaosRun implements AutoCloseable {
     }
 
     /** Stops the load and checks its client history. */
-    History judge() {
+    History checkHistory() {
         loads.forEach(Load::close);
         History history = Histories.joined(loads.stream().map(Load::history).toList());
         System.out.println(history.operations().size() + " calls and returns were checked.");
-        Histories.assertSound(history);
+        Histories.assertNoViolations(history);
         assertThat(history.operations()).isNotEmpty();
         return history;
     }
@@ -241,27 +241,27 @@ final class ChaosRun implements AutoCloseable {
 
     private final class Leaders implements LeaderWatch.Listener {
         @Override
-        public void leads(int slot, long term, long atNanos) {
+        public void onLeader(int slot, long term, long atNanos) {
             leader = slot;
         }
 
         @Override
-        public void stands(int slot, NodeFigures node, long atNanos) {
+        public void onStatus(int slot, NodeFigures node, long atNanos) {
             if (node.getRole() == Role.ROLE_LEADER) {
-                leaderWords.add(new LeaderWord(slot, atNanos));
+                leaderReports.add(new LeaderReport(slot, atNanos));
             }
         }
     }
 
     private final class Notes implements NodeEvents {
         @Override
-        public void serves(int slot, long pid) {
+        public void onServing(int slot, long pid) {
             processIds.put(slot, pid);
             lastStartNanos = System.nanoTime();
         }
 
         @Override
-        public void ended(int slot, int exitCode, List<String> lastLines) {
+        public void onExit(int slot, int exitCode, List<String> lastLines) {
             ends.put(slot, new End(exitCode, lastLines));
         }
     }

@@ -2,7 +2,7 @@ package io.ticketing.app.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.drill.ChaosRun.LeaderWord;
+import io.ticketing.app.drill.ChaosRun.LeaderReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,8 +29,8 @@ final class ChaosTest {
     private static final List<NodeFault> FAULTS = List.of(NodeFault.values());
     private static final Map<Integer, NodeFault> POWER_CUT_OF_ALL =
             new TreeMap<>(Map.of(0, NodeFault.POWER_CUT, 1, NodeFault.POWER_CUT, 2, NodeFault.POWER_CUT));
-    private static final long LONGEST_FAULT_MILLIS = 8_000;
-    private static final long LONGEST_CALM_MILLIS = 3_000;
+    private static final long MAX_FAULT_MILLIS = 8_000;
+    private static final long MAX_CALM_MILLIS = 3_000;
     private static final long JUDGED_EVERY_NANOS = TimeUnit.MINUTES.toNanos(1);
     /** The time within which a healthy majority must have a leader. */
     private static final Duration LEADERLESS = Duration.ofSeconds(5);
@@ -51,14 +51,14 @@ final class ChaosTest {
             suffer(chaos, POWER_CUT_OF_ALL);
             while (System.nanoTime() < end) {
                 suffer(chaos, next());
-                TimeUnit.MILLISECONDS.sleep(random.nextLong(LONGEST_CALM_MILLIS));
+                TimeUnit.MILLISECONDS.sleep(random.nextLong(MAX_CALM_MILLIS));
                 if (System.nanoTime() - judgedNanos > JUDGED_EVERY_NANOS) {
-                    chaos.judgeAndGoOn();
+                    chaos.checkHistoryAndContinue();
                     judgedNanos = System.nanoTime();
                 }
             }
             chaos.awaitGrants();
-            chaos.judge();
+            chaos.checkHistory();
         }
     }
 
@@ -84,14 +84,14 @@ final class ChaosTest {
     }
 
     private void suffer(ChaosRun chaos, Map<Integer, NodeFault> faults) throws IOException, InterruptedException {
-        long millis = random.nextLong(LONGEST_FAULT_MILLIS);
+        long millis = random.nextLong(MAX_FAULT_MILLIS);
         System.out.println(faults.entrySet().stream()
                 .map(fault -> "node " + fault.getKey() + " " + fault.getValue())
                 .collect(Collectors.joining(", ", "", " for " + millis + " ms")));
         for (Map.Entry<Integer, NodeFault> fault : faults.entrySet()) {
             fault.getValue().prepare(chaos, fault.getKey());
         }
-        var _ = chaos.leaderWords();
+        var _ = chaos.leaderReports();
         long fromNanos = System.nanoTime();
         for (Map.Entry<Integer, NodeFault> fault : faults.entrySet()) {
             fault.getValue().begin(chaos, fault.getKey());
@@ -107,21 +107,21 @@ final class ChaosTest {
             }
         }
         long undoneNanos = System.nanoTime();
-        chaos.mend();
+        chaos.restartExitedNodes();
         long wellNanos = faults.size() == 1 ? fromNanos : Math.max(undoneNanos, chaos.lastStartNanos());
-        Duration leaderless = longestWithoutLeader(wellNanos, System.nanoTime(), chaos.leaderWords());
+        Duration leaderless = longestWithoutLeader(wellNanos, System.nanoTime(), chaos.leaderReports());
         System.out.println("  no word of a leader for " + leaderless.toMillis() + " ms at most");
         assertThat(leaderless)
                 .as("without a leader, though a majority was well")
                 .isLessThan(LEADERLESS);
     }
 
-    private static Duration longestWithoutLeader(long fromNanos, long toNanos, List<LeaderWord> words) {
+    private static Duration longestWithoutLeader(long fromNanos, long toNanos, List<LeaderReport> words) {
         long longest = 0;
         long last = fromNanos;
-        for (LeaderWord word : words) {
-            longest = Math.max(longest, word.atNanos() - last);
-            last = Math.max(last, word.atNanos());
+        for (LeaderReport report : words) {
+            longest = Math.max(longest, report.atNanos() - last);
+            last = Math.max(last, report.atNanos());
         }
         return Duration.ofNanos(Math.max(longest, toNanos - last));
     }

@@ -41,11 +41,13 @@ final class DrillTest {
         ClusterPlan plan = planFor(fault);
         try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {})) {
             cluster.start();
-            cluster.awaitWhole(ObserverToken.NONE, Duration.ofMinutes(2));
+            cluster.awaitCaughtUp(ObserverToken.NONE, Duration.ofMinutes(2));
             DrillResult result = drill(plan, new LocalFaults(cluster, DrillTest::noTransfer), fault)
                     .run();
 
-            ReportText.ENGLISH.lines(result).forEach(line -> System.out.println(line.name() + ": " + line.value()));
+            DrillReportFormatter.ENGLISH
+                    .lines(result)
+                    .forEach(line -> System.out.println(line.name() + ": " + line.value()));
             assertThat(result.violations()).isEmpty();
             assertThat(result.unchecked()).isEmpty();
             assertThat(result.firstGrantMillis()).isPresent();

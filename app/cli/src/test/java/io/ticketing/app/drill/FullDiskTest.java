@@ -38,7 +38,7 @@ final class FullDiskTest {
             chaos.node(full).start();
             chaos.awaitWhole();
             chaos.awaitGrants();
-            chaos.judge();
+            chaos.checkHistory();
         }
     }
 
@@ -58,9 +58,9 @@ final class FullDiskTest {
                 fault.undo(chaos, slot);
             }
 
-            chaos.mend();
+            chaos.restartExitedNodes();
             chaos.awaitGrants();
-            chaos.judge();
+            chaos.checkHistory();
         }
     }
 }

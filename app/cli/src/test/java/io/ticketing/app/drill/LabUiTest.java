@@ -66,9 +66,9 @@ final class LabUiTest {
         awaitLane(killed, "not reached");
         DrillResult result = awaitResult(1);
 
-        assertThat(result.soundness()).isEqualTo(Soundness.SOUND);
+        assertThat(result.soundness()).isEqualTo(DrillVerdict.SOUND);
         assertThat(result.newLeaderMillis()).isPresent();
-        String outage = ReportText.SPOKEN.millis(result.outageMillis());
+        String outage = DrillReportFormatter.LOCALIZED.millis(result.outageMillis());
         awaitText("#drill-list .table-cell", outage);
         assertThat(exportLanes()).content(StandardCharsets.UTF_8).contains(">" + outage + "<");
         press("#fault-sigterm-" + killed);
@@ -83,14 +83,14 @@ final class LabUiTest {
         press("#fault-slow-disk-" + slow);
         awaitLane(slow, "follows");
         press("#fault-slow-disk-" + slow);
-        assertThat(awaitResult(1).soundness()).isEqualTo(Soundness.SOUND);
+        assertThat(awaitResult(1).soundness()).isEqualTo(DrillVerdict.SOUND);
 
         int full = leader();
         press("#fault-full-disk-" + full);
         awaitLane(full, "not reached");
         press("#fault-sigterm-" + full);
         awaitAllThree();
-        assertThat(awaitResult(2).soundness()).isEqualTo(Soundness.SOUND);
+        assertThat(awaitResult(2).soundness()).isEqualTo(DrillVerdict.SOUND);
     }
 
     @Test
@@ -150,7 +150,7 @@ final class LabUiTest {
         for (int kills = 1; kills <= 2; kills++) {
             press("#fault-sigkill-" + leader());
             DrillResult result = awaitResult(1 + kills);
-            assertThat(result.soundness()).isEqualTo(Soundness.SOUND);
+            assertThat(result.soundness()).isEqualTo(DrillVerdict.SOUND);
             assertThat(result.firstGrantMillis()).isPresent();
         }
         awaitText("#cluster-headline", "leads; 3 of 5");
@@ -172,7 +172,7 @@ final class LabUiTest {
     private DrillResult awaitResult(int count) {
         DrillResults kept = new DrillResults();
         await().atMost(PATIENCE).until(() -> {
-            kept.keepBeside(folder.resolve("settings.json"));
+            kept.storeNextTo(folder.resolve("settings.json"));
             return kept.all().size() == count;
         });
         return kept.all().getFirst().result();

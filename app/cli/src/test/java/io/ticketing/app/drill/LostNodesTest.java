@@ -48,7 +48,7 @@ final class LostNodesTest {
             chaos.awaitWhole();
             chaos.awaitGrants();
             isStillHeld(client, kept);
-            assertThat(chaos.judge().operations())
+            assertThat(chaos.checkHistory().operations())
                     .as("one node of three has no majority")
                     .noneMatch(each -> each.callNanos() > aloneFromNanos
                             && each.returnNanos() < aloneToNanos
@@ -72,7 +72,7 @@ final class LostNodesTest {
             startAgain(chaos);
             isStillHeld(client, keptAgain);
             assertThat(acquire(client, 0)).isGreaterThan(keptAgain);
-            chaos.judge();
+            chaos.checkHistory();
         }
     }
 

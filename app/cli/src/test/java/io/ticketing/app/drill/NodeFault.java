@@ -78,7 +78,7 @@ enum NodeFault {
     DEAF {
         @Override
         void begin(ChaosRun chaos, int slot) {
-            chaos.network().cutHearing(slot);
+            chaos.network().cutReceiving(slot);
         }
     },
     DISK_FULL {

@@ -25,7 +25,7 @@ final class PausedLeaderTest {
     void whatALeaderAnswersAfterWakingFitsToWhatHappenedMeanwhile(int round) throws Exception {
         try (ChaosRun chaos = ChaosRun.begin(directory, round)) {
             int paused = chaos.leader();
-            chaos.insistOn(paused);
+            chaos.addLoadOn(paused);
             chaos.awaitGrants();
             chaos.node(paused).pause();
             long pausedNanos = System.nanoTime();
@@ -37,7 +37,7 @@ final class PausedLeaderTest {
             chaos.node(paused).resume();
             chaos.awaitWhole();
             chaos.awaitGrants();
-            History history = chaos.judge();
+            History history = chaos.checkHistory();
             assertThat(history.operations())
                     .as("answered by whoever led meanwhile")
                     .anyMatch(each -> each.callNanos() > pausedNanos

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("failures")
 final class SingleServerChaosTest {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final int LONGEST_FAULT_MILLIS = 4_000;
+    private static final int MAX_FAULT_MILLIS = 4_000;
     private static final int WORKERS = 4;
     private static final DrillPlan WORK = new DrillPlan(
             Fault.BY_HAND, WORKERS, 4, 10, ChaosRun.LEASE_SECONDS, Duration.ZERO, Duration.ZERO, Duration.ZERO);
@@ -86,7 +86,7 @@ final class SingleServerChaosTest {
     }
 
     private void suffer(ServerFault fault, Locks witness) throws IOException, InterruptedException {
-        int millis = random.nextInt(LONGEST_FAULT_MILLIS);
+        int millis = random.nextInt(MAX_FAULT_MILLIS);
         System.out.println(fault + " for " + millis + " ms");
         awaitGrants();
         if (fault == ServerFault.POWER_CUT) {
@@ -159,7 +159,7 @@ final class SingleServerChaosTest {
         loads.forEach(Load::close);
         History history = Histories.joined(loads.stream().map(Load::history).toList());
         loads.clear();
-        Histories.assertSound(history);
+        Histories.assertNoViolations(history);
         System.out.println(history.operations().size() + " calls and returns were checked.");
     }
 

@@ -43,7 +43,7 @@ final class SlowDiskTest {
             }
             chaos.awaitWhole();
             chaos.awaitGrants();
-            assertThat(grantsBetween(slowFromNanos, slowToNanos, chaos.judge()))
+            assertThat(grantsBetween(slowFromNanos, slowToNanos, chaos.checkHistory()))
                     .isNotEmpty()
                     .allSatisfy(grant -> assertThat(grant.returnNanos() - grant.callNanos())
                             .as("no majority has a faster disk")
@@ -61,7 +61,7 @@ final class SlowDiskTest {
             chaos.awaitGrants();
             slow(chaos, leader, 0);
             chaos.awaitWhole();
-            chaos.judge();
+            chaos.checkHistory();
         }
     }
 

@@ -8,7 +8,7 @@ import io.ticketing.app.sandbox.Servers;
 import io.ticketing.app.state.Link;
 import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.RequestStatus;
-import io.ticketing.app.state.RequestStatus.After;
+import io.ticketing.app.state.RequestStatus.NextHolder;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.client.AcquireOutcome;
@@ -47,7 +47,7 @@ class IntentRunnerTest {
             new EmbeddedSandbox(this::startLoad),
             System::nanoTime,
             AuditTrails.inMemory(),
-            new Permission(false));
+            new RequestGuard(false));
     private final AtomicInteger waiters = new AtomicInteger();
     private final List<TicketingClient> others = new ArrayList<>();
 
@@ -111,7 +111,7 @@ class IntentRunnerTest {
         assertThat(store.state().ourTokens()).containsExactly(token);
 
         runner.run(new Intent.Release(KEY, token));
-        eventually(() -> assertThat(newest().status()).isEqualTo(new RequestStatus.Released(new After.Nobody())));
+        eventually(() -> assertThat(newest().status()).isEqualTo(new RequestStatus.Released(new NextHolder.Nobody())));
         assertThat(store.state().ourTokens()).isEmpty();
     }
 
@@ -136,8 +136,8 @@ class IntentRunnerTest {
 
         long next = tokenOf(waiter);
         eventually(() -> assertThat(newest().status())
-                .isInstanceOfSatisfying(RequestStatus.Released.class, released -> assertThat(released.after())
-                        .isInstanceOfSatisfying(After.HeldBy.class, by -> {
+                .isInstanceOfSatisfying(RequestStatus.Released.class, released -> assertThat(released.holder())
+                        .isInstanceOfSatisfying(NextHolder.HeldBy.class, by -> {
                             assertThat(by.owner()).isEqualTo(2);
                             assertThat(by.fencingToken()).isEqualTo(next);
                             assertThat(by.address()).startsWith("127.0.0.1:");
@@ -159,7 +159,7 @@ class IntentRunnerTest {
 
         eventually(() -> assertThat(newest().status())
                 .isInstanceOfSatisfying(RequestStatus.NotCurrent.class, notCurrent -> assertThat(notCurrent.now())
-                        .isInstanceOfSatisfying(After.HeldBy.class, by -> assertThat(by.fencingToken())
+                        .isInstanceOfSatisfying(NextHolder.HeldBy.class, by -> assertThat(by.fencingToken())
                                 .isEqualTo(next))));
         assertThat(others.getLast()
                         .release(new ReleaseRequest(KeySet.of(KEY), next))
@@ -171,7 +171,8 @@ class IntentRunnerTest {
     @Test
     void aForceReleaseOfAKeyThatNobodyHoldsSaysSo() {
         runner.run(new Intent.ForceRelease(KEY, KeySet.of(KEY), 77, "", ""));
-        eventually(() -> assertThat(newest().status()).isEqualTo(new RequestStatus.NotCurrent(new After.Nobody())));
+        eventually(
+                () -> assertThat(newest().status()).isEqualTo(new RequestStatus.NotCurrent(new NextHolder.Nobody())));
     }
 
     @Test
@@ -195,7 +196,8 @@ class IntentRunnerTest {
         runner.run(new Intent.Acquire(KEY, 0, 60, 42));
         eventually(() -> assertThat(newest().status()).isInstanceOf(RequestStatus.Granted.class));
         runner.run(new Intent.Release(KEY, newest().fencingToken()));
-        eventually(() -> assertThat(newest().status()).isEqualTo(new RequestStatus.Released(new After.NotYetKnown())));
+        eventually(() ->
+                assertThat(newest().status()).isEqualTo(new RequestStatus.Released(new NextHolder.NotYetKnown())));
         assertThat(store.state().ourTokens()).isEmpty();
     }
 
@@ -236,7 +238,7 @@ class IntentRunnerTest {
                         new NoRoom(),
                         System::nanoTime,
                         AuditTrails.inMemory(),
-                        new Permission(false))) {
+                        new RequestGuard(false))) {
             failing.run(new Intent.StartSandbox(true));
             eventually(() ->
                     assertThat(other.state().link()).isEqualTo(new Link.Refused(Problem.verbatim("No port is free."))));

@@ -3,15 +3,15 @@ package io.ticketing.app.interop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.ticketing.app.drawing.Mark;
-import io.ticketing.app.drawing.Sketch;
-import io.ticketing.app.sandbox.ClassServer;
+import io.ticketing.app.drawing.DrawingBuilder;
+import io.ticketing.app.drawing.DrawingElement;
+import io.ticketing.app.sandbox.ClassroomServer;
 import io.ticketing.app.scenario.ScenarioKey;
 import io.ticketing.app.scenario.SentRequest;
 import io.ticketing.app.teaching.ClassRoster;
 import io.ticketing.app.teaching.ClientLanguage;
 import io.ticketing.app.teaching.StageState;
-import io.ticketing.app.ui.stage.StageDrawing;
+import io.ticketing.app.ui.stage.StageRenderer;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
 import java.io.IOException;
@@ -42,11 +42,11 @@ class ClassInteropTest {
     private static final SentRequest RELEASE = new SentRequest.Release("ada", 1, KEYS, 1);
 
     private final List<Process> processes = new ArrayList<>();
-    private ClassServer server;
+    private ClassroomServer server;
 
     @BeforeEach
     void start() throws IOException {
-        server = ClassServer.start("127.0.0.1", System.nanoTime());
+        server = ClassroomServer.start("127.0.0.1", System.nanoTime());
     }
 
     @AfterEach
@@ -63,18 +63,18 @@ class ClassInteropTest {
         List<String> order = inLine();
 
         // This is the space that a window of 1280 by 800 leaves for the stage.
-        Sketch sketch = new Sketch(1_190, 505, 11);
-        StageDrawing.draw(sketch, stage());
-        List<Mark> marks = sketch.done().marks();
+        DrawingBuilder builder = new DrawingBuilder(1_190, 505, 11);
+        StageRenderer.draw(builder, stage());
+        List<DrawingElement> marks = builder.build().elements();
         assertThat(marks).as("few enough to draw at every tick").hasSizeLessThan(100);
         for (int place = 1; place < LEARNERS; place++) {
             String entry = place + ". " + order.get(place);
             assertThat(marks)
                     .as(entry)
-                    .anyMatch(mark -> mark instanceof Mark.Text text
+                    .anyMatch(element -> element instanceof DrawingElement.Text text
                             && text.text().equals(entry)
                             && text.size() >= 18
-                            && text.y() < sketch.height());
+                            && text.y() < builder.height());
         }
 
         for (String name : order) {

@@ -54,7 +54,7 @@ final class DyingNodesInteropTest {
     private static String whileNodesDie(ClusterPlan plan, String... client) throws Exception {
         try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {})) {
             cluster.start();
-            cluster.awaitWhole(ObserverToken.NONE, PATIENCE);
+            cluster.awaitCaughtUp(ObserverToken.NONE, PATIENCE);
             try (NodeKiller killer = NodeKiller.start(cluster, new Random(17))) {
                 Run run = Run.of(
                         120,

@@ -57,7 +57,7 @@ final class EndingWaitsInteropTest {
                 Relay second = distant(plan.client(1), 25);
                 Relay third = distant(plan.client(2), 25)) {
             cluster.start();
-            cluster.awaitWhole(ObserverToken.NONE, Duration.ofMinutes(2));
+            cluster.awaitCaughtUp(ObserverToken.NONE, Duration.ofMinutes(2));
             assertNoneIsCut(
                     String.join(",", first.address(), second.address(), third.address()),
                     Map.of(IdentityFingerprint.VARIABLE, plan.fingerprint().toString()));

@@ -45,7 +45,7 @@ final class NodeKiller implements AutoCloseable {
 
     private Void killOneAfterTheOther() throws IOException, InterruptedException {
         while (true) {
-            cluster.awaitWhole(ObserverToken.NONE, PATIENCE);
+            cluster.awaitCaughtUp(ObserverToken.NONE, PATIENCE);
             TimeUnit.SECONDS.sleep(PAUSE_SECONDS);
             int leading = leader.get();
             int slot =

@@ -71,7 +71,7 @@ final class TlsInteropTest {
                 plan.fingerprint().toString());
         try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {})) {
             cluster.start();
-            cluster.awaitWhole(ObserverToken.NONE, Duration.ofMinutes(2));
+            cluster.awaitCaughtUp(ObserverToken.NONE, Duration.ofMinutes(2));
             for (Client client : Client.values()) {
                 assertLocked(client.lockOnce(plan.addressList(client.wire()), environment));
             }

@@ -90,7 +90,7 @@ final class LocalClusterTest {
                 LocalCluster patientNodes = new LocalCluster(patient, new Notes());
                 LeaderWatch _ = watchLeaders(plan)) {
             cluster.start();
-            cluster.awaitWhole(ObserverToken.NONE, PATIENCE);
+            cluster.awaitCaughtUp(ObserverToken.NONE, PATIENCE);
             await().atMost(PATIENCE).until(() -> leader.get() >= 0);
             // Restart the followers one by one, because with these timeouts from the start no first leader would be
             // elected.
@@ -98,10 +98,10 @@ final class LocalClusterTest {
             while (usual.size() > 1) {
                 int follower = usual.getFirst() == leader.get() ? usual.removeLast() : usual.removeFirst();
                 cluster.node(follower).stop();
-                assertThat(cluster.node(follower).awaitEnd(PATIENCE.toSeconds()))
+                assertThat(cluster.node(follower).awaitExit(PATIENCE.toSeconds()))
                         .isTrue();
                 patientNodes.node(follower).start();
-                cluster.awaitWhole(ObserverToken.NONE, PATIENCE);
+                cluster.awaitCaughtUp(ObserverToken.NONE, PATIENCE);
             }
             long token = acquire(plan, "stock");
 
@@ -118,14 +118,14 @@ final class LocalClusterTest {
         ClusterPlan plan = FreePorts.planOn(WireVersion.V0_4, directory);
         try (LocalCluster cluster = new LocalCluster(plan, new Notes())) {
             cluster.start();
-            cluster.awaitWhole(ObserverToken.NONE, PATIENCE);
+            cluster.awaitCaughtUp(ObserverToken.NONE, PATIENCE);
             cluster.node(2).kill();
             await().atMost(PATIENCE).until(() -> !cluster.node(2).isRunning());
-            assertThatThrownBy(() -> cluster.awaitWhole(ObserverToken.NONE, Duration.ofSeconds(4)))
+            assertThatThrownBy(() -> cluster.awaitCaughtUp(ObserverToken.NONE, Duration.ofSeconds(4)))
                     .hasMessageContaining("node 2 does not answer");
 
             cluster.node(2).start();
-            cluster.awaitWhole(ObserverToken.NONE, PATIENCE);
+            cluster.awaitCaughtUp(ObserverToken.NONE, PATIENCE);
         }
     }
 
@@ -146,7 +146,7 @@ final class LocalClusterTest {
         ClusterPlan plan = FreePorts.planOn(List.of(WireVersion.V0_4, WireVersion.V0_3), directory);
         try (LocalCluster cluster = new LocalCluster(plan, new Notes())) {
             cluster.start();
-            cluster.awaitWhole(ObserverToken.NONE, PATIENCE);
+            cluster.awaitCaughtUp(ObserverToken.NONE, PATIENCE);
             long token = acquire(plan, WireVersion.V0_4, "stock");
             assertThat(acquire(plan, WireVersion.V0_3, "other")).isGreaterThan(token);
         }
@@ -167,7 +167,7 @@ final class LocalClusterTest {
     @Tag("clusters")
     void aNodeEndsWhenItsParentIsGone() throws Exception {
         ClusterPlan plan = FreePorts.planOn(WireVersion.V0_4, directory);
-        ProcessBuilder builder = Program.with(plan.arguments(0));
+        ProcessBuilder builder = NodeProcessLauncher.with(plan.arguments(0));
         builder.environment()
                 .put("TICKETING_IDENTITY_FINGERPRINT", plan.fingerprint().toString());
         Process node = builder.redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
@@ -206,12 +206,12 @@ final class LocalClusterTest {
 
     private final class Notes implements NodeEvents {
         @Override
-        public void serves(int slot, long pid) {
+        public void onServing(int slot, long pid) {
             serving.incrementAndGet();
         }
 
         @Override
-        public void ended(int slot, int exitCode, List<String> lastLines) {
+        public void onExit(int slot, int exitCode, List<String> lastLines) {
             exitCodes.put(slot, exitCode);
         }
     }

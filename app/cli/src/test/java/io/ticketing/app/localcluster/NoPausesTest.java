@@ -34,7 +34,7 @@ final class NoPausesTest {
     @AfterEach
     void kill() throws InterruptedException {
         cluster.node(0).kill();
-        cluster.node(0).awaitEnd(10);
+        cluster.node(0).awaitExit(10);
     }
 
     @Test

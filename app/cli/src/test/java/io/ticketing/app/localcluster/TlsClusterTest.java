@@ -56,7 +56,7 @@ final class TlsClusterTest {
     void theyFormAClusterAndAreLookedAfterWithACertificateOnly() throws Exception {
         try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {})) {
             cluster.start();
-            cluster.awaitWhole(ObserverToken.NONE, PATIENCE);
+            cluster.awaitCaughtUp(ObserverToken.NONE, PATIENCE);
 
             Ended with = members(flags);
             assertThat(with.exitCode).isZero();
@@ -102,7 +102,7 @@ final class TlsClusterTest {
     private record Ended(int exitCode, String words) {}
 
     private Ended run(List<String> arguments) throws Exception {
-        ProcessBuilder builder = Program.with(arguments);
+        ProcessBuilder builder = NodeProcessLauncher.with(arguments);
         builder.environment()
                 .put(IdentityFingerprint.VARIABLE, plan.fingerprint().toString());
         Process process = builder.start();

@@ -12,20 +12,20 @@ import io.ticketing.app.drill.DrillResults;
 import io.ticketing.app.drill.DrillRunner;
 import io.ticketing.app.drill.Drills;
 import io.ticketing.app.fx.FxBridge;
+import io.ticketing.app.history.Backfill;
 import io.ticketing.app.insight.InsightFeed;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.intent.IntentRunner;
-import io.ticketing.app.intent.Permission;
+import io.ticketing.app.intent.RequestGuard;
 import io.ticketing.app.intent.TappedNetwork;
 import io.ticketing.app.intent.TcpNetwork;
 import io.ticketing.app.keyring.TokenStore;
-import io.ticketing.app.names.ReverseNames;
+import io.ticketing.app.names.ReverseDnsCache;
 import io.ticketing.app.names.ServerNames;
-import io.ticketing.app.past.Backfill;
 import io.ticketing.app.recording.BackgroundRecorder;
 import io.ticketing.app.settings.ProfileLink;
 import io.ticketing.app.settings.SettingsFile;
-import io.ticketing.app.settings.SettingsKeeper;
+import io.ticketing.app.settings.SettingsStore;
 import io.ticketing.app.state.SerialExecutor;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.threshold.AlarmFeed;
@@ -33,11 +33,11 @@ import io.ticketing.app.ui.connect.ConnectViewModel;
 import io.ticketing.app.ui.drill.DrillViewModel;
 import io.ticketing.app.ui.kit.Languages;
 import io.ticketing.app.ui.kit.WindowClocks;
-import io.ticketing.app.ui.recordings.PastViewModel;
+import io.ticketing.app.ui.recordings.HistoryViewModel;
 import io.ticketing.app.ui.recordings.RecordingsViewModel;
 import io.ticketing.app.ui.shell.ConsoleServices;
 import io.ticketing.app.ui.shell.ConsoleWindow;
-import io.ticketing.app.ui.shell.RecordingsPart;
+import io.ticketing.app.ui.shell.WindowMode;
 import io.ticketing.app.words.Texts;
 import io.ticketing.client.OwnerSource;
 import io.ticketing.file.UserFolders;
@@ -95,15 +95,15 @@ public final class ConsoleApp extends Application {
             UserFolders.ofThisProcess().state().orElseThrow().resolve("events"),
             nanoTime,
             InstantSource.system(),
-            problem -> FxBridge.later(() -> complain(problem)));
+            problem -> FxBridge.later(() -> showProblem(problem)));
     private final AlarmFeed alarms = new AlarmFeed(store, nanoTime, InstantSource.system());
-    private final Backfill backfill = new Backfill(store, insights, alarms, this::complainLater);
+    private final Backfill backfill = new Backfill(store, insights, alarms, this::showProblemLater);
     private final BackgroundRecorder recorder = new BackgroundRecorder(nanoTime, InstantSource.system());
     private final OwnerSource owners = new OwnerSource(new SecureRandom());
     private @Nullable IntentRunner runner;
     private @Nullable Drills drills;
     private @Nullable AuditFile audit;
-    private @Nullable SettingsKeeper settings;
+    private @Nullable SettingsStore settings;
     private @Nullable ConnectViewModel servers;
     private @Nullable FxBridge bridge;
     private @Nullable ConsoleWindow shown;
@@ -112,22 +112,22 @@ public final class ConsoleApp extends Application {
     @Override
     public void init() {
         LOG.info("Starting the console on Java {}, {}.", Runtime.version(), System.getProperty("os.name"));
-        store.listen(new ConnectionJournal());
+        store.listen(new ConnectionLogger());
         store.listen(new PortGuard(
                 store,
                 (target, endpoint) -> PortPairing.of(target, secrets.identity()).check(endpoint),
                 Thread.ofPlatform().name("console-ports").daemon()::start,
-                this::complainLater));
+                this::showProblemLater));
         SettingsFile file = Optional.ofNullable(named().get("settings"))
                 .map(Path::of)
                 .map(SettingsFile::new)
-                .or(SettingsFile::standard)
+                .or(SettingsFile::ofCurrentUser)
                 .orElseThrow();
         SettingsFile.Loaded loaded = file.load();
         if (loaded instanceof SettingsFile.Loaded.Unreadable unreadable) {
             settingsProblem = Optional.of(unreadable.problem());
         }
-        SettingsKeeper saved = new SettingsKeeper(file, loaded.settings(), this::complainLater);
+        SettingsStore saved = new SettingsStore(file, loaded.settings(), this::showProblemLater);
         settings = saved;
         servers = new ConnectViewModel(
                 settings,
@@ -144,20 +144,20 @@ public final class ConsoleApp extends Application {
                 .orElseGet(() -> new DemoSandbox(story, 0, _ -> {}));
         drills = new DrillRunner(sandbox.lab());
         DrillResults results = drills.results();
-        reader.execute(() -> results.keepBeside(file.path()));
+        reader.execute(() -> results.storeNextTo(file.path()));
         runner = new IntentRunner(
                 store,
                 new TappedNetwork(new TcpNetwork(secrets.identity()), recorder.tap()),
                 sandbox,
                 nanoTime,
-                AuditTrail.ofThisProcess(audit, this::complainLater),
-                new Permission(
+                AuditTrail.ofThisProcess(audit, this::showProblemLater),
+                new RequestGuard(
                         named().containsKey("read-only"),
-                        nodes -> saved.now().profiles().safeguardsOf(nodes)));
+                        nodes -> saved.current().profiles().safeguardsOf(nodes)));
     }
 
-    private void complainLater(Problem problem) {
-        FxBridge.later(() -> complain(problem));
+    private void showProblemLater(Problem problem) {
+        FxBridge.later(() -> showProblem(problem));
     }
 
     private void run(Intent intent) {
@@ -170,9 +170,9 @@ public final class ConsoleApp extends Application {
 
     @Override
     public void start(Stage stage) {
-        SettingsKeeper kept = Objects.requireNonNull(settings);
-        Languages.choose(kept.now().comfort().language());
-        ReplayWindow replays = new ReplayWindow(
+        SettingsStore kept = Objects.requireNonNull(settings);
+        Languages.choose(kept.current().settings().language());
+        ReplayWindowFactory replays = new ReplayWindowFactory(
                 kept,
                 worker,
                 reader,
@@ -181,16 +181,16 @@ public final class ConsoleApp extends Application {
                 Objects.requireNonNull(audit),
                 archive,
                 Objects.requireNonNull(servers));
-        PastViewModel past = new PastDisplay(stage, replays).model();
-        RecordingsViewModel recordings =
-                new RecordingsViewModel(recorder, nanoTime, replays::open, ConsoleApp::openAside, FxBridge::later);
+        HistoryViewModel history = new HistoryDisplay(stage, replays).model();
+        RecordingsViewModel recordings = new RecordingsViewModel(
+                recorder, nanoTime, replays::open, ConsoleApp::openInBackground, FxBridge::later);
         ConsoleWindow window = new ConsoleWindow(new ConsoleServices(
                 kept,
                 Objects.requireNonNull(servers),
-                new ServerNames(ReverseNames.ofSystem()),
+                new ServerNames(ReverseDnsCache.ofSystem()),
                 UserFolders.ofThisProcess().forSaving(),
                 this::run,
-                WindowClocks.ofPresent(nanoTime),
+                WindowClocks.live(nanoTime),
                 worker,
                 FxBridge::later,
                 owners::next,
@@ -199,27 +199,27 @@ public final class ConsoleApp extends Application {
                 alarms,
                 Objects.requireNonNull(audit),
                 archive,
-                new RecordingsPart.OfPresent(recordings, Optional.of(past))));
+                new WindowMode.LiveMode(recordings, Optional.of(history))));
         bridge = new FxBridge(store);
-        bridge.show(window::accept);
-        ConsoleStage.furnish(stage, "Ticketing Console", window, nanoTime);
-        window.placeIn(stage);
+        bridge.addView(window::accept);
+        ConsoleStage.setUp(stage, "Ticketing Console", window, nanoTime);
+        window.restoreBounds(stage);
         stage.addEventHandler(WindowEvent.WINDOW_HIDING, _ -> window.saveLayout());
         stage.setOnHidden(_ -> ConsoleStage.closeOthers(stage));
         shown = window;
         kept.follow(FxBridge::later, Objects.requireNonNull(servers)::refresh);
-        Thread.setDefaultUncaughtExceptionHandler(
-                new UncaughtErrors(nanoTime, (line, details) -> FxBridge.later(() -> window.sayError(line, details))));
+        Thread.setDefaultUncaughtExceptionHandler(new UncaughtErrorHandler(
+                nanoTime, (line, details) -> FxBridge.later(() -> window.showError(line, details))));
         if (named().containsKey("recording")) {
             openRecording(Path.of(named().get("recording")), recordings, stage);
         } else {
             show(stage);
-            connectAsAsked(past);
+            connectAsAsked(history);
         }
     }
 
     /** Opens a recording on its own thread, so that it does not wait for other recordings to be opened or compared. */
-    private static void openAside(Runnable opening) {
+    private static void openInBackground(Runnable opening) {
         Thread.ofVirtual().name("console-opening").start(opening);
     }
 
@@ -227,9 +227,9 @@ public final class ConsoleApp extends Application {
         stage.show();
         ConsoleWindow window = Objects.requireNonNull(shown);
         window.shownIn(stage);
-        window.tellOutside(new NotifySend(FxBridge::later));
-        settingsProblem.ifPresent(this::complain);
-        closeInTime(stage);
+        window.enableDesktopNotices(new NotifySend(FxBridge::later));
+        settingsProblem.ifPresent(this::showProblem);
+        scheduleClose(stage);
     }
 
     /**
@@ -246,7 +246,7 @@ public final class ConsoleApp extends Application {
         recordings.open(file);
     }
 
-    private void closeInTime(Stage stage) {
+    private void scheduleClose(Stage stage) {
         String seconds = named().get("seconds");
         if (seconds != null) {
             PauseTransition time = new PauseTransition(Duration.seconds(Double.parseDouble(seconds)));
@@ -255,21 +255,21 @@ public final class ConsoleApp extends Application {
         }
     }
 
-    private void complain(Problem problem) {
+    private void showProblem(Problem problem) {
         LOG.warn("{}", problem);
         if (shown != null) {
-            shown.say(Texts.said(problem));
+            shown.showNotice(Texts.localized(problem));
         }
     }
 
-    private void connectAsAsked(PastViewModel past) {
-        new FirstServer(
-                        Objects.requireNonNull(settings).now().profiles(),
+    private void connectAsAsked(HistoryViewModel history) {
+        new StartupConnector(
+                        Objects.requireNonNull(settings).current().profiles(),
                         Objects.requireNonNull(servers),
                         this::run,
                         secrets.tokens(),
-                        this::complain,
-                        past::follow)
+                        this::showProblem,
+                        history::follow)
                 .connect(named());
     }
 

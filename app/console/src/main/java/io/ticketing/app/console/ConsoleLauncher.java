@@ -1,8 +1,8 @@
 package io.ticketing.app.console;
 
 import ch.qos.logback.classic.Level;
+import io.ticketing.app.log.JavaFxLogBridge;
 import io.ticketing.app.log.LogFile;
-import io.ticketing.app.log.ToolkitLog;
 import io.ticketing.file.UserFolders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -53,9 +53,9 @@ public final class ConsoleLauncher {
     public static boolean launch(List<String> arguments, ConsoleSecrets given) {
         secrets = given;
         Path home = UserFolders.ofThisProcess().home().orElseGet(ConsoleLauncher::temporaryHome);
-        LogFile.folder().ifPresent(folder -> LogFile.open(folder, Level.INFO));
-        ToolkitLog.begin();
-        ToolkitCacheFolder.find(home);
+        LogFile.directory().ifPresent(folder -> LogFile.open(folder, Level.INFO));
+        JavaFxLogBridge.install();
+        ToolkitCacheDirectory.configure(home);
         try {
             Application.launch(ConsoleApp.class, arguments.toArray(String[]::new));
             return true;

@@ -2,7 +2,7 @@ package io.ticketing.app.console;
 
 import io.ticketing.app.fx.Ticker;
 import io.ticketing.app.ui.shell.ConsoleWindow;
-import io.ticketing.app.ui.shell.WindowPlace;
+import io.ticketing.app.ui.shell.WindowBounds;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -26,7 +26,7 @@ final class ConsoleStage {
      *
      * @param shownTime the clock that drives the window's countdowns while it is open
      */
-    static void furnish(Stage stage, String title, ConsoleWindow window, LongSupplier shownTime) {
+    static void setUp(Stage stage, String title, ConsoleWindow window, LongSupplier shownTime) {
         Scene scene = new Scene(window, 1280, 800);
         Ticker ticker = new Ticker(shownTime);
         ticker.onTick(window::tick);
@@ -34,7 +34,7 @@ final class ConsoleStage {
         stage.setScene(scene);
         stage.setTitle(title);
         ICON_SIZES.forEach(size -> addIcon(stage, size));
-        stage.addEventHandler(WindowEvent.WINDOW_SHOWN, _ -> WindowPlace.bringIntoReach(stage));
+        stage.addEventHandler(WindowEvent.WINDOW_SHOWN, _ -> WindowBounds.bringIntoReach(stage));
         stage.setOnHiding(_ -> {
             ticker.stop();
             window.closeDialogs();

@@ -31,7 +31,7 @@ public record Frame(
         List<ReportedEvent> events,
         long missedEvents,
         Optional<NewSource> newSource,
-        List<PlacedOutage> outages) {
+        List<PositionedOutage> outages) {
     /**
      * A switch to another cluster node as the source of keys and events.
      *
@@ -45,15 +45,15 @@ public record Frame(
      *
      * @param eventsBefore the number of events in the frame that came before the outage
      */
-    public record PlacedOutage(Outage outage, int eventsBefore) {}
+    public record PositionedOutage(Outage outage, int eventsBefore) {}
 
     /** Returns a frame without changes, which makes views redraw the given state, for example in another language. */
-    public static Frame again(ConsoleState state) {
+    public static Frame unchanged(ConsoleState state) {
         return new Frame(state, false, false, Map.of(), List.of(), 0);
     }
 
     /** Returns a copy whose state has the given target. It is used to show that server's history. */
-    public Frame of(Target target) {
+    public Frame withTarget(Target target) {
         return new Frame(
                 state.withTarget(Optional.of(target)),
                 replaceAll,

@@ -19,7 +19,7 @@ import java.util.Optional;
  * thread-safe.
  */
 final class FrameCollector {
-    private final int mostEvents;
+    private final int maxEvents;
 
     private ConsoleState state = ConsoleState.EMPTY;
     private boolean replaceAll;
@@ -30,17 +30,17 @@ final class FrameCollector {
     private long missedEvents;
     private Optional<Frame.NewSource> newSource = Optional.empty();
 
-    private List<Frame.PlacedOutage> outages = new ArrayList<>();
+    private List<Frame.PositionedOutage> outages = new ArrayList<>();
     private WaitContinuity waits = new WaitContinuity();
 
     /** Creates a collector that keeps at most the given number of events per frame. */
-    FrameCollector(int mostEvents) {
-        this.mostEvents = mostEvents;
+    FrameCollector(int maxEvents) {
+        this.maxEvents = maxEvents;
     }
 
     synchronized void add(ConsoleState next, Changes step) {
         if (step.newServer() && step.replaceAll()) {
-            beginAnew();
+            reset();
         }
         next.outages().since(state.outages()).forEach(this::addOutage);
         state = next;
@@ -60,7 +60,7 @@ final class FrameCollector {
         addEvents(changes);
     }
 
-    private void beginAnew() {
+    private void reset() {
         newServer = true;
         newSource = Optional.empty();
         events.clear();
@@ -70,8 +70,8 @@ final class FrameCollector {
     }
 
     private void addOutage(Outage outage) {
-        if (outages.size() < mostEvents) {
-            outages.add(new Frame.PlacedOutage(outage, events.size()));
+        if (outages.size() < maxEvents) {
+            outages.add(new Frame.PositionedOutage(outage, events.size()));
         }
     }
 
@@ -82,20 +82,20 @@ final class FrameCollector {
     private void addEvents(Changes changes) {
         if (changes.missedEvents() > 0) {
             missedEvents += changes.missedEvents() + events.size();
-            forget(events.size());
+            dropOldest(events.size());
         }
         events.addAll(changes.events());
-        if (events.size() > mostEvents) {
-            int surplus = events.size() - mostEvents;
-            forget(surplus);
+        if (events.size() > maxEvents) {
+            int surplus = events.size() - maxEvents;
+            dropOldest(surplus);
             missedEvents += surplus;
         }
     }
 
-    private void forget(int oldest) {
+    private void dropOldest(int oldest) {
         events.subList(0, oldest).clear();
         outages.replaceAll(
-                placed -> new Frame.PlacedOutage(placed.outage(), Math.max(0, placed.eventsBefore() - oldest)));
+                placed -> new Frame.PositionedOutage(placed.outage(), Math.max(0, placed.eventsBefore() - oldest)));
         newSource = newSource.map(
                 source -> new Frame.NewSource(source.name(), Math.max(0, source.eventsBefore() - oldest)));
     }

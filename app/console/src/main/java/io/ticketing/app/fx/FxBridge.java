@@ -19,13 +19,13 @@ import javafx.application.Platform;
  * because a server with thousands of events per second would otherwise cause the tables to be redrawn in every pulse.
  */
 public final class FxBridge implements AutoCloseable {
-    private static final int MOST_EVENTS = 20_000;
+    private static final int MAX_EVENTS = 20_000;
 
-    private final FrameCollector collector = new FrameCollector(MOST_EVENTS);
-    private final AtomicBoolean hopPending = new AtomicBoolean();
+    private final FrameCollector collector = new FrameCollector(MAX_EVENTS);
+    private final AtomicBoolean deliveryPending = new AtomicBoolean();
     private final List<Consumer<Frame>> views = new CopyOnWriteArrayList<>();
     private final Store.Subscription subscription;
-    private volatile long deliveredNanos = System.nanoTime() - Ticker.EVERY_NANOS;
+    private volatile long deliveredNanos = System.nanoTime() - Ticker.INTERVAL_NANOS;
 
     /** Creates a bridge that listens to the store until it is closed. Call it on the JavaFX thread. */
     public FxBridge(Store store) {
@@ -34,14 +34,14 @@ public final class FxBridge implements AutoCloseable {
     }
 
     /** Adds a view that receives every frame on the JavaFX thread. Call it on the JavaFX thread. */
-    public void show(Consumer<Frame> view) {
+    public void addView(Consumer<Frame> view) {
         views.add(view);
     }
 
     private void onStep(ConsoleState state, Changes changes) {
         collector.add(state, changes);
-        if (hopPending.compareAndSet(false, true)) {
-            long earlyNanos = deliveredNanos + Ticker.EVERY_NANOS - System.nanoTime();
+        if (deliveryPending.compareAndSet(false, true)) {
+            long earlyNanos = deliveredNanos + Ticker.INTERVAL_NANOS - System.nanoTime();
             CompletableFuture.delayedExecutor(earlyNanos, TimeUnit.NANOSECONDS, Platform::runLater)
                     .execute(this::deliver);
         }
@@ -54,7 +54,7 @@ public final class FxBridge implements AutoCloseable {
 
     private void deliver() {
         deliveredNanos = System.nanoTime();
-        hopPending.set(false);
+        deliveryPending.set(false);
         Frame frame = collector.take();
         views.forEach(view -> view.accept(frame));
     }

@@ -14,9 +14,9 @@ public final class SteppedBridge {
     /**
      * This limit is higher than the number of events that a replay ever produces between two calls of {@link #show}.
      */
-    private static final int MOST_EVENTS = 200_000;
+    private static final int MAX_EVENTS = 200_000;
 
-    private final FrameCollector collector = new FrameCollector(MOST_EVENTS);
+    private final FrameCollector collector = new FrameCollector(MAX_EVENTS);
     private final Semaphore shown = new Semaphore(0);
     private final Consumer<Frame> view;
 

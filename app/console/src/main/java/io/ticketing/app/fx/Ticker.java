@@ -12,7 +12,7 @@ import javafx.animation.AnimationTimer;
  * a pixel between two calls.
  */
 public final class Ticker extends AnimationTimer {
-    static final long EVERY_NANOS = 50_000_000L;
+    static final long INTERVAL_NANOS = 50_000_000L;
 
     private final LongSupplier nanoTime;
     private final List<LongConsumer> listeners = new ArrayList<>();
@@ -29,7 +29,7 @@ public final class Ticker extends AnimationTimer {
 
     @Override
     public void handle(long pulseNanos) {
-        if (pulseNanos - lastNanos < EVERY_NANOS) {
+        if (pulseNanos - lastNanos < INTERVAL_NANOS) {
             return;
         }
         lastNanos = pulseNanos;

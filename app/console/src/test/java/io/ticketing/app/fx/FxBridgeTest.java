@@ -30,7 +30,7 @@ class FxBridgeTest {
         try (Store store = new Store(System::nanoTime);
                 FxBridge bridge =
                         WaitForAsyncUtils.asyncFx(() -> new FxBridge(store)).get()) {
-            WaitForAsyncUtils.asyncFx(() -> bridge.show(this::count)).get();
+            WaitForAsyncUtils.asyncFx(() -> bridge.addView(this::count)).get();
             long begin = System.nanoTime();
             store.dispatch(new Action.TargetChosen(TARGET, false));
             for (long sent = 1; sent <= STEPS; sent++) {
@@ -38,7 +38,7 @@ class FxBridgeTest {
                         new Action.Observed(TARGET, new Signal.Events(List.of(Observed.granted(sent, "k", sent)), 0)));
             }
             await().until(() -> events.get() == STEPS);
-            assertThat(frames.get()).isLessThanOrEqualTo((System.nanoTime() - begin) / Ticker.EVERY_NANOS + 2);
+            assertThat(frames.get()).isLessThanOrEqualTo((System.nanoTime() - begin) / Ticker.INTERVAL_NANOS + 2);
         }
     }
 
@@ -48,9 +48,9 @@ class FxBridgeTest {
             AtomicLong framesOfLaterBridge = new AtomicLong();
             FxBridge later = WaitForAsyncUtils.asyncFx(() -> {
                         try (FxBridge bridge = new FxBridge(store)) {
-                            bridge.show(this::count);
+                            bridge.addView(this::count);
                             FxBridge next = new FxBridge(store);
-                            next.show(_ -> framesOfLaterBridge.incrementAndGet());
+                            next.addView(_ -> framesOfLaterBridge.incrementAndGet());
                             CountDownLatch sent = new CountDownLatch(1);
                             store.listen((_, _) -> sent.countDown());
                             store.dispatch(new Action.TargetChosen(TARGET, false));

@@ -6,7 +6,7 @@ import io.ticketing.app.Observed;
 import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.names.NameTable;
 import io.ticketing.app.state.Action;
-import io.ticketing.app.state.EarlierEvents;
+import io.ticketing.app.state.HistoryEvents;
 import io.ticketing.app.state.Observations;
 import io.ticketing.app.state.Outage;
 import io.ticketing.app.state.Store;
@@ -27,7 +27,7 @@ class RestartInEventsTest {
     private static final Target SERVER = Target.at(new HostPort("db7", 5225));
 
     private long nowNanos;
-    private final Store store = Store.ofCaller(() -> nowNanos++);
+    private final Store store = Store.onCallingThread(() -> nowNanos++);
     private final FrameCollector collector = new FrameCollector(100);
     private final EventsViewModel events =
             new EventsViewModel(InstantSource.system(), NameTable.EMPTY, Runnable::run, Runnable::run);
@@ -60,12 +60,12 @@ class RestartInEventsTest {
         tell(Observations.tells(Observed.granted(1, "a", 1), Observed.granted(2, "a", 2)));
         events.accept(collector.take());
         Outage restart = new Outage(AppProblem.of("outage.restart"), 5);
-        EarlierEvents history = new EarlierEvents(
+        HistoryEvents history = new HistoryEvents(
                 List.of(
-                        new EarlierEvents.Batch("db7:5225", List.of(Observed.granted(40, "a", 40))),
-                        new EarlierEvents.Batch("db7:5225", List.of(Observed.granted(1, "a", 1)), List.of(restart))),
+                        new HistoryEvents.Batch("db7:5225", List.of(Observed.granted(40, "a", 40))),
+                        new HistoryEvents.Batch("db7:5225", List.of(Observed.granted(1, "a", 1)), List.of(restart))),
                 Map.of("first", 40L, "second", 1L));
-        store.dispatch(new Action.PastRead(() -> true, history, List.of()));
+        store.dispatch(new Action.HistoryRead(() -> true, history, List.of()));
         events.accept(collector.take());
 
         assertThat(names(events.shown())).containsExactly("40", "RESTART", "1", "2");
@@ -74,10 +74,9 @@ class RestartInEventsTest {
     private static List<String> names(List<EventLine> lines) {
         return lines.stream()
                 .map(line -> switch (line) {
-                    case EventLine.Happened happened ->
-                        Long.toString(happened.event().sequence());
+                    case EventLine.OfEvent event -> Long.toString(event.event().sequence());
                     case EventLine.OfOutage(Outage outage) -> outage.kind().name();
-                    case EventLine.Gap _, EventLine.Source _, EventLine.Began _ -> line.toString();
+                    case EventLine.Gap _, EventLine.Source _, EventLine.ObservationStart _ -> line.toString();
                 })
                 .toList();
     }

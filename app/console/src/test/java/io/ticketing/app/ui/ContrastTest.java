@@ -28,7 +28,7 @@ class ContrastTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"light", "dark"})
-    void wordsAreLegibleOnEveryGround(String theme) throws IOException {
+    void textIsLegibleOnEveryBackground(String theme) throws IOException {
         Map<String, String> tokens = tokens(theme);
         for (String ground : GROUNDS) {
             for (String word : WORDS) {
@@ -57,7 +57,7 @@ class ContrastTest {
 
     /** While the link is silent, stale data may be all there is. Paler text would fall below the required contrast. */
     @Test
-    void whatIsOldIsNotMadePale() throws IOException {
+    void staleDataKeepsItsOpacity() throws IOException {
         assertThat(read("theme/console.css", ContrastTest::ofResources)
                         .lines()
                         .filter(rule -> rule.contains(":stale") && rule.contains("opacity")))

@@ -2,17 +2,17 @@ package io.ticketing.app.ui;
 
 import io.ticketing.app.insight.InsightQuery;
 import io.ticketing.app.insight.InsightSnapshot;
-import io.ticketing.app.insight.Insights;
+import io.ticketing.app.insight.InsightSource;
 import io.ticketing.app.insight.client.Grouping;
-import io.ticketing.app.insight.contention.Figures;
+import io.ticketing.app.insight.contention.ContentionStatistics;
 import io.ticketing.app.insight.series.TimeWindow;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** Returns the snapshot that a test has set. */
-public final class FakeInsights implements Insights {
+public final class FakeInsights implements InsightSource {
     private InsightSnapshot newest = InsightSnapshot.NONE;
-    private InsightQuery query = InsightQuery.FIRST;
+    private InsightQuery query = InsightQuery.DEFAULT;
 
     @Override
     public InsightSnapshot newest() {
@@ -28,24 +28,25 @@ public final class FakeInsights implements Insights {
         return query;
     }
 
-    public void say(InsightSnapshot snapshot) {
+    public void setSnapshot(InsightSnapshot snapshot) {
         newest = snapshot;
     }
 
     /** Returns a snapshot that contains only the given statistics. */
-    public static InsightSnapshot figures(long now, Grouping grouping, TimeWindow window, Figures... figures) {
+    public static InsightSnapshot withStatistics(
+            long now, Grouping grouping, TimeWindow window, ContentionStatistics... figures) {
         InsightSnapshot none = InsightSnapshot.NONE;
         return new InsightSnapshot(
                 now,
                 now,
-                InsightQuery.FIRST.by(grouping).over(window),
+                InsightQuery.DEFAULT.withGrouping(grouping).withWindow(window),
                 List.of(figures),
                 1,
                 0,
                 none.leftOut(),
                 none.graph(),
                 none.fairness(),
-                none.timeLine(),
+                none.timeline(),
                 none.blockers(),
                 none.activity(),
                 none.heatMap(),

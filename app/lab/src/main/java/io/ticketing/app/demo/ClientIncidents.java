@@ -19,7 +19,7 @@ final class ClientIncidents {
 
     private ClientIncidents() {}
 
-    static void hangingHolder(Performance play) throws IOException {
+    static void hangingHolder(StoryRun play) throws IOException {
         String key = "payment:settle";
         for (int i = 1; i <= 12; i++) {
             Worker billing = play.worker(2, i);
@@ -29,7 +29,7 @@ final class ClientIncidents {
         play.after(2 * CALM_SECONDS, () -> hanging.acquire(key, 120, HOUR));
     }
 
-    static void hotKey(Performance play) throws IOException {
+    static void hotKey(StoryRun play) throws IOException {
         for (int i = 0; i < 20; i++) {
             Worker checkout = play.worker(3, i);
             play.repeat(CALM_SECONDS, 100, () -> checkout.work("inventory:sku-4711", 60, 30, play.between(250, 350)));
@@ -37,7 +37,7 @@ final class ClientIncidents {
     }
 
     /** Runs a job with a lease of 3 s. Every third run takes 5 s. */
-    static void leaseOverrun(Performance play) throws IOException {
+    static void leaseOverrun(StoryRun play) throws IOException {
         AtomicInteger runs = new AtomicInteger();
         for (int i = 0; i < 2; i++) {
             Worker billing = play.worker(4, i);
@@ -48,7 +48,7 @@ final class ClientIncidents {
         }
     }
 
-    static void deadHolder(Performance play) throws IOException {
+    static void deadHolder(StoryRun play) throws IOException {
         int shards = 200;
         Worker crashing = play.worker(5, 0);
         play.after(0, () -> {
@@ -73,7 +73,7 @@ final class ClientIncidents {
      * Breaks the connection between a grant and its reply, so that the client library retries the request with the same
      * owner.
      */
-    static void orphanedGrant(Performance play) throws IOException {
+    static void orphanedGrant(StoryRun play) throws IOException {
         Worker fulfilment = play.worker(6, 0);
         AtomicInteger orders = new AtomicInteger(7_000);
         play.repeat(0, 200, () -> {
@@ -85,7 +85,7 @@ final class ClientIncidents {
         });
     }
 
-    static void starvation(Performance play) throws IOException {
+    static void starvation(StoryRun play) throws IOException {
         String key = "report:export";
         for (int i = 0; i < 2; i++) {
             Worker waiting = play.worker(7, i);
@@ -97,13 +97,13 @@ final class ClientIncidents {
         }
     }
 
-    static void leak(Performance play) throws IOException {
+    static void leak(StoryRun play) throws IOException {
         Worker forgetful = play.worker(8, 0);
         AtomicInteger orders = new AtomicInteger(100_000);
         play.repeat(0, 65, () -> forgetful.acquire("order:" + orders.incrementAndGet(), 5, HOUR));
     }
 
-    static void deadlock(Performance play) throws IOException {
+    static void deadlock(StoryRun play) throws IOException {
         CountDownLatch bothHold = new CountDownLatch(2);
         Worker one = play.worker(9, 0);
         Worker other = play.worker(9, 1);
@@ -123,7 +123,7 @@ final class ClientIncidents {
     }
 
     /** Sends 100 threads after one key. The demo's server allows only 64 waiters for a key. */
-    static void capacity(Performance play) throws IOException {
+    static void capacity(StoryRun play) throws IOException {
         for (int i = 0; i < 4; i++) {
             Worker mailer = play.worker(10, i);
             for (int thread = 0; thread < 25; thread++) {
@@ -133,7 +133,7 @@ final class ClientIncidents {
     }
 
     /** Lets keys expire on purpose. That is healthy, but it exceeds the default threshold {@code expiries>10/min}. */
-    static void threshold(Performance play) throws IOException {
+    static void threshold(StoryRun play) throws IOException {
         Worker notifier = play.worker(12, 0);
         play.repeat(0, 500, () -> notifier.acquire("notified:user-" + play.between(1, 100_000), 0, 2));
     }

@@ -19,7 +19,7 @@ public final class DemoSandbox implements Sandbox {
     private final Story story;
     private final Consumer<String> announce;
     private final EmbeddedSandbox embedded;
-    private @Nullable Performance playing;
+    private @Nullable StoryRun playing;
 
     /**
      * Creates the sandbox without starting it.
@@ -44,9 +44,9 @@ public final class DemoSandbox implements Sandbox {
     }
 
     private Start play(Target target) {
-        Performance play = playing;
+        StoryRun play = playing;
         if (play == null) {
-            play = new Performance(embedded, target);
+            play = new StoryRun(embedded, target);
             playing = play;
             if (story.needsCluster()) {
                 announce.accept("ticketing: the demo's cluster runs. Try: ticketing diagnose --server "

@@ -54,7 +54,7 @@ public final class PaymentsStory implements AutoCloseable {
     }
 
     /** Plays the story in real time on its own thread, until it is closed. */
-    public PaymentsStory playOn() {
+    public PaymentsStory playInRealTime() {
         var _ = clock.scheduleAtFixedRate(this::playSecond, 0, 1, TimeUnit.SECONDS);
         return this;
     }

@@ -11,7 +11,7 @@ final class ServiceIncidents {
 
     private ServiceIncidents() {}
 
-    static void restart(Performance play) throws IOException {
+    static void restart(StoryRun play) throws IOException {
         Worker importer = play.worker(11, 0);
         play.after(0, () -> {
             for (int batch = 1; batch <= 120; batch++) {
@@ -22,18 +22,18 @@ final class ServiceIncidents {
         });
     }
 
-    static void noLeader(Performance play) {
+    static void noLeader(StoryRun play) {
         play.after(CALM_SECONDS, () -> {
             play.sandbox().lab().inject(Fault.SIGKILL, 1);
             play.sandbox().lab().inject(Fault.SIGKILL, 2);
         });
     }
 
-    static void nodeDown(Performance play) {
+    static void nodeDown(StoryRun play) {
         play.after(CALM_SECONDS, () -> play.sandbox().lab().inject(Fault.SIGKILL, 2));
     }
 
-    static void unreachable(Performance play) throws IOException {
+    static void unreachable(StoryRun play) throws IOException {
         Relay tunnel = play.tunnel();
         play.after(CALM_SECONDS, tunnel::close);
     }

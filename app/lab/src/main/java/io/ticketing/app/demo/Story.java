@@ -7,34 +7,34 @@ import java.util.Optional;
 
 /** The stories of the demo. Except for the first two, each story causes the kind of finding that has the same name. */
 public enum Story {
-    EVERYDAY(Venue.SERVER, play -> play.keep(DemoLoad.start(play.server()))),
-    PAYMENTS(Venue.SERVER, play -> play.keep(new PaymentsStory(play.server()).playOn())),
-    HANGING_HOLDER(Venue.SERVER_WITH_SHOP, ClientIncidents::hangingHolder),
-    HOT_KEY(Venue.SERVER_WITH_SHOP, ClientIncidents::hotKey),
-    LEASE_OVERRUN(Venue.SERVER_WITH_SHOP, ClientIncidents::leaseOverrun),
-    DEAD_HOLDER(Venue.SERVER_WITH_SHOP, ClientIncidents::deadHolder),
-    ORPHANED_GRANT(Venue.SERVER_WITH_SHOP, ClientIncidents::orphanedGrant),
-    STARVATION(Venue.SERVER_WITH_SHOP, ClientIncidents::starvation),
-    LEAK(Venue.SERVER_WITH_SHOP, ClientIncidents::leak),
-    DEADLOCK(Venue.SERVER_WITH_SHOP, ClientIncidents::deadlock),
-    CAPACITY(Venue.SERVER_WITH_SHOP, ClientIncidents::capacity),
-    RESTART(Venue.SERVER_WITH_SHOP, ServiceIncidents::restart),
-    NO_LEADER(Venue.CLUSTER, ServiceIncidents::noLeader),
-    NODE_DOWN(Venue.CLUSTER, ServiceIncidents::nodeDown),
-    REPLICAS_DIFFER(Venue.RECORDING, _ -> {}),
-    UNREACHABLE(Venue.SERVER_WITH_SHOP, ServiceIncidents::unreachable),
-    THRESHOLD(Venue.SERVER_WITH_SHOP, ClientIncidents::threshold);
+    EVERYDAY(Backend.SERVER, play -> play.closeLater(DemoLoad.start(play.server()))),
+    PAYMENTS(Backend.SERVER, play -> play.closeLater(new PaymentsStory(play.server()).playInRealTime())),
+    HANGING_HOLDER(Backend.SERVER_WITH_SHOP, ClientIncidents::hangingHolder),
+    HOT_KEY(Backend.SERVER_WITH_SHOP, ClientIncidents::hotKey),
+    LEASE_OVERRUN(Backend.SERVER_WITH_SHOP, ClientIncidents::leaseOverrun),
+    DEAD_HOLDER(Backend.SERVER_WITH_SHOP, ClientIncidents::deadHolder),
+    ORPHANED_GRANT(Backend.SERVER_WITH_SHOP, ClientIncidents::orphanedGrant),
+    STARVATION(Backend.SERVER_WITH_SHOP, ClientIncidents::starvation),
+    LEAK(Backend.SERVER_WITH_SHOP, ClientIncidents::leak),
+    DEADLOCK(Backend.SERVER_WITH_SHOP, ClientIncidents::deadlock),
+    CAPACITY(Backend.SERVER_WITH_SHOP, ClientIncidents::capacity),
+    RESTART(Backend.SERVER_WITH_SHOP, ServiceIncidents::restart),
+    NO_LEADER(Backend.CLUSTER, ServiceIncidents::noLeader),
+    NODE_DOWN(Backend.CLUSTER, ServiceIncidents::nodeDown),
+    REPLICAS_DIFFER(Backend.RECORDING, _ -> {}),
+    UNREACHABLE(Backend.SERVER_WITH_SHOP, ServiceIncidents::unreachable),
+    THRESHOLD(Backend.SERVER_WITH_SHOP, ClientIncidents::threshold);
 
-    private final Venue venue;
+    private final Backend backend;
 
     @SuppressWarnings("ImmutableEnumChecker") // The scripts are functions without state.
     private final Script script;
 
     /** What a story runs on. */
-    enum Venue {
+    enum Backend {
         /** The embedded server. */
         SERVER,
-        /** The embedded server, with the healthy load of {@link Shop}. */
+        /** The embedded server, with the healthy load of {@link BackgroundShopLoad}. */
         SERVER_WITH_SHOP,
         /** A local cluster of three processes, which has its own light load. */
         CLUSTER,
@@ -44,16 +44,16 @@ public enum Story {
 
     /** Starts a story's clients and threads, and returns at once. */
     private interface Script {
-        void begin(Performance play) throws IOException;
+        void begin(StoryRun play) throws IOException;
     }
 
-    Story(Venue venue, Script script) {
-        this.venue = venue;
+    Story(Backend backend, Script script) {
+        this.backend = backend;
         this.script = script;
     }
 
     /** Returns the story with this {@link #label}, ignoring case. */
-    public static Optional<Story> labelled(String label) {
+    public static Optional<Story> byLabel(String label) {
         return Arrays.stream(values())
                 .filter(story -> story.label().equalsIgnoreCase(label))
                 .findFirst();
@@ -66,17 +66,17 @@ public enum Story {
 
     /** Returns whether the story runs on a local cluster, which takes a few seconds to start. */
     public boolean needsCluster() {
-        return venue == Venue.CLUSTER;
+        return backend == Backend.CLUSTER;
     }
 
     /** Returns whether the story is replayed from the {@link DemoRecording} instead of running in a sandbox. */
     public boolean isRecorded() {
-        return venue == Venue.RECORDING;
+        return backend == Backend.RECORDING;
     }
 
-    void begin(Performance play) throws IOException {
-        if (venue == Venue.SERVER_WITH_SHOP) {
-            Shop.open(play);
+    void begin(StoryRun play) throws IOException {
+        if (backend == Backend.SERVER_WITH_SHOP) {
+            BackgroundShopLoad.open(play);
         }
         script.begin(play);
     }

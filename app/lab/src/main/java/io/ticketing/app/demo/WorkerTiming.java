@@ -7,7 +7,7 @@ import java.util.Random;
  *
  * @param waitSeconds the longest wait that the worker requests
  */
-record WorkerTiming(int waitSeconds, int leaseSeconds, int leastHoldMillis, int mostHoldMillis, int mostPauseMillis) {
+record WorkerTiming(int waitSeconds, int leaseSeconds, int minHoldMillis, int maxHoldMillis, int maxPauseMillis) {
     static final WorkerTiming HASTY = new WorkerTiming(4, 10, 40, 600, 300);
     static final WorkerTiming STEADY = new WorkerTiming(10, 20, 200, 2_500, 1_500);
     static final WorkerTiming SLOW = new WorkerTiming(20, 45, 8_000, 25_000, 4_000);
@@ -18,10 +18,10 @@ record WorkerTiming(int waitSeconds, int leaseSeconds, int leastHoldMillis, int 
     }
 
     int holdMillis(Random random) {
-        return random.nextInt(leastHoldMillis, mostHoldMillis);
+        return random.nextInt(minHoldMillis, maxHoldMillis);
     }
 
     int pauseMillis(Random random) {
-        return random.nextInt(mostPauseMillis) + 20;
+        return random.nextInt(maxPauseMillis) + 20;
     }
 }

@@ -26,8 +26,8 @@ public final class Drill {
     private final ObserverToken observerToken;
     private final FaultInjector faults;
     private final DrillPlan plan;
-    private final Consumer<DrillMoment> progress;
-    private final NodesSeen nodes = new NodesSeen();
+    private final Consumer<DrillProgress> progress;
+    private final LeaderLog nodes = new LeaderLog();
     private volatile DrillPhase phase = DrillPhase.LOAD;
     private volatile Optional<Injection> begun = Optional.empty();
 
@@ -44,7 +44,7 @@ public final class Drill {
             ObserverToken observerToken,
             FaultInjector faults,
             DrillPlan plan,
-            Consumer<DrillMoment> progress) {
+            Consumer<DrillProgress> progress) {
         this.cluster = cluster;
         this.observers = observers;
         this.observerToken = observerToken;
@@ -97,7 +97,7 @@ public final class Drill {
         long endNanos;
         try (load;
                 RepeatingTask _ = new RepeatingTask(
-                        STEP_MILLIS, () -> progress.accept(new DrillMoment(phase, load.grants(), begun)))) {
+                        STEP_MILLIS, () -> progress.accept(new DrillProgress(phase, load.grants(), begun)))) {
             load.start();
             pass(plan.before());
             queue.queueUp();

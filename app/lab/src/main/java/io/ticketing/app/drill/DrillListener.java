@@ -7,14 +7,14 @@ import java.util.Optional;
  */
 public interface DrillListener {
     /** Reports how far the drill has come. */
-    void at(DrillMoment moment);
+    void onProgress(DrillProgress progress);
 
     /**
-     * Asks the operator to perform a step. The drill waits until it observes the step or {@link Drills#sign} is called.
+     * Asks the operator to perform a step. The drill waits until it observes the step or {@link Drills#confirmStep} is called.
      * An empty value means that it has stopped waiting.
      */
-    void asks(Optional<DrillStep> step);
+    void onPrompt(Optional<DrillStep> step);
 
     /** Reports the end of the drill. No further calls follow. */
-    void ended(DrillEnd end);
+    void onEnd(DrillOutcome outcome);
 }

@@ -15,14 +15,14 @@ public enum DrillPhase {
     /** The load has stopped, and the replies are being checked. */
     CHECKING("checking every reply");
 
-    private final String words;
+    private final String description;
 
-    DrillPhase(String words) {
-        this.words = words;
+    DrillPhase(String description) {
+        this.description = description;
     }
 
     /** Returns an English description for the terminal. */
-    public String words() {
-        return words;
+    public String description() {
+        return description;
     }
 }

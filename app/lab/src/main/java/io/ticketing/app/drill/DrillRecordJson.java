@@ -26,7 +26,8 @@ final class DrillRecordJson {
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .addModule(ProblemJson.module())
             .addModule(stored(Violation.class, StoredViolation::of, DrillRecordJson::violation))
-            .addModule(stored(Operation.class, HistoryJson::line, node -> HistoryJson.operation(node.asString())))
+            .addModule(stored(
+                    Operation.class, ClientHistoryJson::line, node -> ClientHistoryJson.operation(node.asString())))
             .build();
 
     /**

@@ -49,11 +49,11 @@ public record DrillResult(
         int faultTenth,
         OptionalInt undoneTenth) {
     /** Returns the verdict of the check. */
-    public Soundness soundness() {
+    public DrillVerdict soundness() {
         if (!violations.isEmpty()) {
-            return Soundness.WRONG;
+            return DrillVerdict.WRONG;
         }
-        return unchecked.isEmpty() ? Soundness.SOUND : Soundness.UNCHECKED;
+        return unchecked.isEmpty() ? DrillVerdict.SOUND : DrillVerdict.UNCHECKED;
     }
 
     /** Returns whether the test queue survived the fault, so that the order of its grants is known. */

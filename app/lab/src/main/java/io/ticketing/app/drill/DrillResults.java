@@ -22,7 +22,7 @@ import tools.jackson.core.JacksonException;
  * the directory. This class is thread-safe.
  */
 public final class DrillResults {
-    static final int KEPT = 200;
+    static final int MAX_RESULTS = 200;
 
     private static final int MAX_BYTES = 4 << 20;
 
@@ -31,7 +31,7 @@ public final class DrillResults {
     private volatile List<DrillRecord> all = List.of();
     private volatile Optional<Problem> problem = Optional.empty();
 
-    /** Creates an empty store, which keeps results only in memory until {@link #keepBeside} is called. */
+    /** Creates an empty store, which keeps results only in memory until {@link #storeNextTo} is called. */
     public DrillResults() {}
 
     /** Returns the results, newest first, without blocking. It returns the same list object until a result is added. */
@@ -48,7 +48,7 @@ public final class DrillResults {
      * Loads the results from the directory next to this settings file, and saves new results there. Neither has to
      * exist yet.
      */
-    public synchronized void keepBeside(Path settings) {
+    public synchronized void storeNextTo(Path settings) {
         folder = Optional.of(settings.resolveSibling("drills"));
         refresh();
     }
@@ -57,7 +57,8 @@ public final class DrillResults {
     public synchronized void refresh() {
         folder.ifPresent(place -> {
             try {
-                List<Path> files = newestFirst(place).stream().limit(KEPT).toList();
+                List<Path> files =
+                        newestFirst(place).stream().limit(MAX_RESULTS).toList();
                 files.stream()
                         .filter(file -> !known.contains(file))
                         .flatMap(this::read)
@@ -72,7 +73,7 @@ public final class DrillResults {
     private void list(DrillRecord added) {
         all = Stream.concat(Stream.of(added), all.stream())
                 .sorted(Comparator.comparingLong(DrillRecord::wallMillis).reversed())
-                .limit(KEPT)
+                .limit(MAX_RESULTS)
                 .toList();
     }
 
@@ -96,7 +97,7 @@ public final class DrillResults {
             String name = String.format(Locale.ROOT, "drill-%013d.json", newest.wallMillis());
             WholeFile.write(Files.createDirectories(place).resolve(name), DrillRecordJson.text(newest));
             known.add(place.resolve(name));
-            for (Path old : newestFirst(place).stream().skip(KEPT).toList()) {
+            for (Path old : newestFirst(place).stream().skip(MAX_RESULTS).toList()) {
                 Files.deleteIfExists(old);
             }
             problem = Optional.empty();

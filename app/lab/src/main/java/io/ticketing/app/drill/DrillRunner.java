@@ -16,7 +16,7 @@ public final class DrillRunner implements Drills {
     private static final long CLOSE_SECONDS = 15;
 
     private final LocalLab lab;
-    private final Semaphore signs = new Semaphore(0);
+    private final Semaphore confirmations = new Semaphore(0);
     private @Nullable Thread running;
 
     public DrillRunner(LocalLab lab) {
@@ -34,45 +34,45 @@ public final class DrillRunner implements Drills {
     }
 
     @Override
-    public synchronized void start(DrillOrder order, DrillListener listener) {
+    public synchronized void start(DrillRequest request, DrillListener listener) {
         if (running != null && running.isAlive()) {
-            listener.ended(new DrillEnd.Failed(AppProblem.of("drill.running")));
+            listener.onEnd(new DrillOutcome.Failed(AppProblem.of("drill.running")));
             return;
         }
-        signs.drainPermits();
-        running = Thread.ofPlatform().daemon().name("drill").start(() -> listener.ended(end(order, listener)));
+        confirmations.drainPermits();
+        running = Thread.ofPlatform().daemon().name("drill").start(() -> listener.onEnd(end(request, listener)));
     }
 
-    private DrillEnd end(DrillOrder order, DrillListener listener) {
+    private DrillOutcome end(DrillRequest request, DrillListener listener) {
         try {
-            results().add(run(order, listener));
-            return new DrillEnd.Done();
+            results().add(run(request, listener));
+            return new DrillOutcome.Done();
         } catch (InterruptedException stopped) {
-            return new DrillEnd.Stopped();
+            return new DrillOutcome.Stopped();
         } catch (IOException cannot) {
-            return new DrillEnd.Failed(Problem.from(cannot));
+            return new DrillOutcome.Failed(Problem.from(cannot));
         }
     }
 
-    private DrillRecord run(DrillOrder order, DrillListener listener) throws IOException, InterruptedException {
-        DrillOrder.Cluster cluster = order.cluster();
+    private DrillRecord run(DrillRequest request, DrillListener listener) throws IOException, InterruptedException {
+        DrillRequest.Cluster cluster = request.cluster();
         Optional<LabCluster> local = lab.at(cluster.observers());
-        Optional<Problem> refusal = order.refusal(local.isPresent());
+        Optional<Problem> refusal = request.refusal(local.isPresent());
         if (refusal.isPresent()) {
             throw new ProblemException(refusal.get());
         }
-        DrillPlan full = DrillPlan.of(order.fault(), order.workers(), order.keys(), order.afterSeconds());
+        DrillPlan full = DrillPlan.of(request.fault(), request.workers(), request.keys(), request.afterSeconds());
         // Use a light load unless the drill is automatic: an operator can take minutes, and an external cluster has
         // real work to do.
-        boolean isAutomatic = local.isPresent() && order.fault() != Fault.BY_HAND;
+        boolean isAutomatic = local.isPresent() && request.fault() != Fault.BY_HAND;
         DrillPlan plan = isAutomatic ? full : full.light();
         return isAutomatic ? inLab(local.get(), cluster, plan, listener) : withOperator(cluster, plan, listener);
     }
 
     private static DrillRecord inLab(
-            LabCluster local, DrillOrder.Cluster cluster, DrillPlan plan, DrillListener listener)
+            LabCluster local, DrillRequest.Cluster cluster, DrillPlan plan, DrillListener listener)
             throws IOException, InterruptedException {
-        local.awaitWhole();
+        local.awaitCaughtUp();
         try {
             return drill(cluster, local, plan, listener);
         } finally {
@@ -82,18 +82,18 @@ public final class DrillRunner implements Drills {
         }
     }
 
-    private DrillRecord withOperator(DrillOrder.Cluster cluster, DrillPlan plan, DrillListener listener)
+    private DrillRecord withOperator(DrillRequest.Cluster cluster, DrillPlan plan, DrillListener listener)
             throws IOException, InterruptedException {
         if (plan.fault() == Fault.TRANSFER) {
             LeadershipTransfers transfers =
-                    LeadershipTransfers.among(cluster.clients().addresses());
+                    LeadershipTransfers.forAddresses(cluster.clients().addresses());
             return drill(
                     cluster,
-                    new ConfirmedTransfer(leader -> confirm(leader, listener), transfers::awayFrom),
+                    new ConfirmedTransfer(leader -> confirm(leader, listener), transfers::transferFrom),
                     plan,
                     listener);
         }
-        ManualPlan manual = new ManualPlan(listener::asks, signs);
+        ManualFailover manual = new ManualFailover(listener::onPrompt, confirmations);
         try (LeaderWatch _ = LeaderWatch.open(
                 cluster.observers(), cluster.observerToken(), cluster.clients().tls(), manual)) {
             return drill(cluster, manual, plan, listener);
@@ -101,23 +101,23 @@ public final class DrillRunner implements Drills {
     }
 
     private static DrillRecord drill(
-            DrillOrder.Cluster cluster, FaultInjector faults, DrillPlan plan, DrillListener listener)
+            DrillRequest.Cluster cluster, FaultInjector faults, DrillPlan plan, DrillListener listener)
             throws IOException, InterruptedException {
-        Drill drill =
-                new Drill(cluster.clients(), cluster.observers(), cluster.observerToken(), faults, plan, listener::at);
+        Drill drill = new Drill(
+                cluster.clients(), cluster.observers(), cluster.observerToken(), faults, plan, listener::onProgress);
         return drill.recordOf(drill.run(), cluster.name());
     }
 
     private boolean confirm(int leaderSlot, DrillListener listener) throws InterruptedException {
-        listener.asks(Optional.of(new DrillStep(DrillStep.Kind.HAND_OVER, leaderSlot)));
-        signs.acquire();
-        listener.asks(Optional.empty());
+        listener.onPrompt(Optional.of(new DrillStep(DrillStep.Kind.HAND_OVER, leaderSlot)));
+        confirmations.acquire();
+        listener.onPrompt(Optional.empty());
         return true;
     }
 
     @Override
-    public void sign() {
-        signs.release();
+    public void confirmStep() {
+        confirmations.release();
     }
 
     @Override

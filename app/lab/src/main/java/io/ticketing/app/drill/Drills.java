@@ -9,10 +9,10 @@ public interface Drills extends AutoCloseable {
     DrillResults results();
 
     /** Starts a drill. If another drill is running, the listener is notified of a failure. */
-    void start(DrillOrder order, DrillListener listener);
+    void start(DrillRequest request, DrillListener listener);
 
     /** Confirms the step that the drill is waiting for, either as permitted or as done. */
-    void sign();
+    void confirmStep();
 
     /**
      * Stops the running drill and, on the local cluster, undoes its fault. The listener is notified when that is done.

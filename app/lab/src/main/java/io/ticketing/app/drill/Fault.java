@@ -44,7 +44,7 @@ public enum Fault {
     }
 
     /** Returns whether the fault needs a {@code FaultyDisk}. */
-    public boolean isOfDisk() {
+    public boolean isDiskFault() {
         return this == SLOW_DISK || this == FULL_DISK;
     }
 
@@ -63,7 +63,7 @@ public enum Fault {
     }
 
     /** Returns an English description of the fault. */
-    public String words() {
-        return Texts.beside(Fault.class).inEnglish().text("fault." + label);
+    public String description() {
+        return Texts.forPackageOf(Fault.class).inEnglish().text("fault." + label);
     }
 }

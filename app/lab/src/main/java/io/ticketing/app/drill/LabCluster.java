@@ -26,7 +26,7 @@ final class LabCluster implements FaultInjector, AutoCloseable {
     private final TemporaryCluster processes;
     private final ClusterPlan plan;
     private final LocalFaults faults;
-    private final NodesSeen nodes = new NodesSeen();
+    private final LeaderLog nodes = new LeaderLog();
     private final LeaderWatch watch;
     private final SteadyLoad load;
     private final RepeatingTask ticks;
@@ -39,7 +39,7 @@ final class LabCluster implements FaultInjector, AutoCloseable {
     LabCluster(TemporaryCluster processes, DrillResults results) {
         this.processes = processes;
         this.plan = processes.cluster().plan();
-        this.faults = new LocalFaults(processes.cluster(), LeadershipTransfers.in(plan)::awayFrom);
+        this.faults = new LocalFaults(processes.cluster(), LeadershipTransfers.forPlan(plan)::transferFrom);
         this.watch = LeaderWatch.open(plan.observers(), ObserverToken.NONE, plan.tls(), nodes);
         DrillRecord.Setup setup = DrillRecord.Setup.of(LocalLab.NAME, plan.size(), SteadyLoad.PLAN);
         this.load = new SteadyLoad(
@@ -59,8 +59,8 @@ final class LabCluster implements FaultInjector, AutoCloseable {
         return status;
     }
 
-    void awaitWhole() throws IOException, InterruptedException {
-        processes.awaitWhole();
+    void awaitCaughtUp() throws IOException, InterruptedException {
+        processes.awaitCaughtUp();
     }
 
     private synchronized void tick() {

@@ -90,7 +90,7 @@ final class Load implements AutoCloseable {
         workers.add(Thread.ofVirtual().name("drill-worker-" + worker).start(() -> {
             for (int turn = 0; !ending; turn++) {
                 KeySet keys = KeySet.of(Key.of(choice.key(worker, turn)));
-                acquire(worker, keys, retries).ifPresent(token -> giveBack(worker, keys, token));
+                acquire(worker, keys, retries).ifPresent(token -> holdAndRelease(worker, keys, token));
             }
         }));
     }
@@ -143,7 +143,7 @@ final class Load implements AutoCloseable {
      * Holds the key for the planned time, and then retries the release until the server answers "released" or "not
      * current".
      */
-    private void giveBack(int worker, KeySet keys, long token) {
+    private void holdAndRelease(int worker, KeySet keys, long token) {
         pause(plan.hold().toMillis());
         Outcome outcome = release(worker, keys, token);
         while (!ending && !isServed(outcome)) {

@@ -64,7 +64,7 @@ public final class LocalFaults implements FaultInjector {
             }
             case CUT_PEERS -> network().cutFromPeers(node.slot());
             case CUT_SENDING -> network().cutSending(node.slot());
-            case CUT_HEARING -> network().cutHearing(node.slot());
+            case CUT_HEARING -> network().cutReceiving(node.slot());
             case CUT_CLIENTS -> network().cutFromClients(node.slot());
             case SLOW_DISK -> disk(node).setSlow(true);
             case FULL_DISK -> disk(node).setFull(true);
@@ -91,7 +91,7 @@ public final class LocalFaults implements FaultInjector {
         LocalNode node = cluster.node(slot);
         switch (fault) {
             case SIGTERM, SIGKILL -> {
-                var _ = node.awaitEnd(END_SECONDS);
+                var _ = node.awaitExit(END_SECONDS);
                 node.start();
             }
             case PAUSE -> node.resume();

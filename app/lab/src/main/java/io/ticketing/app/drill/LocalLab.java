@@ -37,7 +37,7 @@ public final class LocalLab implements Lab, AutoCloseable {
             close();
             TemporaryCluster processes = TemporaryCluster.start(size, WireVersion.V0_3);
             try {
-                processes.awaitWhole();
+                processes.awaitCaughtUp();
             } catch (IOException | InterruptedException failed) {
                 processes.close();
                 throw failed;

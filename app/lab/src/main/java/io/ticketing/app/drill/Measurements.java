@@ -24,7 +24,7 @@ record Measurements(
         long undoneNanos,
         long endNanos,
         Injection injection,
-        List<LeaderSeen> leaders) {
+        List<LeaderSighting> leaders) {
     private static final double NANOS_PER_MILLI = 1_000_000.0;
 
     /** A period without a grant. */
@@ -67,7 +67,7 @@ record Measurements(
     }
 
     /** Returns the longest gap, starting the search at the last grant before the fault. */
-    private Gap sinceFault(GrantInstants grants, long untilNanos) {
+    private Gap sinceFault(GrantTimestamps grants, long untilNanos) {
         return longest(grants, grants.lastUpTo(injection.atNanos(), counts.startNanos()), untilNanos);
     }
 
@@ -75,7 +75,7 @@ record Measurements(
      * Returns the longest gap that began between these instants. The gap after the last grant lasts until the end of
      * the drill.
      */
-    private Gap longest(GrantInstants grants, long fromNanos, long untilNanos) {
+    private Gap longest(GrantTimestamps grants, long fromNanos, long untilNanos) {
         Gap longest = new Gap(fromNanos, fromNanos);
         long lastNanos = fromNanos;
         for (long atNanos : grants.after(fromNanos)) {

@@ -18,13 +18,13 @@ import java.util.stream.IntStream;
  */
 final class OperationCounts implements Consumer<Operation> {
     private static final int KEPT_TIMES = 1_000_000;
-    private static final int FEWEST_TIMES_OF_A_KEY = 1_000;
+    private static final int MIN_TIMES_OF_A_KEY = 1_000;
     private static final long NANOS_PER_TENTH = 100_000_000L;
 
     private final long startNanos;
     private final int timesOfAKey;
-    private final GrantInstants grants = new GrantInstants(KEPT_TIMES);
-    private final Map<String, GrantInstants> grantsOfKeys = new TreeMap<>();
+    private final GrantTimestamps grants = new GrantTimestamps(KEPT_TIMES);
+    private final Map<String, GrantTimestamps> grantsOfKeys = new TreeMap<>();
     private final Map<String, Long> longestWaitNanosOfKeys = new HashMap<>();
     private final List<Integer> grantsPerTenth = new ArrayList<>();
     private final Map<String, Long> acquires = new TreeMap<>();
@@ -38,7 +38,7 @@ final class OperationCounts implements Consumer<Operation> {
      */
     OperationCounts(long startNanos, int keys) {
         this.startNanos = startNanos;
-        this.timesOfAKey = Math.max(FEWEST_TIMES_OF_A_KEY, KEPT_TIMES / keys);
+        this.timesOfAKey = Math.max(MIN_TIMES_OF_A_KEY, KEPT_TIMES / keys);
     }
 
     /** Counts the operation if it has returned. */
@@ -47,7 +47,7 @@ final class OperationCounts implements Consumer<Operation> {
         if (operation.returnNanos() != Operation.OPEN) {
             boolean isAcquire = operation.request() instanceof Request.Acquire;
             Outcome outcome = operation.outcome();
-            String words = outcome instanceof Outcome.NothingDone ? "not served" : HistoryJson.name(outcome);
+            String words = outcome instanceof Outcome.NothingDone ? "not served" : ClientHistoryJson.name(outcome);
             (isAcquire ? acquires : releases).merge(words, 1L, Long::sum);
             if (operation.request() instanceof Request.Acquire acquire) {
                 leaseNanos = acquire.leaseNanos();
@@ -60,7 +60,7 @@ final class OperationCounts implements Consumer<Operation> {
         String key = operation.request().keys().first().toString();
         boolean isGranted = operation.outcome() instanceof Outcome.Granted;
         if (!key.startsWith(Load.FRESH_KEYS)) {
-            GrantInstants ofKey = grantsOfKeys.computeIfAbsent(key, _ -> new GrantInstants(timesOfAKey));
+            GrantTimestamps ofKey = grantsOfKeys.computeIfAbsent(key, _ -> new GrantTimestamps(timesOfAKey));
             if (isGranted) {
                 ofKey.add(operation.returnNanos());
             }
@@ -91,12 +91,12 @@ final class OperationCounts implements Consumer<Operation> {
     }
 
     /** Returns the grant times of all keys together. */
-    GrantInstants grants() {
+    GrantTimestamps grants() {
         return grants;
     }
 
     /** Returns the grant times of each contended key. */
-    Map<String, GrantInstants> grantsOfKeys() {
+    Map<String, GrantTimestamps> grantsOfKeys() {
         return Collections.unmodifiableMap(grantsOfKeys);
     }
 

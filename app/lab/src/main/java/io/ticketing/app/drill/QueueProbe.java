@@ -30,7 +30,7 @@ final class QueueProbe {
     /** The longest lease that both wires support, because a manual fault can take a while. */
     private static final int LEASE_SECONDS = WireLimits.MAX_LEASE_SECONDS;
 
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
 
     private final TicketingClient client;
     private final Duration between;
@@ -92,11 +92,11 @@ final class QueueProbe {
      * as unknown, because it may date from before the fault.
      */
     Order serve() {
-        if (waiting.isEmpty() || !isLetIn()) {
+        if (waiting.isEmpty() || !releaseKey()) {
             return new Order(List.copyOf(asked), List.of());
         }
         CompletableFuture.allOf(waiting.toArray(CompletableFuture[]::new))
-                .orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .exceptionally(_ -> null)
                 .join();
         synchronized (this) {
@@ -104,7 +104,7 @@ final class QueueProbe {
         }
     }
 
-    private boolean isLetIn() {
+    private boolean releaseKey() {
         return client.release(new ReleaseRequest(key, heldToken)).join() instanceof ReleaseOutcome.Released;
     }
 }

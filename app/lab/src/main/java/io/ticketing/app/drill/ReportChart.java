@@ -1,8 +1,8 @@
 package io.ticketing.app.drill;
 
 import io.ticketing.app.drawing.Drawing;
-import io.ticketing.app.drawing.Ink;
-import io.ticketing.app.drawing.Sketch;
+import io.ticketing.app.drawing.DrawingBuilder;
+import io.ticketing.app.drawing.ThemeColour;
 import java.util.Collections;
 import java.util.List;
 
@@ -23,10 +23,10 @@ final class ReportChart {
     private static final int MAX_AXIS_LABELS = 10;
 
     private final DrillResult result;
-    private final ReportText words;
+    private final DrillReportFormatter words;
     private final List<Integer> grants;
 
-    ReportChart(DrillResult result, ReportText words) {
+    ReportChart(DrillResult result, DrillReportFormatter words) {
         this.result = result;
         this.words = words;
         this.grants = result.grantsPerTenth();
@@ -38,39 +38,48 @@ final class ReportChart {
     }
 
     Drawing draw() {
-        Sketch sketch = new Sketch(WIDTH, BASELINE + LABEL_HEIGHT, FONT_SIZE);
-        drawBars(sketch);
-        result.firstGrantMillis().ifPresent(endMillis -> drawOutage(sketch, endMillis));
-        drawMarker(sketch, result.faultTenth(), Ink.ALARM);
-        result.undoneTenth().ifPresent(tenth -> drawMarker(sketch, tenth, Ink.HELD));
-        drawAxis(sketch);
-        return sketch.done();
+        DrawingBuilder builder = new DrawingBuilder(WIDTH, BASELINE + LABEL_HEIGHT, FONT_SIZE);
+        drawBars(builder);
+        result.firstGrantMillis().ifPresent(endMillis -> drawOutage(builder, endMillis));
+        drawMarker(builder, result.faultTenth(), ThemeColour.ALARM);
+        result.undoneTenth().ifPresent(tenth -> drawMarker(builder, tenth, ThemeColour.HELD));
+        drawAxis(builder);
+        return builder.build();
     }
 
-    private void drawBars(Sketch sketch) {
+    private void drawBars(DrawingBuilder builder) {
         double heightPerGrant = MAX_BAR_HEIGHT / peak();
         for (int tenth = 0; tenth < grants.size(); tenth++) {
             double height = grants.get(tenth) * heightPerGrant;
-            sketch.box(pixels(tenth), BASELINE - height, pixels(BAR_TENTHS), height, Ink.ACCENT);
+            builder.box(pixels(tenth), BASELINE - height, pixels(BAR_TENTHS), height, ThemeColour.ACCENT);
         }
     }
 
-    private void drawOutage(Sketch sketch, long endMillis) {
+    private void drawOutage(DrawingBuilder builder, long endMillis) {
         double left = pixels(result.faultTenth() + (endMillis - result.outageMillis()) / 100);
-        sketch.box(left, LABEL_HEIGHT, pixels(result.outageMillis() / 100), PLOT_HEIGHT, Ink.ALARM, OUTAGE_OPACITY);
-        sketch.text(left, LABEL_HEIGHT / 2, words.millis(result.outageMillis()), Ink.ALARM);
+        builder.box(
+                left,
+                LABEL_HEIGHT,
+                pixels(result.outageMillis() / 100),
+                PLOT_HEIGHT,
+                ThemeColour.ALARM,
+                OUTAGE_OPACITY);
+        builder.text(left, LABEL_HEIGHT / 2, words.millis(result.outageMillis()), ThemeColour.ALARM);
     }
 
-    private void drawMarker(Sketch sketch, int tenth, Ink ink) {
-        sketch.line(pixels(tenth), LABEL_HEIGHT, pixels(tenth), BASELINE, ink, MARKER_WIDTH);
+    private void drawMarker(DrawingBuilder builder, int tenth, ThemeColour colour) {
+        builder.line(pixels(tenth), LABEL_HEIGHT, pixels(tenth), BASELINE, colour, MARKER_WIDTH);
     }
 
     /** Labels whole seconds, counted from the start of the fault. */
-    private void drawAxis(Sketch sketch) {
+    private void drawAxis(DrawingBuilder builder) {
         int step = 10 * Math.ceilDiv(grants.size(), 10 * MAX_AXIS_LABELS);
         for (int tenth = result.faultTenth(); tenth < grants.size(); tenth += step) {
-            sketch.text(
-                    pixels(tenth), BASELINE + LABEL_HEIGHT / 2, (tenth - result.faultTenth()) / 10 + " s", Ink.TEXT);
+            builder.text(
+                    pixels(tenth),
+                    BASELINE + LABEL_HEIGHT / 2,
+                    (tenth - result.faultTenth()) / 10 + " s",
+                    ThemeColour.TEXT);
         }
     }
 

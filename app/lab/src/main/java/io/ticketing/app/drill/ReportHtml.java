@@ -1,7 +1,7 @@
 package io.ticketing.app.drill;
 
 import io.ticketing.app.drawing.Html;
-import io.ticketing.app.drawing.Ink;
+import io.ticketing.app.drawing.ThemeColour;
 import io.ticketing.app.words.Texts;
 import io.ticketing.history.Violation;
 import java.time.Instant;
@@ -12,13 +12,13 @@ import java.util.Map;
 /** Writes the results of drills as a self-contained HTML page. */
 public final class ReportHtml {
     /** The system colours Canvas and CanvasText follow the browser's light or dark theme; the others suit both. */
-    private static final Map<Ink, String> COLOURS = Map.of(
-            Ink.SURFACE, "Canvas",
-            Ink.TEXT, "CanvasText",
-            Ink.ACCENT, "#4c8fdc",
-            Ink.HELD, "#1a7f37",
-            Ink.WAITING, "#9a6700",
-            Ink.ALARM, "#cf222e");
+    private static final Map<ThemeColour, String> COLOURS = Map.of(
+            ThemeColour.SURFACE, "Canvas",
+            ThemeColour.TEXT, "CanvasText",
+            ThemeColour.ACCENT, "#4c8fdc",
+            ThemeColour.HELD, "#1a7f37",
+            ThemeColour.WAITING, "#9a6700",
+            ThemeColour.ALARM, "#cf222e");
 
     private static final String STYLE =
             """
@@ -30,26 +30,26 @@ public final class ReportHtml {
             figure { margin: 0 0 1rem } svg { width: 100%; height: auto; overflow: visible }
             """;
 
-    private final ReportText words;
+    private final DrillReportFormatter words;
     private final Texts texts;
     private final Html html;
 
-    private ReportHtml(ReportText words) {
+    private ReportHtml(DrillReportFormatter words) {
         this.words = words;
         this.texts = words.texts();
         this.html = new Html(words.language(), texts.text("page.title"), COLOURS, STYLE);
     }
 
     /** Returns a page with all runs in the given order, in the language of {@code words}. */
-    public static String of(List<DrillResult> results, Instant when, ReportText words) {
+    public static String of(List<DrillResult> results, Instant when, DrillReportFormatter words) {
         return new ReportHtml(words).page(results, when);
     }
 
     private String page(List<DrillResult> results, Instant when) {
-        Soundness soundness = Soundness.of(results);
+        DrillVerdict verdict = DrillVerdict.of(results);
         html.text("h1", texts.text("page.title"));
         html.text("p", when.truncatedTo(ChronoUnit.SECONDS).toString());
-        html.text("p class=" + soundness, words.verdict(soundness));
+        html.text("p class=" + verdict, words.verdict(verdict));
         table(words.summary(results));
         results.forEach(this::run);
         html.text("h2", texts.text("page.method"));
@@ -75,11 +75,11 @@ public final class ReportHtml {
         });
     }
 
-    private void table(List<ReportText.Line> lines) {
+    private void table(List<DrillReportFormatter.Line> lines) {
         html.within("table", () -> lines.forEach(this::row));
     }
 
-    private void row(ReportText.Line line) {
+    private void row(DrillReportFormatter.Line line) {
         html.within("tr", () -> {
             html.text("th", line.name());
             html.text("td", line.value());
@@ -87,8 +87,10 @@ public final class ReportHtml {
     }
 
     private void violation(Violation violation) {
-        html.text("h3 class=" + Soundness.WRONG, words.said(violation.rule().problem()));
-        html.text("p", words.said(violation.problem()));
+        html.text(
+                "h3 class=" + DrillVerdict.WRONG,
+                words.localize(violation.rule().problem()));
+        html.text("p", words.localize(violation.problem()));
         html.text("pre", words.evidence(violation));
     }
 }

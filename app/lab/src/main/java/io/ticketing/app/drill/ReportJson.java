@@ -19,9 +19,9 @@ public final class ReportJson {
     /** Returns one JSON document with all runs in the given order. */
     public static String of(List<DrillResult> results) {
         Map<String, Object> document = new LinkedHashMap<>();
-        document.put("method", ReportText.ENGLISH.method());
-        document.put("sound", Soundness.of(results) == Soundness.SOUND);
-        document.put("verdict", Soundness.of(results).name().toLowerCase(Locale.ROOT));
+        document.put("method", DrillReportFormatter.ENGLISH.method());
+        document.put("sound", DrillVerdict.of(results) == DrillVerdict.SOUND);
+        document.put("verdict", DrillVerdict.of(results).name().toLowerCase(Locale.ROOT));
         RunsSummary summary = RunsSummary.of(results);
         document.put("medians", medians(summary));
         document.put("runsWithLockedKeys", summary.runsWithLockedKeys());

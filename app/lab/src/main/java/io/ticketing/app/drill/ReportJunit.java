@@ -27,8 +27,8 @@ public final class ReportJunit {
             xml.writeStartElement("testsuite");
             xml.writeAttribute("name", SUITE);
             xml.writeAttribute("tests", Integer.toString(results.size()));
-            xml.writeAttribute("failures", count(results, Soundness.WRONG));
-            xml.writeAttribute("errors", count(results, Soundness.UNCHECKED));
+            xml.writeAttribute("failures", count(results, DrillVerdict.WRONG));
+            xml.writeAttribute("errors", count(results, DrillVerdict.UNCHECKED));
             xml.writeAttribute(
                     "time",
                     seconds(results.stream()
@@ -46,13 +46,13 @@ public final class ReportJunit {
     }
 
     private static void testCase(DrillResult result, int run, XMLStreamWriter xml) throws XMLStreamException {
-        ReportText words = ReportText.ENGLISH;
+        DrillReportFormatter words = DrillReportFormatter.ENGLISH;
         xml.writeStartElement("testcase");
         xml.writeAttribute("classname", SUITE);
         xml.writeAttribute("name", result.injection().fault().label() + ", run " + run);
         xml.writeAttribute("time", seconds(result.outageMillis()));
-        if (result.soundness() != Soundness.SOUND) {
-            xml.writeStartElement(result.soundness() == Soundness.WRONG ? "failure" : "error");
+        if (result.soundness() != DrillVerdict.SOUND) {
+            xml.writeStartElement(result.soundness() == DrillVerdict.WRONG ? "failure" : "error");
             xml.writeAttribute("message", words.verdict(result.soundness()));
             for (Violation violation : result.violations()) {
                 xml.writeCharacters(violation.sentence() + "\n" + words.evidence(violation) + "\n");
@@ -60,17 +60,16 @@ public final class ReportJunit {
             xml.writeEndElement();
         }
         xml.writeStartElement("system-out");
-        for (ReportText.Line line : words.lines(result)) {
+        for (DrillReportFormatter.Line line : words.lines(result)) {
             xml.writeCharacters(line.name() + ": " + line.value() + "\n");
         }
         xml.writeEndElement();
         xml.writeEndElement();
     }
 
-    private static String count(List<DrillResult> results, Soundness soundness) {
-        return Long.toString(results.stream()
-                .filter(result -> result.soundness() == soundness)
-                .count());
+    private static String count(List<DrillResult> results, DrillVerdict verdict) {
+        return Long.toString(
+                results.stream().filter(result -> result.soundness() == verdict).count());
     }
 
     private static String seconds(double millis) {

@@ -19,13 +19,13 @@ final class SteadyLoad implements AutoCloseable {
      * The minimum length of a measurement. It is longer than an election, a lease, and the time for which a leader
      * tolerates a slow disk.
      */
-    private static final long LEAST_NANOS = TimeUnit.SECONDS.toNanos(6);
+    private static final long MIN_NANOS = TimeUnit.SECONDS.toNanos(6);
 
     private static final long RECOVERED_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long ROUND_NANOS = TimeUnit.MINUTES.toNanos(2);
 
     private final TicketingClient client;
-    private final NodesSeen nodes;
+    private final LeaderLog nodes;
     private final BiConsumer<DrillResult, Boolean> measured;
     private final ClientSpans spans = new ClientSpans();
     private int round;
@@ -38,7 +38,7 @@ final class SteadyLoad implements AutoCloseable {
      *
      * @param measured called on another thread with each result and with whether other faults were active too
      */
-    SteadyLoad(TicketingClient client, NodesSeen nodes, BiConsumer<DrillResult, Boolean> measured) {
+    SteadyLoad(TicketingClient client, LeaderLog nodes, BiConsumer<DrillResult, Boolean> measured) {
         this.client = client;
         this.nodes = nodes;
         this.measured = measured;
@@ -72,7 +72,7 @@ final class SteadyLoad implements AutoCloseable {
         Injection fault = measuring;
         long ageNanos = nowNanos - (fault == null ? load.counts().startNanos() : fault.atNanos());
         boolean hasRecovered =
-                fault != null && ageNanos > LEAST_NANOS && spans.wasServed(nowNanos - RECOVERED_NANOS, nowNanos);
+                fault != null && ageNanos > MIN_NANOS && spans.wasServed(nowNanos - RECOVERED_NANOS, nowNanos);
         if (hasRecovered || ageNanos > ROUND_NANOS) {
             Load ended = load;
             boolean combined = isCombined;

@@ -30,17 +30,17 @@ final class CaughtUpCheck implements LeaderWatch.Listener {
     }
 
     @Override
-    public void leads(int slot, long newTerm, long atNanos) {}
+    public void onLeader(int slot, long newTerm, long atNanos) {}
 
     @Override
-    public synchronized void stands(int slot, NodeFigures figures, long atNanos) {
+    public synchronized void onStatus(int slot, NodeFigures figures, long atNanos) {
         nodes.put(slot, figures);
         if (figures.getRole() == Role.ROLE_LEADER && figures.getTerm() > term) {
             leader = OptionalInt.of(slot);
             term = figures.getTerm();
             committed = figures.getCommitIndex();
         }
-        if (isWhole()) {
+        if (isCaughtUp()) {
             caughtUp.countDown();
         }
     }
@@ -50,19 +50,19 @@ final class CaughtUpCheck implements LeaderWatch.Listener {
         return caughtUp.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    synchronized boolean isWhole() {
-        return leader.isPresent() && IntStream.range(0, size).allMatch(this::isThere);
+    synchronized boolean isCaughtUp() {
+        return leader.isPresent() && IntStream.range(0, size).allMatch(this::hasCaughtUp);
     }
 
-    private boolean isThere(int slot) {
+    private boolean hasCaughtUp(int slot) {
         NodeFigures node = nodes.get(slot);
         return node != null
                 && node.getTerm() == term
-                && isInItsPlace(slot, node)
+                && hasExpectedRole(slot, node)
                 && node.getAppliedIndex() >= committed;
     }
 
-    private boolean isInItsPlace(int slot, NodeFigures node) {
+    private boolean hasExpectedRole(int slot, NodeFigures node) {
         return slot == leader.orElse(-1)
                 ? node.getRole() == Role.ROLE_LEADER
                 : node.getRole() == Role.ROLE_FOLLOWER && node.getLeaderSlot() == leader.orElse(-1);
@@ -74,7 +74,7 @@ final class CaughtUpCheck implements LeaderWatch.Listener {
             return AppProblem.of("cluster.leaderless");
         }
         return IntStream.range(0, size)
-                .filter(slot -> !isThere(slot))
+                .filter(slot -> !hasCaughtUp(slot))
                 .mapToObj(slot -> nodes.containsKey(slot)
                         ? AppProblem.of("cluster.behind", slot)
                         : AppProblem.of("cluster.silent", slot))

@@ -34,7 +34,7 @@ public final class ClusterIdentity {
      *
      * @throws IOException with a message for the user, if the fingerprint cannot be read or written
      */
-    public static IdentityFingerprint keptIn(Path directory) throws IOException {
+    public static IdentityFingerprint loadOrCreate(Path directory) throws IOException {
         Path file = directory.resolve(FILE);
         Optional<IdentityFingerprint> kept = read(file);
         if (kept.isPresent()) {

@@ -17,7 +17,7 @@ public final class DataRemoval {
      *
      * @throws IOException if a file cannot be deleted
      */
-    public static void of(Path directory) throws IOException {
+    public static void deleteRecursively(Path directory) throws IOException {
         if (!Files.exists(directory)) {
             return;
         }

@@ -29,13 +29,13 @@ public final class LeaderWatch implements AutoCloseable {
          *
          * @param atNanos when the report arrived, by {@link System#nanoTime()}
          */
-        void leads(int slot, long term, long atNanos);
+        void onLeader(int slot, long term, long atNanos);
 
         /** Called with each status report of a node, by one thread at a time. */
-        default void stands(int slot, NodeFigures node, long atNanos) {}
+        default void onStatus(int slot, NodeFigures node, long atNanos) {}
 
         /** Called with a node's version when it is connected. It may be called on any thread. */
-        default void runs(int slot, String release) {}
+        default void onVersion(int slot, String release) {}
     }
 
     private LeaderWatch(Listener listener) {
@@ -52,20 +52,20 @@ public final class LeaderWatch implements AutoCloseable {
                     .withTls(tls);
             watch.sessions.add(ObserverClient.start(options, FIGURES, signal -> {
                 if (signal instanceof Signal.Figures(NodeFigures figures, long atNanos)) {
-                    watch.stands(slot, figures, atNanos);
+                    watch.handleStatus(slot, figures, atNanos);
                 } else if (signal instanceof Signal.Connected connected) {
-                    listener.runs(slot, connected.welcome().getServerVersion());
+                    listener.onVersion(slot, connected.welcome().getServerVersion());
                 }
             }));
         }
         return watch;
     }
 
-    private synchronized void stands(int slot, NodeFigures node, long atNanos) {
-        listener.stands(slot, node, atNanos);
+    private synchronized void handleStatus(int slot, NodeFigures node, long atNanos) {
+        listener.onStatus(slot, node, atNanos);
         if (node.getRole() == Role.ROLE_LEADER && node.getTerm() > newestTerm) {
             newestTerm = node.getTerm();
-            listener.leads(slot, newestTerm, atNanos);
+            listener.onLeader(slot, newestTerm, atNanos);
         }
     }
 

@@ -39,28 +39,28 @@ public final class LeadershipTransfers {
      *
      * @param tls the certificate flags that the nodes were given, if any
      */
-    public static LeadershipTransfers in(ClusterPlan plan, ServerFlags tls) {
+    public static LeadershipTransfers forPlan(ClusterPlan plan, ServerFlags tls) {
         Map<String, String> environment = new HashMap<>(System.getenv());
-        environment.keySet().removeAll(Program.NOT_INHERITED);
+        environment.keySet().removeAll(NodeProcessLauncher.NOT_INHERITED);
         environment.put(IdentityFingerprint.VARIABLE, plan.fingerprint().toString());
         return new LeadershipTransfers(tls.with(ServerSettings.PEERS, plan.peers()), environment);
     }
 
     /** Returns an instance for a local cluster whose nodes were given no certificate flags. */
-    public static LeadershipTransfers in(ClusterPlan plan) {
-        return in(plan, ServerFlags.NONE);
+    public static LeadershipTransfers forPlan(ClusterPlan plan) {
+        return forPlan(plan, ServerFlags.NONE);
     }
 
     /** Returns an instance for the cluster with these client addresses. Other settings come from the environment. */
-    public static LeadershipTransfers among(List<HostPort> clients) {
-        return among(clients, ServerFlags.NONE);
+    public static LeadershipTransfers forAddresses(List<HostPort> clients) {
+        return forAddresses(clients, ServerFlags.NONE);
     }
 
     /**
      * Returns an instance for the cluster with these client addresses. Other settings come from the flags and the
      * environment.
      */
-    public static LeadershipTransfers among(List<HostPort> clients, ServerFlags flags) {
+    public static LeadershipTransfers forAddresses(List<HostPort> clients, ServerFlags flags) {
         String peers = clients.stream().map(HostPort::toString).collect(Collectors.joining(","));
         return new LeadershipTransfers(flags.with(ServerSettings.PEERS, peers), System.getenv());
     }
@@ -71,12 +71,12 @@ public final class LeadershipTransfers {
      *
      * @throws IOException with a message for the user, if the transfer failed
      */
-    public long awayFrom(int leaderSlot) throws IOException {
+    public long transferFrom(int leaderSlot) throws IOException {
         try (ClusterAdmin admin = ClusterAdmin.of(ClusterConfigReader.read(environment, flags))) {
             List<Member> members = admin.list();
             int successor = successor(members, leaderSlot)
                     .orElseThrow(() -> new ProblemException(
-                            members.isEmpty() ? admin.whyNobodyAnswers() : AppProblem.of("cluster.noheir")));
+                            members.isEmpty() ? admin.unreachableProblem() : AppProblem.of("cluster.noheir")));
             List<Long> askedNanos = new ArrayList<>();
             if (admin.transferTo(successor, () -> askedNanos.add(System.nanoTime()))
                     instanceof MembershipOutcome.Failed(Problem problem)) {

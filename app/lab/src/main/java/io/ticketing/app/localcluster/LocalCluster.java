@@ -23,7 +23,7 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Creates the cluster without starting it. */
     public LocalCluster(ClusterPlan plan, NodeEvents events) {
-        this(plan, events, Signals::byProgram);
+        this(plan, events, Signals::sendWithKill);
     }
 
     LocalCluster(ClusterPlan plan, NodeEvents events, Signals signals) {
@@ -54,7 +54,7 @@ public final class LocalCluster implements AutoCloseable {
         }
         Files.createDirectories(plan.directory());
         if (plan.cuttable()) {
-            layNetwork();
+            openNetwork();
         }
         for (LocalNode node : nodes) {
             node.start();
@@ -68,7 +68,7 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    private void layNetwork() throws IOException {
+    private void openNetwork() throws IOException {
         LocalNetwork laid = LocalNetwork.of(plan);
         network = Optional.of(laid);
         nodes.forEach(node -> node.reachOthersVia(laid.detours(node.slot())));
@@ -98,7 +98,7 @@ public final class LocalCluster implements AutoCloseable {
      *
      * @throws IOException with a message for the user, on timeout
      */
-    public void awaitWhole(ObserverToken token, Duration patience) throws IOException, InterruptedException {
+    public void awaitCaughtUp(ObserverToken token, Duration patience) throws IOException, InterruptedException {
         CaughtUpCheck check = new CaughtUpCheck(plan.size());
         try (LeaderWatch _ = LeaderWatch.open(plan.observers(), token, plan.tls(), check)) {
             if (!check.await(patience)) {
@@ -114,9 +114,9 @@ public final class LocalCluster implements AutoCloseable {
         nodes.forEach(LocalCluster::stop);
         try {
             for (LocalNode node : nodes) {
-                if (!node.awaitEnd(STOP_SECONDS)) {
+                if (!node.awaitExit(STOP_SECONDS)) {
                     node.kill();
-                    var _ = node.awaitEnd(STOP_SECONDS);
+                    var _ = node.awaitExit(STOP_SECONDS);
                 }
             }
         } catch (InterruptedException hurried) {

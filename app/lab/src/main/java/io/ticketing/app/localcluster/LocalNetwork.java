@@ -28,8 +28,8 @@ public final class LocalNetwork implements AutoCloseable {
     private final Map<Integer, List<HostPort>> detoursOf = new HashMap<>();
     private final Map<Integer, List<ProxiedLink>> clients = new HashMap<>();
 
-    private final BitSet unheard = new BitSet();
-    private final BitSet deaf = new BitSet();
+    private final BitSet sendingCut = new BitSet();
+    private final BitSet receivingCut = new BitSet();
 
     private record Pair(int from, int to) {}
 
@@ -44,8 +44,8 @@ public final class LocalNetwork implements AutoCloseable {
         LocalNetwork opened = new LocalNetwork();
         try {
             for (int slot = 0; slot < plan.size(); slot++) {
-                opened.detour(plan, slot);
-                opened.standIn(plan, slot);
+                opened.openRaftProxies(plan, slot);
+                opened.openClientProxies(plan, slot);
             }
             return opened;
         } catch (IOException taken) {
@@ -54,7 +54,7 @@ public final class LocalNetwork implements AutoCloseable {
         }
     }
 
-    private void detour(ClusterPlan plan, int from) throws IOException {
+    private void openRaftProxies(ClusterPlan plan, int from) throws IOException {
         List<HostPort> detours = new ArrayList<>();
         for (int to = 0; to < plan.size(); to++) {
             ProxiedLink link = new ProxiedLink(plan.raft(to));
@@ -64,7 +64,7 @@ public final class LocalNetwork implements AutoCloseable {
         detoursOf.put(from, detours);
     }
 
-    private void standIn(ClusterPlan plan, int slot) throws IOException {
+    private void openClientProxies(ClusterPlan plan, int slot) throws IOException {
         List<ProxiedLink> links = new ArrayList<>();
         for (WireVersion wire : plan.wires()) {
             ProxiedLink link = new ProxiedLink(plan.listener(wire, slot));
@@ -82,37 +82,37 @@ public final class LocalNetwork implements AutoCloseable {
     /** Cuts the traffic between this node and the other nodes in both directions. */
     public void cutFromPeers(int slot) {
         cutSending(slot);
-        cutHearing(slot);
+        cutReceiving(slot);
     }
 
     /** Cuts the traffic from this node to the other nodes, but not the reverse direction. */
     public synchronized void cutSending(int slot) {
-        unheard.set(slot);
+        sendingCut.set(slot);
         applyCuts();
     }
 
     /** Cuts the traffic from the other nodes to this node, but not the reverse direction. */
-    public synchronized void cutHearing(int slot) {
-        deaf.set(slot);
+    public synchronized void cutReceiving(int slot) {
+        receivingCut.set(slot);
         applyCuts();
     }
 
     /** Restores the traffic between this node and all nodes that are not cut off themselves. */
     public synchronized void healPeers(int slot) {
-        unheard.clear(slot);
-        deaf.clear(slot);
+        sendingCut.clear(slot);
+        receivingCut.clear(slot);
         applyCuts();
     }
 
     private void applyCuts() {
         peers.forEach((pair, link) -> {
-            applyCut(link.there(), pair.from(), pair.to());
-            applyCut(link.back(), pair.to(), pair.from());
+            applyCut(link.toTarget(), pair.from(), pair.to());
+            applyCut(link.fromTarget(), pair.to(), pair.from());
         });
     }
 
     private void applyCut(LinkDirection direction, int sender, int receiver) {
-        if (unheard.get(sender) || deaf.get(receiver)) {
+        if (sendingCut.get(sender) || receivingCut.get(receiver)) {
             direction.cut();
         } else if (!direction.isOpen()) {
             direction.heal();

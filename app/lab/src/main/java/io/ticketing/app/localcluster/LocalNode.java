@@ -70,7 +70,7 @@ public final class LocalNode {
         if (isRunning()) {
             return;
         }
-        ProcessBuilder builder = Program.with(plan.arguments(slot));
+        ProcessBuilder builder = NodeProcessLauncher.with(plan.arguments(slot));
         builder.command().addAll(1, javaFlags);
         builder.environment()
                 .put(IdentityFingerprint.VARIABLE, plan.fingerprint().toString());
@@ -93,13 +93,13 @@ public final class LocalNode {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 keep(line, last);
                 if (line.startsWith(LAST_PORT_OPEN)) {
-                    events.serves(slot, started.pid());
+                    events.onServing(slot, started.pid());
                 }
             }
         } catch (IOException closed) {
             last.add(closed.toString());
         }
-        events.ended(slot, exitCodeOf(started), List.copyOf(last));
+        events.onExit(slot, exitCodeOf(started), List.copyOf(last));
     }
 
     private void keep(String line, ArrayDeque<String> last) {
@@ -177,7 +177,7 @@ public final class LocalNode {
     }
 
     /** Waits for the process to exit, and returns false on timeout. */
-    public boolean awaitEnd(long seconds) throws InterruptedException {
+    public boolean awaitExit(long seconds) throws InterruptedException {
         Process waitedFor;
         synchronized (this) {
             waitedFor = process;

@@ -8,12 +8,12 @@ import java.util.List;
  */
 public interface NodeEvents {
     /** Called when the node's ports are open. */
-    default void serves(int slot, long pid) {}
+    default void onServing(int slot, long pid) {}
 
     /**
      * Called when the node's process has exited.
      *
      * @param lastLines the last lines of its output
      */
-    default void ended(int slot, int exitCode, List<String> lastLines) {}
+    default void onExit(int slot, int exitCode, List<String> lastLines) {}
 }

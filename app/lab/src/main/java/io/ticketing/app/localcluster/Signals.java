@@ -15,7 +15,7 @@ interface Signals {
     void send(String name, long pid) throws IOException, InterruptedException;
 
     /** Sends the signal with the Unix program {@code kill}. */
-    static void byProgram(String name, long pid) throws IOException, InterruptedException {
+    static void sendWithKill(String name, long pid) throws IOException, InterruptedException {
         Process kill;
         try {
             kill = new ProcessBuilder("kill", "-" + name, Long.toString(pid)).start();

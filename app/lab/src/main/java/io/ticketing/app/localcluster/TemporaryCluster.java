@@ -74,10 +74,10 @@ public final class TemporaryCluster implements AutoCloseable {
      *
      * @throws IOException with a message for the user, if that takes more than 90 seconds or a node has exited
      */
-    public void awaitWhole() throws IOException, InterruptedException {
+    public void awaitCaughtUp() throws IOException, InterruptedException {
         for (int round = 1; ; round++) {
             try {
-                cluster.awaitWhole(ObserverToken.NONE, ROUND);
+                cluster.awaitCaughtUp(ObserverToken.NONE, ROUND);
                 return;
             } catch (IOException late) {
                 if (round == ROUNDS
@@ -107,7 +107,7 @@ public final class TemporaryCluster implements AutoCloseable {
     private void end() {
         cluster.close();
         try {
-            DataRemoval.of(cluster.plan().directory());
+            DataRemoval.deleteRecursively(cluster.plan().directory());
         } catch (IOException left) {
             // The operating system cleans up its temporary directory.
         }

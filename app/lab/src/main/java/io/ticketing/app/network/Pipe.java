@@ -36,19 +36,19 @@ final class Pipe extends ChannelInboundHandlerAdapter {
     }
 
     private void wake() {
-        to.eventLoop().execute(this::goOn);
+        to.eventLoop().execute(this::forwardIfOpen);
     }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object bytes) {
         held.add(bytes);
-        goOn();
+        forwardIfOpen();
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         hasEnded = true;
-        goOn();
+        forwardIfOpen();
     }
 
     @Override
@@ -56,13 +56,13 @@ final class Pipe extends ChannelInboundHandlerAdapter {
         var _ = context.close();
     }
 
-    private void goOn() {
+    private void forwardIfOpen() {
         if (way.isOpen() && from != null) {
-            passOn(from);
+            forward(from);
         }
     }
 
-    private void passOn(ChannelHandlerContext sender) {
+    private void forward(ChannelHandlerContext sender) {
         if (held.isEmpty()) {
             sender.read();
         }

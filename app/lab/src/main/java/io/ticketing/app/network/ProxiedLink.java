@@ -7,9 +7,9 @@ import io.ticketing.protocol.HostPort;
  * accepted but get no data, as on a network that drops packets. This class is thread-safe.
  *
  * @param target the address that connections are forwarded to
- * @param there the direction from the connecting side to the target
+ * @param toTarget the direction from the connecting side to the target
  */
-public record ProxiedLink(HostPort target, LinkDirection there, LinkDirection back) {
+public record ProxiedLink(HostPort target, LinkDirection toTarget, LinkDirection fromTarget) {
 
     /** Creates a link that is open in both directions. */
     public ProxiedLink(HostPort target) {
@@ -18,18 +18,18 @@ public record ProxiedLink(HostPort target, LinkDirection there, LinkDirection ba
 
     /** Cuts both directions. */
     public void cut() {
-        there.cut();
-        back.cut();
+        toTarget.cut();
+        fromTarget.cut();
     }
 
     /** Restores both directions. */
     public void heal() {
-        there.heal();
-        back.heal();
+        toTarget.heal();
+        fromTarget.heal();
     }
 
     /** Returns whether both directions are open. Only then are new connections forwarded. */
     public boolean isOpen() {
-        return there.isOpen() && back.isOpen();
+        return toTarget.isOpen() && fromTarget.isOpen();
     }
 }

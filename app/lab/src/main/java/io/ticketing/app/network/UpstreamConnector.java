@@ -31,17 +31,17 @@ final class UpstreamConnector {
     }
 
     void begin() {
-        link.there().onHeal(wake);
-        link.back().onHeal(wake);
+        link.toTarget().onHeal(wake);
+        link.fromTarget().onHeal(wake);
         accepted.closeFuture().addListener(_ -> forget());
-        tryIt();
+        tryConnect();
     }
 
     private void wake() {
-        accepted.eventLoop().execute(this::tryIt);
+        accepted.eventLoop().execute(this::tryConnect);
     }
 
-    private void tryIt() {
+    private void tryConnect() {
         if (hasBegun || !link.isOpen() || !accepted.isActive()) {
             return;
         }
@@ -63,15 +63,15 @@ final class UpstreamConnector {
     }
 
     private void join(Channel target) {
-        accepted.pipeline().addLast(new Pipe(link.there(), target));
-        target.pipeline().addLast(new Pipe(link.back(), accepted));
+        accepted.pipeline().addLast(new Pipe(link.toTarget(), target));
+        target.pipeline().addLast(new Pipe(link.fromTarget(), accepted));
         made.accept(target);
         accepted.read();
         target.read();
     }
 
     private void forget() {
-        link.there().forget(wake);
-        link.back().forget(wake);
+        link.toTarget().forget(wake);
+        link.fromTarget().forget(wake);
     }
 }

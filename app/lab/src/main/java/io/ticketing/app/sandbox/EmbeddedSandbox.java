@@ -98,9 +98,9 @@ public final class EmbeddedSandbox implements Sandbox {
 
     private StartOutcome listen() {
         HostPort observer = wanted.observerByConvention();
-        if (!wanted.equals(FREE) && !answers(wanted) && !answers(observer)) {
+        if (!wanted.equals(FREE) && !isListening(wanted) && !isListening(observer)) {
             HostPort next = wanted.withPort(wanted.port() + 1);
-            if (listen(wanted, answers(next) ? FREE : next, observer) instanceof StartOutcome.Started started) {
+            if (listen(wanted, isListening(next) ? FREE : next, observer) instanceof StartOutcome.Started started) {
                 return started;
             }
         }
@@ -117,7 +117,7 @@ public final class EmbeddedSandbox implements Sandbox {
      * Returns whether something already accepts connections at this address. Some systems allow binding loopback while
      * another server listens on all addresses, and that server's clients would then get the demo's locks.
      */
-    private static boolean answers(HostPort address) {
+    private static boolean isListening(HostPort address) {
         try (Socket probe = new Socket()) {
             probe.connect(new InetSocketAddress(address.host(), address.port()), PROBE_MILLIS);
             return true;

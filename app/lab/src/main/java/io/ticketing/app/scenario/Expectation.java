@@ -12,15 +12,15 @@ import java.util.Optional;
  */
 public record Expectation(MatrixRow row, StepOutcome outcome, String actor, Optional<Key> key) {
     /** Returns whether the effect meets this expectation. */
-    boolean fits(StepEffect effect) {
-        return row == effect.row() && fitsWithoutRow(effect);
+    boolean matches(StepEffect effect) {
+        return row == effect.row() && matchesIgnoringRow(effect);
     }
 
     /**
      * Returns whether the effect meets this expectation, ignoring the row. A real server does not report rows to its
      * clients.
      */
-    boolean fitsWithoutRow(StepEffect effect) {
+    boolean matchesIgnoringRow(StepEffect effect) {
         return outcome == effect.outcome()
                 && actor.equals(effect.actor())
                 && key.map(effect.keys().keys()::contains).orElse(true);

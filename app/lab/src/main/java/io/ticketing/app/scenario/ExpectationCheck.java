@@ -15,7 +15,7 @@ final class ExpectationCheck {
     static Optional<Problem> ordered(List<Expectation> expected, List<StepEffect> got) {
         boolean same = expected.size() == got.size();
         for (int i = 0; same && i < got.size(); i++) {
-            same = expected.get(i).fits(got.get(i));
+            same = expected.get(i).matches(got.get(i));
         }
         return same ? Optional.empty() : Optional.of(problem(list(expected), list(got)));
     }
@@ -31,7 +31,7 @@ final class ExpectationCheck {
 
     private static boolean takeOne(List<Expectation> open, StepEffect reply) {
         Optional<Expectation> fitting =
-                open.stream().filter(one -> one.fitsWithoutRow(reply)).findFirst();
+                open.stream().filter(one -> one.matchesIgnoringRow(reply)).findFirst();
         fitting.ifPresent(open::remove);
         return fitting.isPresent();
     }

@@ -15,9 +15,9 @@ public final class RealServerCheck {
      *
      * @param prefix the prefix that is added to every key on that server
      * @param cluster whether the server is a cluster
-     * @param mostSeconds the time limit for the run
+     * @param maxSeconds the time limit for the run
      */
-    public static Optional<String> problem(Scenario scenario, String prefix, boolean cluster, long mostSeconds) {
+    public static Optional<String> problem(Scenario scenario, String prefix, boolean cluster, long maxSeconds) {
         if (scenario.ownLimits()) {
             return Optional.of("It sets limits, which a client cannot change on a real server.");
         }
@@ -30,8 +30,8 @@ public final class RealServerCheck {
             return Optional.of("A key leaves no room for the prefix \"" + prefix + "\" within " + Key.MAX_BYTES
                     + " bytes. Shorten the key.");
         }
-        if (secondsOf(scenario) > mostSeconds) {
-            return Optional.of("It takes " + secondsOf(scenario) + " s, more than the limit of " + mostSeconds + " s.");
+        if (secondsOf(scenario) > maxSeconds) {
+            return Optional.of("It takes " + secondsOf(scenario) + " s, more than the limit of " + maxSeconds + " s.");
         }
         return repliesAlways(scenario, cluster)
                 ? Optional.empty()

@@ -30,10 +30,10 @@ public record Scenario(
         List<String> actors,
         List<Step> steps) {
     /** The maximum number of steps after repeats are expanded. */
-    public static final int MOST_STEPS = 1_000;
+    public static final int MAX_STEPS = 1_000;
 
     /** The maximum simulated time of a scenario, which is one day. */
-    public static final long MOST_SECONDS = 86_400;
+    public static final long MAX_SECONDS = 86_400;
 
     /**
      * Returns a scenario without steps, to which the user adds steps interactively. Its queues are short, so that the
@@ -63,7 +63,7 @@ public record Scenario(
     }
 
     /** Returns the step's location as {@code file:line}. */
-    public String place(Step step) {
+    public String locationOf(Step step) {
         return source + ":" + step.note().line();
     }
 }

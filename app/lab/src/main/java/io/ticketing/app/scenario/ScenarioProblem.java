@@ -5,12 +5,12 @@ import io.ticketing.problem.Problem;
 /**
  * An error in a scenario file.
  *
- * @param place the file and line
+ * @param location the file and line
  * @param problem what is wrong and what is allowed
  */
-public record ScenarioProblem(String place, Problem problem) {
+public record ScenarioProblem(String location, Problem problem) {
     @Override
     public String toString() {
-        return place + ": " + problem;
+        return location + ": " + problem;
     }
 }

@@ -7,7 +7,7 @@ import org.snakeyaml.engine.v2.nodes.Node;
 
 /** Collects up to 20 problems of one scenario file. */
 final class ScenarioProblems {
-    private static final int MOST = 20;
+    private static final int MAX = 20;
 
     private final String file;
     private final List<ScenarioProblem> list = new ArrayList<>();
@@ -26,7 +26,7 @@ final class ScenarioProblems {
 
     void add(int line, Problem problem) {
         ScenarioProblem placed = new ScenarioProblem(file + ":" + line, problem);
-        if (list.size() < MOST && !list.contains(placed)) {
+        if (list.size() < MAX && !list.contains(placed)) {
             list.add(placed);
         }
     }

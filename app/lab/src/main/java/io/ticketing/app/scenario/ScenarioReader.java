@@ -26,8 +26,8 @@ public final class ScenarioReader {
             List.of("title", "rows", "explain", "summary", "server", "limits", "actors", "steps");
     private static final List<String> LIMITS = List.of("waiters-per-key", "waiters", "keys");
     private static final Pattern ACTOR = Pattern.compile("[a-z][a-z0-9-]{0,15}");
-    private static final int MOST_BYTES = 256 * 1_024;
-    private static final int MOST_ACTORS = 16;
+    private static final int MAX_BYTES = 256 * 1_024;
+    private static final int MAX_ACTORS = 16;
 
     private final String file;
     private final ScenarioProblems problems;
@@ -40,7 +40,7 @@ public final class ScenarioReader {
     public static ReadOutcome read(Path path) {
         String file = path.toString().replace('\\', '/');
         try {
-            return read(file, TextFile.read(path, MOST_BYTES));
+            return read(file, TextFile.read(path, MAX_BYTES));
         } catch (UnreadableText failure) {
             return unreadable(file, failure.problem());
         }
@@ -79,7 +79,7 @@ public final class ScenarioReader {
     }
 
     private Scenario scenario(Node root) {
-        Fields fields = Fields.of(root, problems);
+        YamlFields fields = YamlFields.of(root, problems);
         fields.allowOnly(NAMES);
         List<String> actors = actors(fields);
         List<Step> steps = steps(fields, new StepReader(actors, problems));
@@ -96,13 +96,13 @@ public final class ScenarioReader {
                 steps);
     }
 
-    private List<String> actors(Fields fields) {
+    private List<String> actors(YamlFields fields) {
         if (!fields.has("actors")) {
             fields.problem("actors", AppProblem.of("scenario.actors"));
         }
         List<String> actors = fields.texts("actors", AppProblem.of("scenario.is.names"));
-        if (actors.size() > MOST_ACTORS || new HashSet<>(actors).size() < actors.size()) {
-            fields.problem("actors", AppProblem.of("scenario.actors.many", MOST_ACTORS));
+        if (actors.size() > MAX_ACTORS || new HashSet<>(actors).size() < actors.size()) {
+            fields.problem("actors", AppProblem.of("scenario.actors.many", MAX_ACTORS));
         }
         for (String actor : actors) {
             if (!ACTOR.matcher(actor).matches() || actor.equals(Step.Check.NOBODY)) {
@@ -112,7 +112,7 @@ public final class ScenarioReader {
         return actors;
     }
 
-    private List<Step> steps(Fields fields, StepReader reader) {
+    private List<Step> steps(YamlFields fields, StepReader reader) {
         Optional<Node> node = fields.find("steps");
         if (node.isEmpty()) {
             fields.problem("steps", AppProblem.of("scenario.steps"));
@@ -121,7 +121,7 @@ public final class ScenarioReader {
         return reader.read(node.get());
     }
 
-    private Set<MatrixRow> rows(Fields fields, List<Step> steps) {
+    private Set<MatrixRow> rows(YamlFields fields, List<Step> steps) {
         if (!fields.has("rows")) {
             fields.problem("rows", AppProblem.of("scenario.rows"));
         }
@@ -151,13 +151,13 @@ public final class ScenarioReader {
                 ", ", Arrays.stream(MatrixRow.values()).map(MatrixRow::name).toList());
     }
 
-    private LockLimits limits(Fields fields) {
+    private LockLimits limits(YamlFields fields) {
         LockLimits usual = LockLimits.DEFAULT;
         return fields.find("limits").map(node -> limits(node, usual)).orElse(usual);
     }
 
     private LockLimits limits(Node node, LockLimits usual) {
-        Fields limits = Fields.of(node, problems);
+        YamlFields limits = YamlFields.of(node, problems);
         limits.allowOnly(LIMITS);
         return new LockLimits(
                 (int) limits.number("waiters-per-key", 1, usual.waitersPerKey(), usual.waitersPerKey()),

@@ -2,7 +2,7 @@ package io.ticketing.app.scenario;
 
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
-import io.ticketing.server.single.LockLoop;
+import io.ticketing.server.single.InMemoryLockLoop;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -25,7 +25,7 @@ public final class ScenarioRun {
     private final Deque<Step> ahead;
 
     public ScenarioRun(Scenario scenario) {
-        this(scenario, scenario.cluster(), LockLoop.SWEEP_EVERY_NANOS);
+        this(scenario, scenario.cluster(), InMemoryLockLoop.SWEEP_EVERY_NANOS);
     }
 
     /** Creates a run on a cluster or on a single server whose first sweep comes after {@code sweepNanos}. */
@@ -80,12 +80,13 @@ public final class ScenarioRun {
     /** Runs the next step. */
     public StepReport next() {
         Step step = ahead.removeFirst();
-        List<ScenarioKey> before = server.pictures();
+        List<ScenarioKey> before = server.keyStates();
         StepResult did = act(step);
         List<StepEffect> happened = server.drain();
-        Optional<Problem> mismatch = did.problem().or(() -> take(happened)).or(() -> compare(step, happened));
+        Optional<Problem> mismatch =
+                did.problem().or(() -> recordGrants(happened)).or(() -> compare(step, happened));
         return new StepReport(
-                step, server.nowNanos(), did.asked(), did.written(), happened, before, server.pictures(), mismatch);
+                step, server.nowNanos(), did.asked(), did.written(), happened, before, server.keyStates(), mismatch);
     }
 
     private Optional<Problem> compare(Step step, List<StepEffect> happened) {
@@ -117,7 +118,7 @@ public final class ScenarioRun {
                 yield StepResult.WELL;
             }
             case Step.Write write -> write(write);
-            case Step.Check check -> StepResult.problem(ExpectationCheck.check(check, server.picture(check.key())));
+            case Step.Check check -> StepResult.problem(ExpectationCheck.check(check, server.keyState(check.key())));
         };
     }
 
@@ -148,7 +149,7 @@ public final class ScenarioRun {
 
     private StepResult pass(Step.Pass step) {
         long nanos = TimeUnit.MILLISECONDS.toNanos(step.millis());
-        if (server.nowNanos() + nanos > TimeUnit.SECONDS.toNanos(Scenario.MOST_SECONDS)) {
+        if (server.nowNanos() + nanos > TimeUnit.SECONDS.toNanos(Scenario.MAX_SECONDS)) {
             return StepResult.problem(Optional.of(tooLong()));
         }
         if (step.lateTimers()) {
@@ -164,7 +165,7 @@ public final class ScenarioRun {
             return StepResult.problem(Optional.of(AppProblem.of("scenario.await", step.actor())));
         }
         while (server.awaitsReply(step.actor())) {
-            if (server.nowNanos() > TimeUnit.SECONDS.toNanos(Scenario.MOST_SECONDS)) {
+            if (server.nowNanos() > TimeUnit.SECONDS.toNanos(Scenario.MAX_SECONDS)) {
                 return StepResult.problem(Optional.of(tooLong()));
             }
             server.doNextDue();
@@ -173,10 +174,10 @@ public final class ScenarioRun {
     }
 
     private static Problem tooLong() {
-        return AppProblem.of("scenario.long", Scenario.MOST_SECONDS);
+        return AppProblem.of("scenario.long", Scenario.MAX_SECONDS);
     }
 
-    private Optional<Problem> take(List<StepEffect> happened) {
+    private Optional<Problem> recordGrants(List<StepEffect> happened) {
         return happened.stream()
                 .filter(effect -> effect.outcome() == StepOutcome.GRANTED)
                 .flatMap(grant -> tokens.grant(grant).stream())

@@ -43,10 +43,10 @@ public final class ServerRun implements AutoCloseable {
     private final Scenario scenario;
     private final Function<String, TicketingClient> connect;
     private final LongSupplier nanoTime;
-    private final long mostNanos;
+    private final long maxNanos;
     private final String prefix;
     private final Map<String, TicketingClient> clients = new HashMap<>();
-    private final BlockingQueue<Answer> told = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Answer> answerOf = new LinkedBlockingQueue<>();
     private final List<SentRequest> open = new ArrayList<>();
     private final List<HeldKeys> held = new ArrayList<>();
     private final GrantedTokens tokens = new GrantedTokens();
@@ -59,19 +59,19 @@ public final class ServerRun implements AutoCloseable {
      *
      * @param prefix the prefix that is added to every key
      * @param connect opens a client for an actor
-     * @param mostSeconds the time limit for all steps together
+     * @param maxSeconds the time limit for all steps together
      */
     public ServerRun(
             Scenario scenario,
             String prefix,
             Function<String, TicketingClient> connect,
             LongSupplier nanoTime,
-            long mostSeconds) {
+            long maxSeconds) {
         this.scenario = scenario;
         this.prefix = prefix;
         this.connect = connect;
         this.nanoTime = nanoTime;
-        this.mostNanos = TimeUnit.SECONDS.toNanos(mostSeconds);
+        this.maxNanos = TimeUnit.SECONDS.toNanos(maxSeconds);
     }
 
     /** Runs the scenario and returns the first step that does not meet its expectations, or empty if all do. */
@@ -106,7 +106,7 @@ public final class ServerRun implements AutoCloseable {
     }
 
     private boolean isOverdue() {
-        return nanoTime.getAsLong() - startNanos > mostNanos;
+        return nanoTime.getAsLong() - startNanos > maxNanos;
     }
 
     private StepReport run(Step step) throws InterruptedException {
@@ -163,10 +163,10 @@ public final class ServerRun implements AutoCloseable {
         open.add(asked);
         var _ = clientOf(step.actor())
                 .acquire(new AcquireRequest(own(step.keys()), step.waitSeconds(), step.leaseSeconds(), asked.owner()))
-                .thenAccept(outcome -> told.add(told(asked, outcome)));
+                .thenAccept(outcome -> answerOf.add(answerOf(asked, outcome)));
     }
 
-    private static Answer told(SentRequest.Acquire asked, AcquireOutcome outcome) {
+    private static Answer answerOf(SentRequest.Acquire asked, AcquireOutcome outcome) {
         return switch (outcome) {
             case AcquireOutcome.Granted granted -> reply(asked, StepOutcome.GRANTED, granted.fencingToken());
             case AcquireOutcome.TimedOut _ -> reply(asked, StepOutcome.TIMED_OUT, 0);
@@ -187,11 +187,11 @@ public final class ServerRun implements AutoCloseable {
         open.add(asked);
         var _ = clientOf(step.actor())
                 .release(new ReleaseRequest(own(step.keys()), asked.fencingToken()))
-                .thenAccept(outcome -> told.add(told(asked, outcome)));
+                .thenAccept(outcome -> answerOf.add(answerOf(asked, outcome)));
         return Optional.empty();
     }
 
-    private static Answer told(SentRequest.Release asked, ReleaseOutcome outcome) {
+    private static Answer answerOf(SentRequest.Release asked, ReleaseOutcome outcome) {
         return switch (outcome) {
             case ReleaseOutcome.Released _ -> reply(asked, StepOutcome.RELEASED, asked.fencingToken());
             case ReleaseOutcome.NotCurrent _, ReleaseOutcome.OtherKeySet _ ->
@@ -226,7 +226,7 @@ public final class ServerRun implements AutoCloseable {
     }
 
     private boolean isOpen(String actor) {
-        List<SentRequest> answered = told.stream().map(Answer::asked).toList();
+        List<SentRequest> answered = answerOf.stream().map(Answer::asked).toList();
         return open.stream().anyMatch(asked -> asked.actor().equals(actor) && !answered.contains(asked));
     }
 
@@ -238,7 +238,7 @@ public final class ServerRun implements AutoCloseable {
                     open.stream().filter(asked -> asked.actor().equals(actor)).toList();
             client.close();
             open.removeAll(dropped);
-            told.removeIf(one -> dropped.contains(one.asked()));
+            answerOf.removeIf(one -> dropped.contains(one.asked()));
         }
         requests.forget(actor);
     }
@@ -247,14 +247,14 @@ public final class ServerRun implements AutoCloseable {
     private List<Answer> collect(int expected) throws InterruptedException {
         List<Answer> arrived = new ArrayList<>();
         while (arrived.size() < expected) {
-            Answer next = told.poll(REPLY_MILLIS, TimeUnit.MILLISECONDS);
+            Answer next = answerOf.poll(REPLY_MILLIS, TimeUnit.MILLISECONDS);
             if (next == null) {
                 break;
             }
             arrived.add(next);
         }
         Thread.sleep(SETTLE_MILLIS);
-        told.drainTo(arrived);
+        answerOf.drainTo(arrived);
         List<Answer> wanted =
                 arrived.stream().filter(one -> open.remove(one.asked())).collect(Collectors.toList());
         wanted.forEach(this::note);
@@ -278,7 +278,7 @@ public final class ServerRun implements AutoCloseable {
             // Disconnecting the waiters first would not be enough: the server may process the release before it
             // notices, and grant them the key.
             do {
-                giveBack(cleaner);
+                releaseHeldLocks(cleaner);
             } while (!open.isEmpty() && !collect(1).isEmpty());
         } catch (InterruptedException hurried) {
             Thread.currentThread().interrupt();
@@ -287,7 +287,7 @@ public final class ServerRun implements AutoCloseable {
         }
     }
 
-    private void giveBack(TicketingClient cleaner) {
+    private void releaseHeldLocks(TicketingClient cleaner) {
         for (HeldKeys lock : held) {
             cleaner.release(new ReleaseRequest(own(lock.keys()), lock.token())).join();
         }

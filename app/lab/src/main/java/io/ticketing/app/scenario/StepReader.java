@@ -4,7 +4,7 @@ import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
-import io.ticketing.server.config.NearName;
+import io.ticketing.server.config.NameSuggester;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -18,8 +18,8 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 final class StepReader {
     private static final List<String> KINDS =
             List.of("acquire", "release", "pass", "await", "disconnect", "write", "check", "repeat");
-    private static final int MOST_SECONDS = 65_535;
-    private static final int DEEPEST = 3;
+    private static final int MAX_SECONDS = 65_535;
+    private static final int MAX_DEPTH = 3;
 
     private final List<String> actors;
     private final ScenarioProblems problems;
@@ -51,15 +51,15 @@ final class StepReader {
     }
 
     private boolean isTooMany(int stepsWithNext, Node next) {
-        if (stepsWithNext > Scenario.MOST_STEPS && !tooMany) {
+        if (stepsWithNext > Scenario.MAX_STEPS && !tooMany) {
             tooMany = true;
-            problems.add(next, AppProblem.of("scenario.many", Scenario.MOST_STEPS));
+            problems.add(next, AppProblem.of("scenario.many", Scenario.MAX_STEPS));
         }
         return tooMany;
     }
 
     private void readStep(List<Step> read, Node node, int depth) {
-        Fields fields = Fields.of(node, problems);
+        YamlFields fields = YamlFields.of(node, problems);
         Optional<String> kind = fields.oneOf(KINDS);
         if (kind.isEmpty()) {
             problems.add(node, AppProblem.of("scenario.step", String.join(", ", KINDS)));
@@ -70,14 +70,14 @@ final class StepReader {
         }
     }
 
-    private void repeat(List<Step> read, Fields fields, int depth) {
+    private void repeat(List<Step> read, YamlFields fields, int depth) {
         fields.allowOnly(List.of("repeat", "steps"));
-        long times = fields.number("repeat", 1, Scenario.MOST_STEPS, 1);
+        long times = fields.number("repeat", 1, Scenario.MAX_STEPS, 1);
         Optional<Node> steps = fields.find("steps");
         if (steps.isEmpty()) {
             fields.problem("repeat", AppProblem.of("scenario.repeat"));
-        } else if (depth >= DEEPEST) {
-            fields.problem("steps", AppProblem.of("scenario.deep", DEEPEST));
+        } else if (depth >= MAX_DEPTH) {
+            fields.problem("steps", AppProblem.of("scenario.deep", MAX_DEPTH));
         } else {
             int first = read.size();
             readInto(read, steps.get(), depth + 1);
@@ -88,7 +88,7 @@ final class StepReader {
         }
     }
 
-    private Step step(String kind, Fields fields) {
+    private Step step(String kind, YamlFields fields) {
         Step.Note note = new Step.Note(
                 fields.line(),
                 fields.text("ask", AppProblem.of("scenario.is.text")).orElse(""),
@@ -105,7 +105,7 @@ final class StepReader {
         };
     }
 
-    private Step acquire(Step.Note note, Fields fields) {
+    private Step acquire(Step.Note note, YamlFields fields) {
         fields.allowOnly(List.of("acquire", "by", "owner", "wait", "lease", "as", "expect", "ask", "say"));
         Optional<String> as = fields.text("as", AppProblem.of("scenario.is.as"));
         as.ifPresent(tokenNames::add);
@@ -114,36 +114,36 @@ final class StepReader {
                 actor(fields, "by"),
                 keys(fields, "acquire"),
                 fields.number("owner", 0, Long.MAX_VALUE),
-                (int) fields.seconds("wait", 0, MOST_SECONDS, 0),
-                (int) fields.seconds("lease", 1, MOST_SECONDS, 30),
+                (int) fields.seconds("wait", 0, MAX_SECONDS, 0),
+                (int) fields.seconds("lease", 1, MAX_SECONDS, 30),
                 as,
                 expected(fields));
     }
 
-    private Step release(Step.Note note, Fields fields) {
+    private Step release(Step.Note note, YamlFields fields) {
         fields.allowOnly(List.of("release", "by", "token", "expect", "ask", "say"));
         return new Step.Release(note, actor(fields, "by"), keys(fields, "release"), token(fields), expected(fields));
     }
 
-    private Step pass(Step.Note note, Fields fields) {
+    private Step pass(Step.Note note, YamlFields fields) {
         fields.allowOnly(List.of("pass", "timers", "paused", "expect", "ask", "say"));
         boolean late = fields.word("timers", List.of("on-time", "late")).equals("late");
         Optional<String> paused = fields.has("paused") ? Optional.of(actor(fields, "paused")) : Optional.empty();
         return new Step.Pass(
-                note, 1_000 * fields.seconds("pass", 1, Scenario.MOST_SECONDS, 1), late, paused, expected(fields));
+                note, 1_000 * fields.seconds("pass", 1, Scenario.MAX_SECONDS, 1), late, paused, expected(fields));
     }
 
-    private Step await(Step.Note note, Fields fields) {
+    private Step await(Step.Note note, YamlFields fields) {
         fields.allowOnly(List.of("await", "expect", "ask", "say"));
         return new Step.Await(note, actor(fields, "await"), expected(fields));
     }
 
-    private Step disconnect(Step.Note note, Fields fields) {
+    private Step disconnect(Step.Note note, YamlFields fields) {
         fields.allowOnly(List.of("disconnect", "expect", "ask", "say"));
         return new Step.Disconnect(note, actor(fields, "disconnect"), expected(fields));
     }
 
-    private Step write(Step.Note note, Fields fields) {
+    private Step write(Step.Note note, YamlFields fields) {
         fields.allowOnly(List.of("write", "by", "token", "fencing", "expect", "ask", "say"));
         boolean accepted =
                 fields.word("expect", List.of("accepted", "rejected")).equals("accepted");
@@ -156,7 +156,7 @@ final class StepReader {
                 accepted);
     }
 
-    private Step check(Step.Note note, Fields fields) {
+    private Step check(Step.Note note, YamlFields fields) {
         fields.allowOnly(List.of("check", "holder", "waiters", "expired", "ask", "say"));
         Optional<String> holder = fields.text("holder", AppProblem.of("scenario.is.holder", Step.Check.NOBODY));
         holder.filter(name -> !name.equals(Step.Check.NOBODY)).ifPresent(name -> known(fields, "holder", name));
@@ -170,7 +170,7 @@ final class StepReader {
         return new Step.Check(note, keys(fields, "check").first(), holder, waiters, expired);
     }
 
-    private String actor(Fields fields, String name) {
+    private String actor(YamlFields fields, String name) {
         String actor = fields.required(name, AppProblem.of("scenario.is.actor"));
         if (!actor.isEmpty()) {
             known(fields, name, actor);
@@ -178,7 +178,7 @@ final class StepReader {
         return actor;
     }
 
-    private boolean known(Fields fields, String name, String actor) {
+    private boolean known(YamlFields fields, String name, String actor) {
         boolean known = actors.contains(actor);
         if (!known) {
             fields.problem(
@@ -186,12 +186,12 @@ final class StepReader {
                     AppProblem.of(
                             "scenario.actor",
                             actor,
-                            NearName.hint(actor, actors.isEmpty() ? List.of("none") : actors)));
+                            NameSuggester.hint(actor, actors.isEmpty() ? List.of("none") : actors)));
         }
         return known;
     }
 
-    private KeySet keys(Fields fields, String name) {
+    private KeySet keys(YamlFields fields, String name) {
         KeySet none = KeySet.of(Key.of("-"));
         List<String> texts = fields.texts(name, AppProblem.of("scenario.is.keys"));
         for (String text : texts) {
@@ -210,7 +210,7 @@ final class StepReader {
         }
     }
 
-    private TokenChoice token(Fields fields) {
+    private TokenChoice token(YamlFields fields) {
         Optional<String> text = fields.text("token", AppProblem.of("scenario.is.token"));
         if (text.isEmpty()) {
             return new TokenChoice.Latest();
@@ -227,7 +227,7 @@ final class StepReader {
                             text.get(),
                             (tokenNames.isEmpty()
                                     ? AppProblem.of("scenario.token.name", text.get())
-                                    : NearName.hint(text.get(), tokenNames))));
+                                    : NameSuggester.hint(text.get(), tokenNames))));
         }
         return new TokenChoice.Named(text.get());
     }
@@ -240,7 +240,7 @@ final class StepReader {
         }
     }
 
-    private List<Expectation> expected(Fields fields) {
+    private List<Expectation> expected(YamlFields fields) {
         List<Expectation> expected = new ArrayList<>();
         for (String text : fields.texts("expect", AppProblem.of("scenario.is.expect"))) {
             expected(fields, text).ifPresent(expected::add);
@@ -248,7 +248,7 @@ final class StepReader {
         return List.copyOf(expected);
     }
 
-    private Optional<Expectation> expected(Fields fields, String text) {
+    private Optional<Expectation> expected(YamlFields fields, String text) {
         String[] words = text.split(" +", -1);
         if (words.length < 3 || words.length > 4) {
             fields.problem("expect", AppProblem.of("scenario.expectation", text));
@@ -260,7 +260,7 @@ final class StepReader {
         } else if (outcome.isEmpty()) {
             fields.problem(
                     "expect",
-                    AppProblem.of("scenario.outcome", words[1], NearName.hint(words[1], StepOutcome.words())));
+                    AppProblem.of("scenario.outcome", words[1], NameSuggester.hint(words[1], StepOutcome.words())));
         } else if (known(fields, "expect", words[2])) {
             Optional<Key> key = words.length == 4 ? Optional.of(keyOf(fields, words[3])) : Optional.empty();
             return Optional.of(new Expectation(ScenarioReader.rowOf(words[0]).get(), outcome.get(), words[2], key));
@@ -268,7 +268,7 @@ final class StepReader {
         return Optional.empty();
     }
 
-    private static Key keyOf(Fields fields, String text) {
+    private static Key keyOf(YamlFields fields, String text) {
         Key.problemOf(text).ifPresent(problem -> fields.problem("expect", problem.problem()));
         return Key.problemOf(text).isPresent() ? Key.of("-") : Key.of(text);
     }

@@ -7,7 +7,7 @@ import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.lock.LockTable;
 import io.ticketing.server.lock.Requester;
-import io.ticketing.server.single.LockLoop;
+import io.ticketing.server.single.InMemoryLockLoop;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -100,7 +100,7 @@ final class VirtualServer {
         nowNanos = Math.max(nowNanos, due);
         boolean sweeping = cluster || nextSweepNanos <= nowNanos;
         if (nextSweepNanos <= nowNanos) {
-            nextSweepNanos += LockLoop.SWEEP_EVERY_NANOS;
+            nextSweepNanos += InMemoryLockLoop.SWEEP_EVERY_NANOS;
         }
         table.apply(sweeping ? new Command.Sweep() : new Command.Advance(), nowNanos);
     }
@@ -115,18 +115,18 @@ final class VirtualServer {
     }
 
     /** Returns the registered keys in byte order. */
-    List<ScenarioKey> pictures() {
+    List<ScenarioKey> keyStates() {
         return table.keys().stream()
                 .sorted()
-                .flatMap(key -> picture(key).stream())
+                .flatMap(key -> keyState(key).stream())
                 .toList();
     }
 
-    Optional<ScenarioKey> picture(Key key) {
-        return table.view(key).map(this::picture);
+    Optional<ScenarioKey> keyState(Key key) {
+        return table.view(key).map(this::keyState);
     }
 
-    private ScenarioKey picture(KeyView view) {
+    private ScenarioKey keyState(KeyView view) {
         List<String> waiters = table.queue(view.key(), Integer.MAX_VALUE).stream()
                 .map(waiter -> actorOf(waiter.requester()))
                 .toList();

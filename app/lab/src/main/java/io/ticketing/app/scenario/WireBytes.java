@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * {@code docs/wire.md}.
  */
 public final class WireBytes {
-    private static final int LONGEST_WAIT_04 = 255;
-    private static final int LONGEST_LEASE_04 = 250;
+    private static final int MAX_WAIT_SECONDS_04 = 255;
+    private static final int MAX_LEASE_SECONDS_04 = 250;
 
     private WireBytes() {}
 
@@ -80,7 +80,7 @@ public final class WireBytes {
     }
 
     private static Optional<Frame> acquire04(SentRequest.Acquire asked) {
-        if (asked.waitSeconds() > LONGEST_WAIT_04 || asked.leaseSeconds() > LONGEST_LEASE_04) {
+        if (asked.waitSeconds() > MAX_WAIT_SECONDS_04 || asked.leaseSeconds() > MAX_LEASE_SECONDS_04) {
             return Optional.empty();
         }
         return Optional.of(frame(
@@ -96,13 +96,13 @@ public final class WireBytes {
         if (!effect.outcome().isReply() || !effect.keys().isSingle()) {
             return Optional.empty();
         }
-        io.ticketing.wire.v03.reply.Reply reply = said03(effect);
+        io.ticketing.wire.v03.reply.Reply reply = toReply03(effect);
         return Optional.ofNullable(reply)
                 .map(said ->
                         frame(false, WireVersion.V0_3, out -> io.ticketing.wire.v03.ReplyEncoder.encode(said, out)));
     }
 
-    private static io.ticketing.wire.v03.reply.@Nullable Reply said03(StepEffect effect) {
+    private static io.ticketing.wire.v03.reply.@Nullable Reply toReply03(StepEffect effect) {
         Key key = effect.keys().first();
         long token = effect.fencingToken();
         return switch (effect.outcome()) {
@@ -116,13 +116,13 @@ public final class WireBytes {
     }
 
     private static Optional<Frame> reply04(StepEffect effect, long id) {
-        io.ticketing.wire.v04.reply.Reply reply = said04(effect, id);
+        io.ticketing.wire.v04.reply.Reply reply = toReply04(effect, id);
         return Optional.ofNullable(reply)
                 .map(said ->
                         frame(false, WireVersion.V0_4, out -> io.ticketing.wire.v04.ReplyEncoder.encode(said, out)));
     }
 
-    private static io.ticketing.wire.v04.reply.@Nullable Reply said04(StepEffect effect, long id) {
+    private static io.ticketing.wire.v04.reply.@Nullable Reply toReply04(StepEffect effect, long id) {
         boolean single = effect.keys().isSingle();
         long token = effect.fencingToken();
         return switch (effect.outcome()) {

@@ -26,7 +26,7 @@ public final class ClassRoster {
     public static final Key KEY = Key.of("printer");
 
     private static final String NAME_PREFIX = "name:";
-    private static final int MOST_NAMES = 256;
+    private static final int MAX_NAMES = 256;
 
     private final SequencedMap<Long, String> names = new LinkedHashMap<>();
     private final long startNanos;
@@ -54,7 +54,7 @@ public final class ClassRoster {
     }
 
     /** Processes a signal from an observer that is subscribed to all events and to the queue of {@link #KEY}. */
-    public synchronized void see(Signal signal) {
+    public synchronized void onSignal(Signal signal) {
         if (signal instanceof Signal.Snapshot snapshot) {
             contended = null;
             snapshot.keys().forEach(this::keep);
@@ -82,7 +82,7 @@ public final class ClassRoster {
             names.putLast(
                     request.owner() >>> Integer.SIZE,
                     key.substring(NAME_PREFIX.length()).replace('_', ' '));
-            if (names.size() > MOST_NAMES) {
+            if (names.size() > MAX_NAMES) {
                 names.pollFirstEntry();
             }
         }
@@ -90,13 +90,13 @@ public final class ClassRoster {
 
     /** Returns the stage at this monotonic instant. A client without a name is shown as a question mark. */
     public synchronized StageState stage(long nowNanos) {
-        ScenarioKey key = contended == null ? ScenarioKey.unheld(KEY, List.of()) : picture(contended, nowNanos);
+        ScenarioKey key = contended == null ? ScenarioKey.unheld(KEY, List.of()) : keyState(contended, nowNanos);
         List<Person> people =
                 names.values().stream().distinct().map(Person::named).toList();
         return new StageState(nowNanos - startNanos, key, List.of(), people, Optional.empty());
     }
 
-    private ScenarioKey picture(ReportedKey key, long nowNanos) {
+    private ScenarioKey keyState(ReportedKey key, long nowNanos) {
         List<String> waiters =
                 key.queue().stream().map(waiter -> nameOf(waiter.owner())).toList();
         ObservedHolder holder = key.holder();

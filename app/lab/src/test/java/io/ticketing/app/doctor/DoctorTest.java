@@ -77,11 +77,11 @@ class DoctorTest {
         return server.addresses().getFirst().address();
     }
 
-    private Diagnosis examine(TicketingServer server) throws Exception {
+    private DoctorResult examine(TicketingServer server) throws Exception {
         return examine(clientPort(server).toString(), server.observerAddress().map(HostPort::toString));
     }
 
-    private Diagnosis examine(String address, Optional<String> observer) throws Exception {
+    private DoctorResult examine(String address, Optional<String> observer) throws Exception {
         DoctorRequest question = new DoctorRequest(
                 List.of(address),
                 observer.stream().toList(),
@@ -93,7 +93,7 @@ class DoctorTest {
         return new Doctor(question, InstantSource.system()).examine().getFirst();
     }
 
-    private static CheckResult step(Diagnosis findings, String name) {
+    private static CheckResult step(DoctorResult findings, String name) {
         return findings.steps().stream()
                 .filter(step -> step.name().equals(name))
                 .findFirst()
@@ -105,7 +105,7 @@ class DoctorTest {
     void aSoundServerPassesEveryStepOnEitherWire(WireVersion wire) throws Exception {
         TicketingServer server = serve(on(wire, ClientToken.NONE));
 
-        Diagnosis findings = examine(server);
+        DoctorResult findings = examine(server);
 
         assertThat(findings.steps())
                 .extracting(CheckResult::name)
@@ -132,7 +132,7 @@ class DoctorTest {
         TicketingServer one = serve(ServerConfig.sandbox());
         TicketingServer other = serve(ServerConfig.sandbox());
 
-        Diagnosis findings =
+        DoctorResult findings =
                 examine(clientPort(one).toString(), other.observerAddress().map(HostPort::toString));
 
         assertThat(step(findings, "ports").verdict()).isEqualTo(CheckStatus.FAILED);
@@ -157,8 +157,8 @@ class DoctorTest {
         "' ', An address needs a host"
     })
     void whatIsNoAddressIsSaidFirst(String text, String sentence) throws Exception {
-        Diagnosis findings = examine(text, Optional.empty());
-        assertThat(findings.isWrongAddress()).isTrue();
+        DoctorResult findings = examine(text, Optional.empty());
+        assertThat(findings.hasInvalidAddress()).isTrue();
         assertThat(step(findings, "address").detail()).contains(sentence);
         assertThat(step(findings, "address").advice()).isNotEmpty();
     }
@@ -169,16 +169,16 @@ class DoctorTest {
         assertThat(step(examine("[::1]:" + port, Optional.empty()), "address"))
                 .isEqualTo(new CheckResult("address", CheckStatus.PASSED, "host ::1, port " + port, ""));
         // Only parse the address, because the test must not depend on what listens on the default port.
-        DiagnosisBuilder read = new DiagnosisBuilder("::1");
-        AddressReading.read("::1", read);
-        CheckResult bare = step(read.findings(), "address");
+        DoctorResultBuilder read = new DoctorResultBuilder("::1");
+        AddressCheck.read("::1", read);
+        CheckResult bare = step(read.build(), "address");
         assertThat(bare.verdict()).isEqualTo(CheckStatus.WARNED);
         assertThat(bare.detail()).contains("IPv6 address ::1 and port 5225");
     }
 
     @Test
     void aHostThatDoesNotResolveEndsAtItsName() throws Exception {
-        Diagnosis findings = examine("no-such-host.invalid:5225", Optional.empty());
+        DoctorResult findings = examine("no-such-host.invalid:5225", Optional.empty());
         assertThat(step(findings, "name").detail()).isEqualTo("The host name no-such-host.invalid cannot be resolved.");
         assertThat(findings.steps().getLast().verdict()).isEqualTo(CheckStatus.SKIPPED);
     }
@@ -214,7 +214,7 @@ class DoctorTest {
         patience = SHORT_PATIENCE;
         TicketingServer server =
                 serve(ServerConfig.sandbox().withObserverToken(ObserverToken.of("what observers know")));
-        Diagnosis findings = examine(server.observerAddress().orElseThrow().toString(), Optional.empty());
+        DoctorResult findings = examine(server.observerAddress().orElseThrow().toString(), Optional.empty());
         assertThat(step(findings, "wire").advice()).startsWith("This is an observer port.");
     }
 
@@ -223,7 +223,7 @@ class DoctorTest {
     void anObserverPortIsToldFromAClientPort() throws Exception {
         patience = SHORT_PATIENCE;
         TicketingServer server = serve(ServerConfig.sandbox());
-        Diagnosis findings = examine(server.observerAddress().orElseThrow().toString(), Optional.empty());
+        DoctorResult findings = examine(server.observerAddress().orElseThrow().toString(), Optional.empty());
         assertThat(step(findings, "wire").advice()).startsWith("This is an observer port.");
     }
 
@@ -245,7 +245,7 @@ class DoctorTest {
 
         assertThat(step(examine(server), "authentication").advice()).contains("TICKETING_CLIENT_TOKEN");
         clientToken = ClientToken.of("quite another one, and as long");
-        Diagnosis findings = examine(server);
+        DoctorResult findings = examine(server);
         assertThat(step(findings, "authentication").advice()).contains("Compare the token");
         assertThat(step(findings, "observer").verdict()).isEqualTo(CheckStatus.PASSED);
         assertThat(findings.toString()).doesNotContain("quite another one");
@@ -259,7 +259,7 @@ class DoctorTest {
         TicketingServer server =
                 serve(ServerConfig.sandbox().withObserverToken(ObserverToken.of("what observers know")));
         observerToken = ObserverToken.of("something else");
-        Diagnosis findings = examine(server);
+        DoctorResult findings = examine(server);
         assertThat(step(findings, "observer").verdict()).isEqualTo(CheckStatus.FAILED);
         assertThat(step(findings, "requests").verdict()).isEqualTo(CheckStatus.PASSED);
     }
@@ -272,7 +272,7 @@ class DoctorTest {
                 Optional.empty(),
                 LockLimits.DEFAULT,
                 ClientToken.NONE));
-        Diagnosis findings = examine(clientPort(server).toString(), Optional.empty());
+        DoctorResult findings = examine(clientPort(server).toString(), Optional.empty());
         assertThat(step(findings, "observer").verdict()).isEqualTo(CheckStatus.WARNED);
         assertThat(findings.count(CheckStatus.FAILED)).isZero();
     }
@@ -280,7 +280,7 @@ class DoctorTest {
     @Test
     void anObserverPortThatWasNamedMustBeThere() throws Exception {
         TicketingServer server = serve(ServerConfig.sandbox());
-        Diagnosis findings = examine(
+        DoctorResult findings = examine(
                 clientPort(server).toString(), Optional.of(TestPorts.next().toString()));
         assertThat(step(findings, "observer").verdict()).isEqualTo(CheckStatus.FAILED);
     }
@@ -314,7 +314,7 @@ class DoctorTest {
         TlsFiles files = certificate(Instant.now().plus(300, ChronoUnit.DAYS));
         TicketingServer server = serve(ServerConfig.sandbox().withTls(files));
         tls = new ClientTls.CaFile(files.certificate());
-        Diagnosis findings = examine(server);
+        DoctorResult findings = examine(server);
         assertThat(findings.count(CheckStatus.PASSED)).isEqualTo(10);
         assertThat(step(findings, "TLS").detail()).contains("TLSv1.3", "CN=server issued by CN=server, valid until 20");
 

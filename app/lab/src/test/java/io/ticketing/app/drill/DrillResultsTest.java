@@ -25,7 +25,7 @@ final class DrillResultsTest {
 
     private DrillResults opened() {
         DrillResults results = new DrillResults();
-        results.keepBeside(folder.resolveSibling("settings.json"));
+        results.storeNextTo(folder.resolveSibling("settings.json"));
         return results;
     }
 
@@ -51,15 +51,15 @@ final class DrillResultsTest {
         DrillResult result = opened().all().getFirst().result();
 
         assertThat(result.lockedKeys()).isEmpty();
-        assertThat(ReportText.ENGLISH.lines(result))
-                .extracting(ReportText.Line::id)
+        assertThat(DrillReportFormatter.ENGLISH.lines(result))
+                .extracting(DrillReportFormatter.Line::id)
                 .contains("keyoutage")
                 .doesNotContain("locked");
     }
 
     @Test
     void theOldestGoes() throws IOException {
-        for (int at = 1; at <= DrillResults.KEPT; at++) {
+        for (int at = 1; at <= DrillResults.MAX_RESULTS; at++) {
             Files.writeString(
                     folder.resolve("drill-%013d.json".formatted(at)),
                     DrillRecordJson.text(DrillStories.kept(at, 0, 900)));
@@ -67,14 +67,14 @@ final class DrillResultsTest {
         DrillResults results = opened();
         results.add(DrillStories.kept(999, 0, 900));
 
-        assertThat(results.all()).hasSize(DrillResults.KEPT);
+        assertThat(results.all()).hasSize(DrillResults.MAX_RESULTS);
         assertThat(folder.resolve("drill-0000000000001.json")).doesNotExist();
     }
 
     @Test
     void aResultThatCannotBeWrittenIsStillListed() throws IOException {
         DrillResults results = new DrillResults();
-        results.keepBeside(Files.createFile(folder.resolve("file")).resolve("settings.json"));
+        results.storeNextTo(Files.createFile(folder.resolve("file")).resolve("settings.json"));
         results.add(DrillStories.kept(1, 0, 900));
 
         assertThat(results.all()).hasSize(1);
@@ -107,14 +107,15 @@ final class DrillResultsTest {
         Locale before = Locale.getDefault();
         Locale.setDefault(Locale.GERMANY);
         try {
-            String page = ReportHtml.of(List.of(opened().all().getFirst().result()), Instant.EPOCH, ReportText.SPOKEN);
+            String page = ReportHtml.of(
+                    List.of(opened().all().getFirst().result()), Instant.EPOCH, DrillReportFormatter.LOCALIZED);
             assertThat(page)
                     .contains(
                             "lang=\"de\"",
                             "drill-3 anfordern (Eigentümer 1, Wartezeit 10,000000 s",
                             "Token 812 wurde auf drill-3 vergeben")
                     .doesNotContain(" the ", "granted", "owner", "acquire", "Method", "Grants");
-            assertThat(ReportHtml.of(List.of(DrillStories.sound()), Instant.EPOCH, ReportText.ENGLISH))
+            assertThat(ReportHtml.of(List.of(DrillStories.sound()), Instant.EPOCH, DrillReportFormatter.ENGLISH))
                     .contains("lang=\"en\"");
         } finally {
             Locale.setDefault(before);

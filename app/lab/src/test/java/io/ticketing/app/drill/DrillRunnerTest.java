@@ -14,16 +14,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class DrillRunnerTest {
-    private final CompletableFuture<DrillEnd> end = new CompletableFuture<>();
+    private final CompletableFuture<DrillOutcome> end = new CompletableFuture<>();
     private final DrillListener listener = new DrillListener() {
         @Override
-        public void at(DrillMoment moment) {}
+        public void onProgress(DrillProgress progress) {}
 
         @Override
-        public void asks(Optional<DrillStep> step) {}
+        public void onPrompt(Optional<DrillStep> step) {}
 
         @Override
-        public void ended(DrillEnd how) {
+        public void onEnd(DrillOutcome how) {
             end.complete(how);
         }
     };
@@ -39,16 +39,16 @@ final class DrillRunnerTest {
     })
     void aClusterThatIsNotTheLabsIsSpared(Fault fault, boolean production, boolean readOnly, String code) {
         HostPort nobody = TestPorts.next();
-        DrillOrder.Cluster theirs = new DrillOrder.Cluster(
+        DrillRequest.Cluster theirs = new DrillRequest.Cluster(
                 LocalLab.NAME,
                 ClientOptions.to(nobody),
                 List.of(nobody),
                 ObserverToken.NONE,
                 new Safeguards(production, readOnly));
         try (DrillRunner runner = new DrillRunner(new LocalLab(new DrillResults()))) {
-            runner.start(new DrillOrder(theirs, fault, 2, 2, 1, "another name"), listener);
+            runner.start(new DrillRequest(theirs, fault, 2, 2, 1, "another name"), listener);
 
-            assertThat(end.join()).isInstanceOfSatisfying(DrillEnd.Failed.class, failed -> assertThat(
+            assertThat(end.join()).isInstanceOfSatisfying(DrillOutcome.Failed.class, failed -> assertThat(
                             failed.problem().code())
                     .isEqualTo(code));
         }

@@ -7,32 +7,32 @@ import java.util.Optional;
 /** A fake whose drills are controlled by the test. Use it from one thread at a time. */
 public final class FakeDrills implements Drills {
     /** The drills that were requested. */
-    public final List<DrillOrder> orders = new ArrayList<>();
+    public final List<DrillRequest> orders = new ArrayList<>();
 
     private DrillListener listener = new DrillListener() {
         @Override
-        public void at(DrillMoment moment) {}
+        public void onProgress(DrillProgress progress) {}
 
         @Override
-        public void asks(Optional<DrillStep> step) {}
+        public void onPrompt(Optional<DrillStep> step) {}
 
         @Override
-        public void ended(DrillEnd end) {}
+        public void onEnd(DrillOutcome outcome) {}
     };
 
     /** The fake lab, which initially has no cluster. */
     public final FakeLab lab = new FakeLab();
 
     private final DrillResults results = new DrillResults();
-    private int signs;
+    private int confirmations;
     private int stops;
 
     /** Creates a fake without any requested drills. */
     public FakeDrills() {}
 
     @Override
-    public void start(DrillOrder order, DrillListener heard) {
-        orders.add(order);
+    public void start(DrillRequest request, DrillListener heard) {
+        orders.add(request);
         listener = heard;
     }
 
@@ -51,9 +51,9 @@ public final class FakeDrills implements Drills {
         return listener;
     }
 
-    /** Returns how often {@link #sign} was called. */
-    public int signs() {
-        return signs;
+    /** Returns how often {@link #confirmStep} was called. */
+    public int confirmations() {
+        return confirmations;
     }
 
     /** Returns how often {@link #stop} was called. */
@@ -62,8 +62,8 @@ public final class FakeDrills implements Drills {
     }
 
     @Override
-    public void sign() {
-        signs++;
+    public void confirmStep() {
+        confirmations++;
     }
 
     @Override

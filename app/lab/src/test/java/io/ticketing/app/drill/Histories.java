@@ -35,7 +35,7 @@ final class Histories {
     }
 
     /** Asserts that the history has no violation. The failure message shows the shortest history that proves one. */
-    static void assertSound(History history) {
+    static void assertNoViolations(History history) {
         switch (HistoryChecker.STRICT.check(history)) {
             case Verdict.Broken(List<Violation> violations) ->
                 fail(violations.stream().map(Histories::words).collect(Collectors.joining("\n")));

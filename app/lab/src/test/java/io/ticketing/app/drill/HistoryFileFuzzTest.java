@@ -37,14 +37,14 @@ class HistoryFileFuzzTest extends FuzzTarget {
         Path file = Files.write(folder.resolve("history.jsonl"), input);
         History history;
         try {
-            history = HistoryFile.read(file).history();
+            history = ClientHistoryFile.read(file).history();
         } catch (IOException declared) {
             return false;
         }
         if (new HistoryChecker(0, 1_000).check(history) instanceof Verdict.Broken broken) {
             assertThat(broken.violations()).isNotEmpty();
         }
-        assertThat(history.operations().stream().map(HistoryJson::line).map(HistoryJson::operation))
+        assertThat(history.operations().stream().map(ClientHistoryJson::line).map(ClientHistoryJson::operation))
                 .isEqualTo(history.operations());
         return true;
     }

@@ -23,7 +23,7 @@ final class MeasurementsTest {
     private static final QueueProbe.Order LOST_QUEUE = new QueueProbe.Order(List.of("owner 1"), List.of());
 
     private final List<Operation> operations = new ArrayList<>();
-    private final List<LeaderSeen> leaders = new ArrayList<>();
+    private final List<LeaderSighting> leaders = new ArrayList<>();
     private long token;
 
     @Test
@@ -32,12 +32,12 @@ final class MeasurementsTest {
         Locale.setDefault(Locale.GERMANY);
         try {
             DrillResult result = runWithAnOutageOf(400);
-            assertThat(ReportText.SPOKEN.lines(result))
-                    .contains(new ReportText.Line("leader", "Neuer Leader nach", "nie"))
-                    .extracting(ReportText.Line::value)
+            assertThat(DrillReportFormatter.LOCALIZED.lines(result))
+                    .contains(new DrillReportFormatter.Line("leader", "Neuer Leader nach", "nie"))
+                    .extracting(DrillReportFormatter.Line::value)
                     .noneMatch(value -> value.matches(".*(granted|node|leader).*"));
-            assertThat(ReportText.ENGLISH.lines(result))
-                    .contains(new ReportText.Line("leader", "new leader after", "never"));
+            assertThat(DrillReportFormatter.ENGLISH.lines(result))
+                    .contains(new DrillReportFormatter.Line("leader", "new leader after", "never"));
         } finally {
             Locale.setDefault(before);
         }
@@ -96,8 +96,8 @@ final class MeasurementsTest {
     @Test
     void theNextLeaderIsTheFirstThatSaysSoAfterTheFault() {
         held("a", 900);
-        leaders.add(new LeaderSeen(0, 1, 100 * MILLI));
-        leaders.add(new LeaderSeen(2, 2, 1_640 * MILLI));
+        leaders.add(new LeaderSighting(0, 1, 100 * MILLI));
+        leaders.add(new LeaderSighting(2, 2, 1_640 * MILLI));
 
         assertThat(resultOfAFaultAt(1_000).newLeaderMillis()).hasValue(640);
     }
@@ -139,9 +139,9 @@ final class MeasurementsTest {
 
         DrillResult result = resultOfAFaultAt(1_000);
 
-        assertThat(result.soundness()).isEqualTo(Soundness.WRONG);
+        assertThat(result.soundness()).isEqualTo(DrillVerdict.WRONG);
         assertThat(result.count(Rule.TOKEN_TWICE)).isPositive();
-        assertThat(ReportHtml.of(List.of(result), Instant.EPOCH, ReportText.ENGLISH))
+        assertThat(ReportHtml.of(List.of(result), Instant.EPOCH, DrillReportFormatter.ENGLISH))
                 .contains("A token used twice", "token 1");
         assertThat(ReportJson.of(List.of(result))).contains("token_twice", "\"sound\" : false");
     }
@@ -163,9 +163,9 @@ final class MeasurementsTest {
         assertThat(result.firstGrantMillis()).hasValue(390);
         assertThat(result.keyOutageMillis()).containsEntry("a", 400.0);
         assertThat(result.acquires()).containsEntry("granted", 200L);
-        assertThat(result.soundness()).isEqualTo(Soundness.UNCHECKED);
-        assertThat(ReportText.ENGLISH.lines(result)).noneMatch(ReportText.Line::isBad);
-        assertThat(ReportHtml.of(List.of(result), Instant.EPOCH, ReportText.ENGLISH))
+        assertThat(result.soundness()).isEqualTo(DrillVerdict.UNCHECKED);
+        assertThat(DrillReportFormatter.ENGLISH.lines(result)).noneMatch(DrillReportFormatter.Line::isBad);
+        assertThat(ReportHtml.of(List.of(result), Instant.EPOCH, DrillReportFormatter.ENGLISH))
                 .contains("not everything could be checked", "5; 395 later operations were not recorded")
                 .doesNotContain("Something was wrong");
         assertThat(ReportJson.of(List.of(result))).contains("\"sound\" : false", "\"verdict\" : \"unchecked\"");
@@ -173,18 +173,18 @@ final class MeasurementsTest {
 
     @Test
     void ofSeveralDrillsTheWorstCounts() {
-        assertThat(Soundness.of(List.of(DrillStories.sound(), DrillStories.unchecked())))
-                .isEqualTo(Soundness.UNCHECKED);
-        assertThat(Soundness.of(List.of(DrillStories.wrong(), DrillStories.unchecked())))
-                .isEqualTo(Soundness.WRONG);
-        assertThat(Soundness.of(List.of(DrillStories.sound()))).isEqualTo(Soundness.SOUND);
+        assertThat(DrillVerdict.of(List.of(DrillStories.sound(), DrillStories.unchecked())))
+                .isEqualTo(DrillVerdict.UNCHECKED);
+        assertThat(DrillVerdict.of(List.of(DrillStories.wrong(), DrillStories.unchecked())))
+                .isEqualTo(DrillVerdict.WRONG);
+        assertThat(DrillVerdict.of(List.of(DrillStories.sound()))).isEqualTo(DrillVerdict.SOUND);
     }
 
     @Test
     void anOrderThatNobodySawIsCalledUnknown() {
         held("a", 900);
 
-        assertThat(ReportText.ENGLISH.lines(resultOfAFaultAt(1_000)))
+        assertThat(DrillReportFormatter.ENGLISH.lines(resultOfAFaultAt(1_000)))
                 .filteredOn(line -> line.id().equals("after"))
                 .singleElement()
                 .satisfies(line -> assertThat(line.value()).startsWith("not known"));
@@ -195,7 +195,7 @@ final class MeasurementsTest {
         held("a", 900);
         List<DrillResult> results = List.of(resultOfAFaultAt(1_000));
 
-        assertThat(ReportHtml.of(results, Instant.EPOCH, ReportText.ENGLISH))
+        assertThat(ReportHtml.of(results, Instant.EPOCH, DrillReportFormatter.ENGLISH))
                 .contains("Nothing was wrong.", "150 ms", "<svg");
         assertThat(ReportJson.of(results)).contains("150 ms", "\"sound\" : true", "\"fault\" : \"sigkill\"");
     }
@@ -204,12 +204,13 @@ final class MeasurementsTest {
     void severalRunsComeToTheirMiddleBetweenTheShortestAndTheLongest() {
         List<DrillResult> runs = List.of(runWithAnOutageOf(400), runWithAnOutageOf(900), runWithAnOutageOf(500));
 
-        assertThat(ReportText.ENGLISH.summary(runs))
+        assertThat(DrillReportFormatter.ENGLISH.summary(runs))
                 .contains(
-                        new ReportText.Line("runs", "runs", "3"),
-                        new ReportText.Line("medianoutage", "median outage", "500 ms (400 ms to 900 ms)"),
-                        new ReportText.Line("violations", "violations in all", "0"));
-        assertThat(ReportHtml.of(runs, Instant.EPOCH, ReportText.ENGLISH)).contains("500 ms (400 ms to 900 ms)");
+                        new DrillReportFormatter.Line("runs", "runs", "3"),
+                        new DrillReportFormatter.Line("medianoutage", "median outage", "500 ms (400 ms to 900 ms)"),
+                        new DrillReportFormatter.Line("violations", "violations in all", "0"));
+        assertThat(ReportHtml.of(runs, Instant.EPOCH, DrillReportFormatter.ENGLISH))
+                .contains("500 ms (400 ms to 900 ms)");
         assertThat(ReportJson.of(runs)).contains("\"median\" : 500.0");
     }
 
@@ -222,15 +223,17 @@ final class MeasurementsTest {
     void aRunThatNeverHadANewLeaderIsLongerThanAnyOther() {
         List<DrillResult> runs = List.of(runWithAnOutageOf(400), runWithAnOutageOf(500));
 
-        assertThat(ReportText.ENGLISH.summary(runs))
-                .contains(new ReportText.Line("medianleader", "median new leader after", "never (never to never)"));
+        assertThat(DrillReportFormatter.ENGLISH.summary(runs))
+                .contains(new DrillReportFormatter.Line(
+                        "medianleader", "median new leader after", "never (never to never)"));
         assertThat(ReportJson.of(runs))
                 .contains("\"median\" : null", "\"newLeaderMillis\" : null", "\"undoneTenth\" : null");
     }
 
     @Test
     void aSingleRunNeedsNoSummary() {
-        assertThat(ReportText.ENGLISH.summary(List.of(runWithAnOutageOf(400)))).isEmpty();
+        assertThat(DrillReportFormatter.ENGLISH.summary(List.of(runWithAnOutageOf(400))))
+                .isEmpty();
     }
 
     @Test
@@ -248,10 +251,10 @@ final class MeasurementsTest {
         assertThat(result.undoneOutageMillis()).isEqualTo(400);
         assertThat(result.firstGrantMillis()).hasValue(300);
         assertThat(result.undoneTenth()).hasValue(14);
-        assertThat(ReportText.ENGLISH.lines(result))
-                .contains(new ReportText.Line("undone", "outage once it was undone", "400 ms"));
+        assertThat(DrillReportFormatter.ENGLISH.lines(result))
+                .contains(new DrillReportFormatter.Line("undone", "outage once it was undone", "400 ms"));
         assertThat(ReportJson.of(List.of(result))).contains("\"undoneTenth\" : 14");
-        assertThat(ReportHtml.of(List.of(result), Instant.EPOCH, ReportText.ENGLISH))
+        assertThat(ReportHtml.of(List.of(result), Instant.EPOCH, DrillReportFormatter.ENGLISH))
                 .contains("stroke=\"#1a7f37\"", "undone at the green");
     }
 
@@ -281,8 +284,8 @@ final class MeasurementsTest {
 
         assertThat(result.keyOutageMillis().get("idle")).isGreaterThan(3_000);
         assertThat(result.lockedKeys()).hasValue(1);
-        assertThat(ReportText.ENGLISH.lines(result))
-                .contains(new ReportText.Line("locked", "keys locked for a whole lease", "1"));
+        assertThat(DrillReportFormatter.ENGLISH.lines(result))
+                .contains(new DrillReportFormatter.Line("locked", "keys locked for a whole lease", "1"));
         assertThat(runInWhichAKeyIsGrantedAgainAt(3_800).lockedKeys()).hasValue(0);
     }
 
@@ -296,8 +299,8 @@ final class MeasurementsTest {
         runs.add(resultOfAFaultAt(1_000));
 
         assertThat(runs.getLast().lockedKeys()).isEmpty();
-        assertThat(ReportText.ENGLISH.summary(runs))
-                .contains(new ReportText.Line("runslocked", "runs that left a key locked", "1 of 2"));
+        assertThat(DrillReportFormatter.ENGLISH.summary(runs))
+                .contains(new DrillReportFormatter.Line("runslocked", "runs that left a key locked", "1 of 2"));
         assertThat(ReportJson.of(runs))
                 .contains("\"runsWithLockedKeys\" : 1", "\"runsJudgedForLockedKeys\" : 2", "\"lockedKeys\" : null");
     }

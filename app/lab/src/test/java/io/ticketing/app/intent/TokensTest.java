@@ -33,7 +33,7 @@ class TokensTest {
             new EmbeddedSandbox(_ -> () -> {}),
             System::nanoTime,
             AuditTrails.inMemory(),
-            new Permission(false));
+            new RequestGuard(false));
     private TicketingServer server;
 
     @BeforeEach

@@ -15,11 +15,11 @@ final class CaughtUpCheckTest {
         leads(1, 4, 100);
         follows(0, 1, 4, 100);
         follows(2, 1, 4, 99);
-        assertThat(check.isWhole()).isFalse();
+        assertThat(check.isCaughtUp()).isFalse();
         assertThat(check.missing()).hasToString("node 2 is behind");
 
         follows(2, 1, 4, 100);
-        assertThat(check.isWhole()).isTrue();
+        assertThat(check.isCaughtUp()).isTrue();
     }
 
     @Test
@@ -28,14 +28,14 @@ final class CaughtUpCheckTest {
         leads(1, 4, 900);
         follows(0, 1, 4, 100);
         follows(2, 1, 4, 100);
-        assertThat(check.isWhole()).isTrue();
+        assertThat(check.isCaughtUp()).isTrue();
     }
 
     @Test
     void aNodeThatDoesNotAnswerIsMissing() {
         leads(0, 4, 100);
         follows(1, 0, 4, 100);
-        assertThat(check.isWhole()).isFalse();
+        assertThat(check.isCaughtUp()).isFalse();
         assertThat(check.missing()).hasToString("node 2 does not answer");
     }
 
@@ -44,7 +44,7 @@ final class CaughtUpCheckTest {
         follows(0, -1, 4, 100);
         follows(1, -1, 4, 100);
         follows(2, -1, 4, 100);
-        assertThat(check.isWhole()).isFalse();
+        assertThat(check.isCaughtUp()).isFalse();
         assertThat(check.missing()).hasToString("there is no leader");
     }
 
@@ -54,10 +54,10 @@ final class CaughtUpCheckTest {
         follows(1, 0, 4, 100);
         leads(2, 5, 120);
         follows(1, 2, 5, 120);
-        assertThat(check.isWhole()).isFalse();
+        assertThat(check.isCaughtUp()).isFalse();
 
         follows(0, 2, 5, 120);
-        assertThat(check.isWhole()).isTrue();
+        assertThat(check.isCaughtUp()).isTrue();
     }
 
     @Test
@@ -65,15 +65,15 @@ final class CaughtUpCheckTest {
         leads(1, 4, 100);
         follows(0, 1, 4, 100);
         follows(2, -1, 4, 100);
-        assertThat(check.isWhole()).isFalse();
+        assertThat(check.isCaughtUp()).isFalse();
     }
 
     private void leads(int slot, long term, long index) {
-        check.stands(slot, figures(Role.ROLE_LEADER, term, slot, index), 0);
+        check.onStatus(slot, figures(Role.ROLE_LEADER, term, slot, index), 0);
     }
 
     private void follows(int slot, int leader, long term, long appliedIndex) {
-        check.stands(slot, figures(Role.ROLE_FOLLOWER, term, leader, appliedIndex), 0);
+        check.onStatus(slot, figures(Role.ROLE_FOLLOWER, term, leader, appliedIndex), 0);
     }
 
     private static NodeFigures figures(Role role, long term, int leader, long index) {

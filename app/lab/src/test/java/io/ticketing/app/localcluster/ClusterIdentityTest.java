@@ -16,16 +16,16 @@ class ClusterIdentityTest {
 
     @Test
     void aClusterThatIsStartedAgainOnItsDataIsStillTheSame() throws IOException {
-        IdentityFingerprint first = ClusterIdentity.keptIn(directory);
+        IdentityFingerprint first = ClusterIdentity.loadOrCreate(directory);
 
-        assertThat(ClusterIdentity.keptIn(directory)).isEqualTo(first).isNotEqualTo(ClusterIdentity.random());
+        assertThat(ClusterIdentity.loadOrCreate(directory)).isEqualTo(first).isNotEqualTo(ClusterIdentity.random());
     }
 
     @Test
     void oneThatCannotBeReadIsNamedAndStays() throws IOException {
         Path file = Files.writeString(directory.resolve("identity-fingerprint.txt"), "half");
 
-        assertThatThrownBy(() -> ClusterIdentity.keptIn(directory))
+        assertThatThrownBy(() -> ClusterIdentity.loadOrCreate(directory))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining(file.toString())
                 .hasMessageContaining("TICKETING_IDENTITY_FINGERPRINT");

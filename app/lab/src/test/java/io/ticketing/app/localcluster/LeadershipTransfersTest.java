@@ -13,9 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 class LeadershipTransfersTest {
     @Test
     void aFailedHandOverIsExplainedInEitherLanguage(@TempDir Path folder) {
-        LeadershipTransfers withoutNodes = LeadershipTransfers.in(FreePorts.planOn(WireVersion.V0_3, folder));
+        LeadershipTransfers withoutNodes = LeadershipTransfers.forPlan(FreePorts.planOn(WireVersion.V0_3, folder));
 
-        assertThatThrownBy(() -> withoutNodes.awayFrom(0))
+        assertThatThrownBy(() -> withoutNodes.transferFrom(0))
                 .hasMessageStartingWith("No node of this cluster answers.")
                 .satisfies(failed -> assertThat(Problem.from(failed).in(Locale.GERMAN))
                         .startsWith("Kein Knoten dieses Clusters antwortet."));

@@ -76,14 +76,14 @@ final class ProxyNetworkTest {
         try (Socket near = dial();
                 Socket far = answer()) {
             greet(near, far);
-            link.there().cut();
+            link.toTarget().cut();
             send(near, "lost?");
             send(far, "heard");
             assertThat(hear(near, 5)).isEqualTo("heard");
             assertSilent(far);
 
-            link.there().heal();
-            link.back().cut();
+            link.toTarget().heal();
+            link.fromTarget().cut();
             send(far, "lost?");
             assertThat(hear(far, 5)).isEqualTo("lost?");
             assertSilent(near);
@@ -92,7 +92,7 @@ final class ProxyNetworkTest {
 
     @Test
     void aConnectionMadeDuringACutHearsNothingUntilItHeals() throws Exception {
-        link.back().cut();
+        link.fromTarget().cut();
         try (Socket near = dial()) {
             send(near, "early");
             assertThat(isReached()).isFalse();

@@ -21,7 +21,7 @@ class BundledScenariosTest {
     void everyScenarioGoesAsWritten(String name) {
         assertThat(ScenarioFiles.read(name)).isInstanceOfSatisfying(ReadOutcome.Valid.class, read -> assertThat(
                         ScenarioRun.firstMismatch(read.scenario())
-                                .map(report -> read.scenario().place(report.step()) + ": " + report.mismatch()))
+                                .map(report -> read.scenario().locationOf(report.step()) + ": " + report.mismatch()))
                 .isEmpty());
     }
 

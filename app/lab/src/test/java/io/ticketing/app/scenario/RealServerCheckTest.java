@@ -7,11 +7,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RealServerCheckTest {
-    private static String problem(String name, boolean cluster, long mostSeconds) {
+    private static String problem(String name, boolean cluster, long maxSeconds) {
         return ScenarioFiles.ofSpecification().stream()
                 .filter(scenario -> scenario.name().equals(name))
                 .findFirst()
-                .flatMap(scenario -> RealServerCheck.problem(scenario, "p:", cluster, mostSeconds))
+                .flatMap(scenario -> RealServerCheck.problem(scenario, "p:", cluster, maxSeconds))
                 .orElse("");
     }
 

@@ -27,7 +27,7 @@ class ScenarioFuzzTest extends FuzzTarget {
         ReadOutcome outcome = ScenarioReader.read("a.yaml", new String(input, StandardCharsets.UTF_8));
         switch (outcome) {
             case ReadOutcome.Valid readable -> {
-                assertThat(readable.scenario().steps()).hasSizeBetween(1, Scenario.MOST_STEPS);
+                assertThat(readable.scenario().steps()).hasSizeBetween(1, Scenario.MAX_STEPS);
                 var _ = ScenarioRun.firstMismatch(readable.scenario());
             }
             case ReadOutcome.Unreadable unreadable ->

@@ -16,8 +16,8 @@ class ScenarioRunTest {
     private static String mismatchOf(String steps) {
         Scenario scenario = scenario(steps);
         return ScenarioRun.firstMismatch(scenario)
-                .map(report ->
-                        scenario.place(report.step()) + ": " + report.mismatch().orElseThrow())
+                .map(report -> scenario.locationOf(report.step()) + ": "
+                        + report.mismatch().orElseThrow())
                 .orElse("");
     }
 

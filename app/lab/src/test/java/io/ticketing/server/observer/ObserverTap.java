@@ -6,7 +6,7 @@ import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Clock;
 import io.ticketing.protocol.Key;
-import io.ticketing.server.loop.LockService;
+import io.ticketing.server.loop.AbstractLockLoop;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,13 +29,13 @@ public final class ObserverTap {
 
     private final Mirror mirror = new Mirror(changed::putIfAbsent);
     private final StateFeed feed;
-    private final FiguresSource figures;
+    private final StatisticsSource figures;
     private long nextEvent = 1;
 
     /** Starts to watch the loop that this source reads its statistics from. */
-    public ObserverTap(FiguresSource figures) {
+    public ObserverTap(StatisticsSource figures) {
         this.figures = figures;
-        LockService loop = figures.loop();
+        AbstractLockLoop loop = figures.loop();
         feed = new StateFeed(loop);
         names.beginWith(loop.state());
         loop.watch(names);

@@ -15,24 +15,24 @@ public interface Archive {
      * Stores the events that are reported from now on, using at most this many bytes in all files. A limit of 0 stops
      * storing, and leaves the existing files in place.
      */
-    void keep(long limitBytes);
+    void setLimit(long limitBytes);
 
     /**
      * Starts a search for events, and cancels any earlier search.
      *
-     * @param most the maximum number of lines; the newest lines are returned
+     * @param max the maximum number of lines; the newest lines are returned
      * @param found called once on a thread of the archive, or never if a later search cancels this one
      */
-    void find(Question question, int most, Consumer<Found> found);
+    void find(ArchiveQuery query, int max, Consumer<SearchResult> found);
 
     /**
      * Reads all matching lines from the disk, oldest first. This method blocks, possibly for minutes.
      *
-     * @param pause called regularly, even while no line matches, so that the caller can cancel
+     * @param check called regularly, even while no line matches, so that the caller can cancel
      * @return a problem for each file that could not be read and was skipped
      * @throws IOException if one of the callbacks throws it, or if the directory cannot be read
      */
-    List<Problem> read(Question question, Taker taker, Pause pause) throws IOException;
+    List<Problem> read(ArchiveQuery query, LineConsumer consumer, CancellationCheck check) throws IOException;
 
     /** Returns the directory that contains the archive's files. */
     Path folder();
@@ -44,38 +44,38 @@ public interface Archive {
      * @param earliestMillis the start of the time range, by the server's wall clock
      * @param latestMillis the end of the time range
      */
-    record Question(
+    record ArchiveQuery(
             Function<HostPort, String> names, Predicate<EventLine> wanted, long earliestMillis, long latestMillis) {}
 
     /** Receives the matching lines one by one. */
     @FunctionalInterface
-    interface Taker {
+    interface LineConsumer {
         /**
          * Receives the next line.
          *
          * @throws IOException to abort the reading
          */
-        void take(EventLine line) throws IOException;
+        void accept(EventLine line) throws IOException;
     }
 
     /** Lets the caller cancel a long reading. */
     @FunctionalInterface
-    interface Pause {
+    interface CancellationCheck {
         /**
          * Returns normally if the reading should continue.
          *
          * @throws IOException to abort the reading
          */
-        void goOn() throws IOException;
+        void checkCancelled() throws IOException;
     }
 
     /**
      * The result of a search.
      *
      * @param lines the matching lines, oldest first
-     * @param isMore whether there may be older matches
+     * @param hasMore whether there may be older matches
      * @param bytes the total size of the archive's files
      * @param problems a problem for each file that could not be read
      */
-    record Found(List<EventLine> lines, boolean isMore, long bytes, List<Problem> problems) {}
+    record SearchResult(List<EventLine> lines, boolean hasMore, long bytes, List<Problem> problems) {}
 }

@@ -21,8 +21,8 @@ final class ArchiveSearch {
     /** The margin around the requested time range, because a wall clock may jump by this much without being noticed. */
     static final long SLACK_MILLIS = 60_000;
 
-    private final Archive.Question question;
-    private final int most;
+    private final Archive.ArchiveQuery query;
+    private final int maxLines;
     private final BooleanSupplier isWanted;
     private final List<EventLine> newestFirst = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
@@ -39,36 +39,36 @@ final class ArchiveSearch {
     /**
      * Creates a search.
      *
-     * @param most the maximum number of lines
+     * @param maxLines the maximum number of lines
      * @param isWanted returns false once the search has been cancelled
      */
-    ArchiveSearch(Archive.Question question, int most, BooleanSupplier isWanted) {
-        this.question = question;
-        this.most = most;
+    ArchiveSearch(Archive.ArchiveQuery query, int maxLines, BooleanSupplier isWanted) {
+        this.query = query;
+        this.maxLines = maxLines;
         this.isWanted = isWanted;
     }
 
     /** Searches until enough lines are found. A file that cannot be read is skipped and reported in the result. */
-    Archive.Found in(ArchiveFolder folder) {
+    Archive.SearchResult run(ArchiveDirectory directory) {
         long bytes = 0;
         try {
-            search(folder.newestFirst());
-            bytes = folder.bytes();
+            search(directory.newestFirst());
+            bytes = directory.bytes();
         } catch (IOException unreadable) {
-            problems.add(AppProblem.of("file.unreadable", folder.path(), unreadable));
+            problems.add(AppProblem.of("file.unreadable", directory.path(), unreadable));
         }
         Collections.reverse(newestFirst);
-        return new Archive.Found(List.copyOf(newestFirst), newestFirst.size() >= most, bytes, problems);
+        return new Archive.SearchResult(List.copyOf(newestFirst), newestFirst.size() >= maxLines, bytes, problems);
     }
 
     private void search(List<Path> files) {
-        String beginning = files.isEmpty() ? "" : ArchiveFolder.beginning(files.getFirst());
+        String beginning = files.isEmpty() ? "" : ArchiveDirectory.sessionName(files.getFirst());
         for (Path file : files) {
             if (isOver || !isWanted.getAsBoolean()) {
                 return;
             }
-            if (!ArchiveFolder.beginning(file).equals(beginning)) {
-                beginning = ArchiveFolder.beginning(file);
+            if (!ArchiveDirectory.sessionName(file).equals(beginning)) {
+                beginning = ArchiveDirectory.sessionName(file);
                 begin();
             }
             search(file);
@@ -81,7 +81,7 @@ final class ArchiveSearch {
     /** Marks the oldest event read so far as the start of a session, before which nothing is known. */
     private void begin() {
         if (newer != null) {
-            add(newer.asFirst());
+            add(newer.startMarker());
             newer = null;
         }
         addHeldOutages();
@@ -97,7 +97,7 @@ final class ArchiveSearch {
         } catch (NoSuchFileException removed) {
             // Another console has deleted the file to free space.
         } catch (IOException | UncheckedIOException unreadable) {
-            problems.add(ArchiveFolder.problem(file, unreadable));
+            problems.add(ArchiveDirectory.problem(file, unreadable));
         }
     }
 
@@ -120,7 +120,7 @@ final class ArchiveSearch {
         if (newer == null) {
             addHeldOutages();
             add(outage);
-        } else if (heldOutages.size() < most) {
+        } else if (heldOutages.size() < maxLines) {
             heldOutages.add(outage);
         }
     }
@@ -132,18 +132,18 @@ final class ArchiveSearch {
 
     private void take(SourcedEvent event) {
         if (newer != null) {
-            event.until(newer, question.names()).ifPresent(this::add);
+            event.markerBefore(newer, query.names()).ifPresent(this::add);
         }
         addHeldOutages();
         newer = event;
-        add(event.line(question.names()));
-        isOver |= event.event().wallMillis() + SLACK_MILLIS < question.earliestMillis();
+        add(event.line(query.names()));
+        isOver |= event.event().wallMillis() + SLACK_MILLIS < query.earliestMillis();
     }
 
     private void add(EventLine line) {
-        if (!isOver && question.wanted().test(line)) {
+        if (!isOver && query.wanted().test(line)) {
             newestFirst.add(line);
-            isOver = newestFirst.size() >= most;
+            isOver = newestFirst.size() >= maxLines;
         }
     }
 }

@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 final class ArchiveWriter {
     private static final long TRY_AGAIN_NANOS = 30_000_000_000L;
 
-    private final ArchiveFolder folder;
+    private final ArchiveDirectory directory;
     private final LongSupplier nanoTime;
     private final InstantSource wall;
-    private final Starter starter;
+    private final RecorderFactory factory;
     private final Consumer<Problem> problems;
     private @Nullable Recorder file;
     private long limitBytes;
@@ -32,13 +32,13 @@ final class ArchiveWriter {
 
     /** Creates the recorder for a new file. Tests replace it to simulate a full disk. */
     @FunctionalInterface
-    interface Starter {
+    interface RecorderFactory {
         Recorder start(Path path, long limitBytes) throws IOException;
     }
 
     /** A write operation on the current file. */
     @FunctionalInterface
-    private interface Writing {
+    private interface WriteOperation {
         void to(Recorder file) throws IOException;
     }
 
@@ -48,15 +48,15 @@ final class ArchiveWriter {
      * @param problems called once each time writing starts to fail
      */
     ArchiveWriter(
-            ArchiveFolder folder,
+            ArchiveDirectory directory,
             LongSupplier nanoTime,
             InstantSource wall,
-            Starter starter,
+            RecorderFactory factory,
             Consumer<Problem> problems) {
-        this.folder = folder;
+        this.directory = directory;
         this.nanoTime = nanoTime;
         this.wall = wall;
-        this.starter = starter;
+        this.factory = factory;
         this.problems = problems;
     }
 
@@ -82,12 +82,12 @@ final class ArchiveWriter {
         }
     }
 
-    private void write(Writing writing) {
+    private void write(WriteOperation operation) {
         if (isFailing && nanoTime.getAsLong() - failedNanos < TRY_AGAIN_NANOS) {
             return;
         }
         try {
-            writing.to(opened());
+            operation.to(opened());
             isFailing = false;
         } catch (IOException failed) {
             fail(failed);
@@ -96,17 +96,17 @@ final class ArchiveWriter {
 
     private Recorder opened() throws IOException {
         if (file == null) {
-            file = begun();
+            file = startFile();
         }
         return file;
     }
 
     /** Starts a new file. It may use half of the limit, and the files of earlier sessions keep the other half. */
-    private Recorder begun() throws IOException {
-        folder.shrink(limitBytes / 2);
-        Path fresh = folder.fresh(wall.millis());
+    private Recorder startFile() throws IOException {
+        directory.shrink(limitBytes / 2);
+        Path fresh = directory.newSessionFile(wall.millis());
         try {
-            return starter.start(fresh, limitBytes / 2);
+            return factory.start(fresh, limitBytes / 2);
         } catch (IOException failed) {
             Files.deleteIfExists(fresh);
             throw failed;
@@ -119,7 +119,7 @@ final class ArchiveWriter {
         failedNanos = nanoTime.getAsLong();
         end();
         if (isNew) {
-            problems.accept(AppProblem.of("archive.unkept", failed, folder.path()));
+            problems.accept(AppProblem.of("archive.unkept", failed, directory.path()));
         }
     }
 

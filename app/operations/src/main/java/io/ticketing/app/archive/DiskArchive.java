@@ -30,7 +30,7 @@ public final class DiskArchive implements Archive, AutoCloseable {
     private static final int MAX_WAITING = 2_000;
     private static final long POLL_MILLIS = 200;
 
-    private final ArchiveFolder folder;
+    private final ArchiveDirectory directory;
     private final ArchiveWriter files;
     private final BlockingQueue<Report> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
     private final ExecutorService searcher = new SerialExecutor("console-archive-search");
@@ -47,17 +47,21 @@ public final class DiskArchive implements Archive, AutoCloseable {
     private record Report(HostPort node, Signal signal) {}
 
     /**
-     * Subscribes to the store. Nothing is archived until {@link #keep} is called.
+     * Subscribes to the store. Nothing is archived until {@link #setLimit} is called.
      *
-     * @param folder the archive's directory, which need not exist yet
+     * @param directory the archive's directory, which need not exist yet
      * @param nanoTime the monotonic clock that the store uses
      * @param problems called on a thread of the archive, once each time writing starts to fail
      */
     public DiskArchive(
-            Store store, Path folder, LongSupplier nanoTime, InstantSource wall, Consumer<Problem> problems) {
-        this.folder = new ArchiveFolder(folder);
+            Store store, Path directory, LongSupplier nanoTime, InstantSource wall, Consumer<Problem> problems) {
+        this.directory = new ArchiveDirectory(directory);
         this.files = new ArchiveWriter(
-                this.folder, nanoTime, wall, (path, limit) -> Recorder.create(path, limit, nanoTime, wall), problems);
+                this.directory,
+                nanoTime,
+                wall,
+                (path, limit) -> Recorder.create(path, limit, nanoTime, wall),
+                problems);
         this.subscription = store.listen(this::onStep);
         this.writer = Thread.ofPlatform().name("console-archive").daemon().start(this::write);
     }
@@ -93,20 +97,20 @@ public final class DiskArchive implements Archive, AutoCloseable {
     }
 
     @Override
-    public void keep(long nextLimitBytes) {
+    public void setLimit(long nextLimitBytes) {
         limitBytes = nextLimitBytes;
     }
 
     @Override
     public Path folder() {
-        return folder.path();
+        return directory.path();
     }
 
     @Override
-    public void find(Question question, int most, Consumer<Found> found) {
+    public void find(ArchiveQuery query, int max, Consumer<SearchResult> found) {
         int mine = newestSearch.incrementAndGet();
         searcher.execute(() -> {
-            Found answer = new ArchiveSearch(question, most, () -> mine == newestSearch.get()).in(folder);
+            SearchResult answer = new ArchiveSearch(query, max, () -> mine == newestSearch.get()).run(directory);
             if (mine == newestSearch.get()) {
                 found.accept(answer);
             }
@@ -114,8 +118,8 @@ public final class DiskArchive implements Archive, AutoCloseable {
     }
 
     @Override
-    public List<Problem> read(Question question, Taker taker, Pause pause) throws IOException {
-        return new ArchiveReading(question, taker, pause).through(folder);
+    public List<Problem> read(ArchiveQuery query, LineConsumer consumer, CancellationCheck check) throws IOException {
+        return new ArchiveReader(query, consumer, check).readAll(directory);
     }
 
     /** Stops archiving, and waits up to two seconds for the pending events to be written. */

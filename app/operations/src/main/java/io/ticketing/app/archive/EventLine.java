@@ -16,7 +16,7 @@ public sealed interface EventLine {
      *
      * @param node the name of the node that reported the event
      */
-    record Happened(ReportedEvent event, String node) implements EventLine {
+    record OfEvent(ReportedEvent event, String node) implements EventLine {
         @Override
         public long wallMillis() {
             return event.wallMillis();
@@ -43,5 +43,5 @@ public sealed interface EventLine {
     record Gap(long missed, long wallMillis) implements EventLine {}
 
     /** Marks the start of observation. The number of events before this line is unknown. */
-    record Began(long wallMillis) implements EventLine {}
+    record ObservationStart(long wallMillis) implements EventLine {}
 }

@@ -11,13 +11,13 @@ record SourcedEvent(HostPort node, ReportedEvent event) {
      * Returns the marker, if any, that belongs between this event and the next one. A server numbers its events
      * consecutively from 1, so the numbers reveal gaps and restarts.
      */
-    Optional<EventLine> until(SourcedEvent next, Function<HostPort, String> names) {
+    Optional<EventLine> markerBefore(SourcedEvent next, Function<HostPort, String> names) {
         long step = next.event.sequence() - event.sequence();
         if (!node.equals(next.node)) {
             return Optional.of(new EventLine.Source(names.apply(next.node), next.event.wallMillis()));
         }
         if (step <= 0) {
-            return Optional.of(next.asFirst());
+            return Optional.of(next.startMarker());
         }
         return step == 1 ? Optional.empty() : Optional.of(new EventLine.Gap(step - 1, next.event.wallMillis()));
     }
@@ -30,11 +30,11 @@ record SourcedEvent(HostPort node, ReportedEvent event) {
     }
 
     /** Returns the marker that precedes this event if nothing is known about the time before it. */
-    EventLine asFirst() {
-        return new EventLine.Began(event.wallMillis());
+    EventLine startMarker() {
+        return new EventLine.ObservationStart(event.wallMillis());
     }
 
     EventLine line(Function<HostPort, String> names) {
-        return new EventLine.Happened(event, names.apply(node));
+        return new EventLine.OfEvent(event, names.apply(node));
     }
 }

@@ -33,7 +33,7 @@ public final class AuditFile implements AuditLog {
      * Only this much is read from the end of the file. It is enough for the largest batch of force releases; older
      * lines can be read with other tools.
      */
-    private static final long READ_AT_MOST_BYTES = 16 << 20;
+    private static final long MAX_READ_BYTES = 16 << 20;
 
     private static final ObjectMapper JSON =
             JsonMapper.builder().addModule(ProblemJson.module()).build();
@@ -62,7 +62,7 @@ public final class AuditFile implements AuditLog {
         try {
             Files.createDirectories(path.toAbsolutePath().getParent());
             try (FileChannel file = open()) {
-                writeThrough(file, (isTorn() ? "\n" : "") + text);
+                writeThrough(file, (endsMidLine() ? "\n" : "") + text);
             }
             return Optional.empty();
         } catch (IOException failed) {
@@ -93,7 +93,7 @@ public final class AuditFile implements AuditLog {
         file.force(true);
     }
 
-    private boolean isTorn() throws IOException {
+    private boolean endsMidLine() throws IOException {
         if (!Files.isRegularFile(path)) {
             return false;
         }
@@ -125,7 +125,7 @@ public final class AuditFile implements AuditLog {
             return Trail.NONE;
         }
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.READ)) {
-            long from = Math.max(0, file.size() - READ_AT_MOST_BYTES);
+            long from = Math.max(0, file.size() - MAX_READ_BYTES);
             ByteBuffer bytes = ByteBuffer.allocate((int) (file.size() - from));
             while (bytes.hasRemaining() && file.read(bytes, from + bytes.position()) >= 0) {}
             return parse(new String(bytes.array(), 0, bytes.position(), StandardCharsets.UTF_8), from > 0);

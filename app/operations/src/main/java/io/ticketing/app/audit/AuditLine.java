@@ -93,7 +93,7 @@ public record AuditLine(
                 tokenSeen,
                 end.tokenAfter(),
                 reason,
-                end.word(),
+                end.label(),
                 end.detail().map(Problem::toString).orElse(""),
                 end.detail().orElse(null));
     }

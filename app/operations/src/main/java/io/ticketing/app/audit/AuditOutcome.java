@@ -1,7 +1,7 @@
 package io.ticketing.app.audit;
 
 import io.ticketing.app.state.RequestStatus;
-import io.ticketing.app.state.RequestStatus.After;
+import io.ticketing.app.state.RequestStatus.NextHolder;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
 import java.util.Optional;
@@ -9,11 +9,11 @@ import java.util.Optional;
 /**
  * The outcome of a request, in the form that the audit file stores.
  *
- * @param word a short label, such as "released"
+ * @param label a short label, such as "released"
  * @param tokenAfter the fencing token of the key's next holder; empty if the key is free or the holder is unknown
  * @param detail further information, if there is any
  */
-record AuditOutcome(String word, String tokenAfter, Optional<Problem> detail) {
+record AuditOutcome(String label, String tokenAfter, Optional<Problem> detail) {
     /** Converts the status of a single request. A request that is still running gets the outcome "unknown". */
     static AuditOutcome of(RequestStatus status) {
         return switch (status) {
@@ -22,7 +22,7 @@ record AuditOutcome(String word, String tokenAfter, Optional<Problem> detail) {
                 new AuditOutcome("granted", Long.toUnsignedString(granted.fencingToken()), Optional.empty());
             case RequestStatus.TimedOut _ -> plain("timed out");
             case RequestStatus.Busy _ -> plain("busy");
-            case RequestStatus.Released released -> after("released", released.after());
+            case RequestStatus.Released released -> after("released", released.holder());
             case RequestStatus.NotCurrent notCurrent -> after("not current", notCurrent.now());
             case RequestStatus.NoLongerHeld gone -> after("unknown, no longer held", gone.now());
             case RequestStatus.NotHeld _ -> plain("unknown, not held");
@@ -39,17 +39,17 @@ record AuditOutcome(String word, String tokenAfter, Optional<Problem> detail) {
         return new AuditOutcome("unknown", "", Optional.of(detail));
     }
 
-    private static AuditOutcome plain(String word) {
-        return new AuditOutcome(word, "", Optional.empty());
+    private static AuditOutcome plain(String label) {
+        return new AuditOutcome(label, "", Optional.empty());
     }
 
-    private static AuditOutcome after(String word, After after) {
-        return switch (after) {
-            case After.NotYetKnown _ -> plain(word);
-            case After.Nobody _ -> new AuditOutcome(word, "", Optional.of(AppProblem.of("audit.nobody")));
-            case After.HeldBy by ->
+    private static AuditOutcome after(String label, NextHolder holder) {
+        return switch (holder) {
+            case NextHolder.NotYetKnown _ -> plain(label);
+            case NextHolder.Nobody _ -> new AuditOutcome(label, "", Optional.of(AppProblem.of("audit.nobody")));
+            case NextHolder.HeldBy by ->
                 new AuditOutcome(
-                        word,
+                        label,
                         Long.toUnsignedString(by.fencingToken()),
                         Optional.of(AppProblem.of("audit.holder", by.address())));
         };

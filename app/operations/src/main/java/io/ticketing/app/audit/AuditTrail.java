@@ -29,7 +29,7 @@ public final class AuditTrail implements AutoCloseable {
     private final String operator;
     private final String run;
     private final Consumer<Problem> problems;
-    private final Map<Long, Followed> followed = new HashMap<>();
+    private final Map<Long, TrackedRequest> followed = new HashMap<>();
     /**
      * The outcomes that could not be written yet. The list stays short, because no new requests are sent while the file
      * cannot be written.
@@ -46,12 +46,12 @@ public final class AuditTrail implements AutoCloseable {
     public record Request(RequestEntry entry, KeySet keys) {}
 
     /** A request whose outcome may still change. */
-    private static final class Followed {
+    private static final class TrackedRequest {
         private final AuditLine intent;
         private boolean listed;
         private @Nullable AuditOutcome written;
 
-        Followed(AuditLine intent) {
+        TrackedRequest(AuditLine intent) {
             this.intent = intent;
         }
     }
@@ -96,7 +96,7 @@ public final class AuditTrail implements AutoCloseable {
         requests.forEach(each -> lines.put(each.entry().id(), intent(target, node, each.entry(), each.keys())));
         Optional<Problem> problem = log.appendAll(List.copyOf(lines.values()));
         if (problem.isEmpty()) {
-            lines.forEach((id, line) -> followed.put(id, new Followed(line)));
+            lines.forEach((id, line) -> followed.put(id, new TrackedRequest(line)));
         }
         return problem;
     }
@@ -126,7 +126,7 @@ public final class AuditTrail implements AutoCloseable {
     /** Logs new outcomes, which are given by request id. Requests that this trail has not begun are ignored. */
     public void ended(Map<Long, RequestStatus> statuses) {
         statuses.forEach((id, status) -> {
-            Followed known = followed.get(id);
+            TrackedRequest known = followed.get(id);
             if (known != null) {
                 note(known, AuditOutcome.of(status));
             }
@@ -148,7 +148,7 @@ public final class AuditTrail implements AutoCloseable {
         writeNoted();
     }
 
-    private void follow(Followed known, @Nullable RequestEntry entry) {
+    private void follow(TrackedRequest known, @Nullable RequestEntry entry) {
         if (entry == null) {
             if (known.listed) {
                 unknownUnlessWritten(known, AppProblem.of("audit.unfollowed"));
@@ -161,13 +161,13 @@ public final class AuditTrail implements AutoCloseable {
         }
     }
 
-    private void unknownUnlessWritten(Followed known, Problem detail) {
+    private void unknownUnlessWritten(TrackedRequest known, Problem detail) {
         if (known.written == null) {
             note(known, AuditOutcome.unknown(detail));
         }
     }
 
-    private void note(Followed known, AuditOutcome outcome) {
+    private void note(TrackedRequest known, AuditOutcome outcome) {
         if (!outcome.equals(known.written)) {
             known.written = outcome;
             unwritten.add(known.intent.ended(clock.instant().toString(), outcome));

@@ -1,8 +1,8 @@
 package io.ticketing.app.compare;
 
-import io.ticketing.app.export.Instants;
-import io.ticketing.app.recording.Flaw;
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.recording.Recording;
+import io.ticketing.app.recording.RecordingDefect;
 import io.ticketing.app.replay.StoreSeeker;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -22,16 +22,16 @@ import java.util.TreeSet;
 public final class Comparison implements AutoCloseable {
     private final Recording first;
     private final Recording second;
-    private final RecordingTotals firstWhole;
-    private final RecordingTotals secondWhole;
+    private final RecordingTotals firstTotals;
+    private final RecordingTotals secondTotals;
     private final StoreSeeker firstKeys;
     private final StoreSeeker secondKeys;
 
     private Comparison(Recording first, Recording second) {
         this.first = first;
         this.second = second;
-        this.firstWhole = RecordingTotals.of(first);
-        this.secondWhole = RecordingTotals.of(second);
+        this.firstTotals = RecordingTotals.of(first);
+        this.secondTotals = RecordingTotals.of(second);
         this.firstKeys = new StoreSeeker(first, 0);
         this.secondKeys = new StoreSeeker(second, 0);
     }
@@ -39,7 +39,7 @@ public final class Comparison implements AutoCloseable {
     /**
      * Opens both recordings and reads them completely.
      *
-     * @throws io.ticketing.app.recording.NoRecording if a file is not a readable recording
+     * @throws io.ticketing.app.recording.InvalidRecordingException if a file is not a readable recording
      * @throws IOException if a file cannot be read
      */
     public static Comparison open(Path first, Path second) throws IOException {
@@ -63,22 +63,22 @@ public final class Comparison implements AutoCloseable {
 
     /** Returns the totals of the first recording. */
     public RecordingTotals first() {
-        return firstWhole;
+        return firstTotals;
     }
 
     /** Returns the totals of the second recording. */
     public RecordingTotals second() {
-        return secondWhole;
+        return secondTotals;
     }
 
     /** Returns the defects found in the second recording's file. */
-    public List<Flaw> flawsOfSecond() {
-        return second.flaws();
+    public List<RecordingDefect> flawsOfSecond() {
+        return second.defects();
     }
 
     /** Returns the totals of every key that has events in either recording. */
-    public List<KeyFigures> figures() {
-        return KeyFigures.of(firstWhole, secondWhole);
+    public List<KeyTotals> keyTotals() {
+        return KeyTotals.of(firstTotals, secondTotals);
     }
 
     /**
@@ -87,7 +87,7 @@ public final class Comparison implements AutoCloseable {
      *
      * @throws UncheckedIOException if a file can no longer be read
      */
-    public AlignedMoment after(long offsetNanos) {
+    public AlignedState stateAt(long offsetNanos) {
         long firstNanos = instantIn(first, offsetNanos);
         long secondNanos = instantIn(second, offsetNanos);
         Map<Key, ReportedKey> one = firstKeys.keysAt(firstNanos);
@@ -97,9 +97,9 @@ public final class Comparison implements AutoCloseable {
         List<KeyPair> keys = all.stream()
                 .map(key -> new KeyPair(key, Optional.ofNullable(one.get(key)), Optional.ofNullable(other.get(key))))
                 .toList();
-        return new AlignedMoment(
-                new Instants(firstNanos, first.wallMillis(firstNanos)),
-                new Instants(secondNanos, second.wallMillis(secondNanos)),
+        return new AlignedState(
+                new ClockMapping(firstNanos, first.wallMillis(firstNanos)),
+                new ClockMapping(secondNanos, second.wallMillis(secondNanos)),
                 keys);
     }
 
@@ -107,7 +107,7 @@ public final class Comparison implements AutoCloseable {
      * Returns the files that do not show the keys at this offset, because the recording had ended or was not receiving
      * data from the server.
      */
-    public List<Path> blindAfter(long offsetNanos) {
+    public List<Path> filesWithoutDataAt(long offsetNanos) {
         List<Path> blind = new ArrayList<>();
         if (!firstKeys.isSeenAt(first.startNanos() + offsetNanos)) {
             blind.add(first.path());

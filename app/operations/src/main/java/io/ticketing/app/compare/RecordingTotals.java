@@ -24,10 +24,10 @@ import java.util.stream.Collectors;
 public record RecordingTotals(
         Path file, long lengthNanos, long events, long missed, Totals all, Map<Key, Totals> byKey, long leftOut) {
     /** The maximum number of keys with totals of their own. The first keys that have an event get them. */
-    public static final int MOST_KEYS = 10_000;
+    public static final int MAX_KEYS = 10_000;
 
     /** Returns whether the totals of this key are known, even if they are all zero. */
-    boolean knows(Key key) {
+    boolean hasTotalsOf(Key key) {
         return leftOut == 0 || byKey.containsKey(key);
     }
 
@@ -80,7 +80,7 @@ public record RecordingTotals(
             long millis = endsHold ? event.heldMillis() : event.waitedMillis();
             all.add(event, millis);
             for (Key key : event.keys()) {
-                if (byKey.size() < MOST_KEYS || byKey.containsKey(key)) {
+                if (byKey.size() < MAX_KEYS || byKey.containsKey(key)) {
                     byKey.computeIfAbsent(key, _ -> new EventCounts()).add(event, millis);
                 } else {
                     leftOut++;

@@ -10,10 +10,10 @@ import java.util.concurrent.TimeUnit;
  * Shows notifications on Linux desktops with the {@code notify-send} command. If the command is missing or no
  * notification service is running, the fallback is run. This class is thread-safe.
  */
-public final class NotifySend implements DesktopNotices {
+public final class NotifySend implements DesktopNotifier {
     private static final String COMMAND = "notify-send";
     /** The timeout for the command, which blocks if no notification service is running. */
-    private static final long PATIENCE_SECONDS = 3;
+    private static final long TIMEOUT_SECONDS = 3;
 
     private final String command;
     private final Executor fx;
@@ -33,15 +33,15 @@ public final class NotifySend implements DesktopNotices {
     }
 
     @Override
-    public void offer(String title, String text, Runnable otherwise) {
+    public void show(String title, String text, Runnable otherwise) {
         Thread.ofVirtual().name("desktop-notice").start(() -> {
-            if (!isShown(title, text)) {
+            if (!tryShow(title, text)) {
                 fx.execute(otherwise);
             }
         });
     }
 
-    private boolean isShown(String title, String text) {
+    private boolean tryShow(String title, String text) {
         try {
             // The desktop interprets markup and notify-send interprets backslashes. Escape both, so that a key is shown
             // literally.
@@ -51,7 +51,7 @@ public final class NotifySend implements DesktopNotices {
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
-            if (process.waitFor(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+            if (process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 return process.exitValue() == 0;
             }
             process.destroyForcibly();

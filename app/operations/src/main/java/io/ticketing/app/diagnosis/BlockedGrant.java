@@ -1,7 +1,7 @@
 package io.ticketing.app.diagnosis;
 
 import io.ticketing.app.insight.blocking.Blockage;
-import io.ticketing.app.insight.blocking.FailedTries;
+import io.ticketing.app.insight.blocking.FailedAttempts;
 import io.ticketing.app.insight.client.Client;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
@@ -30,10 +30,10 @@ record BlockedGrant(
     }
 
     /** Returns the failed acquire attempts of each client that has failed since this grant began. */
-    Stream<FailedTries> failedTries() {
+    Stream<FailedAttempts> failedTries() {
         return blockage == null
                 ? Stream.empty()
-                : blockage.failedTries().stream().filter(tries -> tries.lastNanos() > holder.grantedNanos());
+                : blockage.failedTries().stream().filter(attempts -> attempts.lastNanos() > holder.grantedNanos());
     }
 
     /**

@@ -3,7 +3,7 @@ package io.ticketing.app.diagnosis;
 import io.ticketing.app.insight.client.Client;
 import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.insight.locks.LockTracker;
-import io.ticketing.app.insight.series.Rate;
+import io.ticketing.app.insight.series.RateCounter;
 import io.ticketing.app.state.BoundedMap;
 import io.ticketing.app.state.ServerFacts;
 import io.ticketing.observer.ObservedEvent;
@@ -36,7 +36,7 @@ final class CapacityCheck implements Check {
     private static final int MAX_REMEMBERED = 200;
 
     private final LockTracker tracker;
-    private final Map<Place, Refusals> refusals = new BoundedMap<>(MAX_REMEMBERED, false);
+    private final Map<ReachedLimit, Refusals> refusals = new BoundedMap<>(MAX_REMEMBERED, false);
     private ServerFacts facts = ServerFacts.NONE;
 
     /** A server limit. The constants are named after the server's settings. */
@@ -53,15 +53,15 @@ final class CapacityCheck implements Check {
     }
 
     /** A limit that was reached. The key is present only for the limit on the waiters of one key. */
-    private record Place(Limit limit, Optional<Key> key) {}
+    private record ReachedLimit(Limit limit, Optional<Key> key) {}
 
     private static final class Refusals {
         final long firstNanos;
-        final Rate rate = new Rate();
+        final RateCounter rate = new RateCounter();
         final Set<Client> clients = Collections.newSetFromMap(new BoundedMap<>(MAX_REMEMBERED, false));
         long lastNanos;
         long count;
-        long mostUsed;
+        long maxUsed;
 
         Refusals(long firstNanos) {
             this.firstNanos = firstNanos;
@@ -85,15 +85,15 @@ final class CapacityCheck implements Check {
     @Override
     public void refused(ReportedEvent event, Client client) {
         if (event.kind() == ObservedEvent.Kind.BUSY) {
-            count(placeOf(event), event.atNanos()).clients.add(client);
+            count(reachedLimitOf(event), event.atNanos()).clients.add(client);
         }
     }
 
-    private Place placeOf(ReportedEvent busy) {
+    private ReachedLimit reachedLimitOf(ReportedEvent busy) {
         boolean isTaken = false;
         for (Key key : busy.keys()) {
             if (waiters(key) >= LIKELY * limit(Limit.WAITERS_PER_KEY) && limit(Limit.WAITERS_PER_KEY) > 0) {
-                return new Place(Limit.WAITERS_PER_KEY, Optional.of(key));
+                return new ReachedLimit(Limit.WAITERS_PER_KEY, Optional.of(key));
             }
             isTaken |= tracker.keys().all().containsKey(key);
         }
@@ -101,16 +101,16 @@ final class CapacityCheck implements Check {
                 .filter(each -> isAbove(LIKELY, each))
                 .findFirst()
                 .orElse(Limit.PIPELINED_PER_CONNECTION);
-        return new Place(limit, Optional.empty());
+        return new ReachedLimit(limit, Optional.empty());
     }
 
-    private Refusals count(Place place, long atNanos) {
+    private Refusals count(ReachedLimit limit, long atNanos) {
         Refusals known = refusals.compute(
-                place, (_, old) -> old == null || atNanos - old.lastNanos > QUIET_NANOS ? new Refusals(atNanos) : old);
+                limit, (_, old) -> old == null || atNanos - old.lastNanos > QUIET_NANOS ? new Refusals(atNanos) : old);
         known.rate.count(atNanos);
         known.lastNanos = atNanos;
         known.count++;
-        known.mostUsed = Math.max(known.mostUsed, used(place));
+        known.maxUsed = Math.max(known.maxUsed, used(limit));
         return known;
     }
 
@@ -143,8 +143,8 @@ final class CapacityCheck implements Check {
         };
     }
 
-    private long used(Place place) {
-        return place.key().map(key -> (long) waiters(key)).orElseGet(() -> used(place.limit()));
+    private long used(ReachedLimit limit) {
+        return limit.key().map(key -> (long) waiters(key)).orElseGet(() -> used(limit.limit()));
     }
 
     private boolean isAbove(double share, Limit limit) {
@@ -152,7 +152,7 @@ final class CapacityCheck implements Check {
     }
 
     @Override
-    public void examine(Examination now) {
+    public void examine(CheckRound now) {
         ServerFacts before = facts;
         facts = now.state().facts();
         if (before.welcome().getServerId().equals(facts.welcome().getServerId())
@@ -160,13 +160,13 @@ final class CapacityCheck implements Check {
             long more =
                     facts.figures().getConnectionsRefused() - before.figures().getConnectionsRefused();
             LongStream.range(0, Math.min(more, 100_000))
-                    .forEach(_ -> count(new Place(Limit.CONNECTIONS, Optional.empty()), now.nanos()));
+                    .forEach(_ -> count(new ReachedLimit(Limit.CONNECTIONS, Optional.empty()), now.nanos()));
         }
         refusals.values().removeIf(known -> !now.isWithin(QUIET_NANOS, known.lastNanos));
         if (refusals.size() > 1) {
             // The first B replies can arrive before the statistics show which limit was reached. They are attributed to
             // the pipelining limit, so drop that entry once there is another one.
-            refusals.remove(new Place(Limit.PIPELINED_PER_CONNECTION, Optional.empty()));
+            refusals.remove(new ReachedLimit(Limit.PIPELINED_PER_CONNECTION, Optional.empty()));
         }
         refusals.forEach((place, known) -> {
             if (place.key().flatMap(now::causeAt).isEmpty()) {
@@ -176,36 +176,36 @@ final class CapacityCheck implements Check {
         Stream.concat(
                         Stream.of(Limit.WAITERS, Limit.KEYS, Limit.CONNECTIONS)
                                 .filter(limit -> isAbove(NEAR, limit))
-                                .map(limit -> new Place(limit, Optional.empty())),
+                                .map(limit -> new ReachedLimit(limit, Optional.empty())),
                         tracker.keys().contended().values().stream()
                                 .filter(state -> limit(Limit.WAITERS_PER_KEY) > 0
                                         && state.waiters() >= NEAR * limit(Limit.WAITERS_PER_KEY))
-                                .map(state -> new Place(Limit.WAITERS_PER_KEY, Optional.of(state.key()))))
+                                .map(state -> new ReachedLimit(Limit.WAITERS_PER_KEY, Optional.of(state.key()))))
                 .filter(place -> !refusals.containsKey(place)
                         && place.key().flatMap(now::causeAt).isEmpty())
                 .forEach(place -> reportNear(place, now));
     }
 
-    private void reportRefusals(Place place, Refusals known, Examination now) {
+    private void reportRefusals(ReachedLimit limit, Refusals known, CheckRound now) {
         double perSecond = known.rate.perSecond(known.firstNanos, now.nanos());
-        known.mostUsed = Math.max(known.mostUsed, used(place));
-        boolean isGuess = place.limit() != Limit.PIPELINED_PER_CONNECTION && known.mostUsed < limit(place.limit());
-        Symptom symptom = symptom(place, known.firstNanos)
+        known.maxUsed = Math.max(known.maxUsed, used(limit));
+        boolean isGuess = limit.limit() != Limit.PIPELINED_PER_CONNECTION && known.maxUsed < limit(limit.limit());
+        Symptom symptom = symptom(limit, known.firstNanos)
                 .clients(known.clients)
-                .lost(known.clients.size() * (known.lastNanos - known.firstNanos))
-                .says(
+                .withLostTime(known.clients.size() * (known.lastNanos - known.firstNanos))
+                .addSentence(
                         isGuess
                                 ? "capacity.likely"
-                                : "capacity.full." + place.limit().setting(),
-                        limit(place.limit()),
-                        place.key().<Object>map(key -> key).orElse(""),
-                        place.limit().setting(),
-                        known.mostUsed)
-                .says(
-                        place.limit() == Limit.CONNECTIONS
+                                : "capacity.full." + limit.limit().setting(),
+                        limit(limit.limit()),
+                        limit.key().<Object>map(key -> key).orElse(""),
+                        limit.limit().setting(),
+                        known.maxUsed)
+                .addSentence(
+                        limit.limit() == Limit.CONNECTIONS
                                 ? "capacity.closed"
                                 : perSecond >= 1 ? "capacity.rate" : "capacity.count",
-                        place.limit() != Limit.CONNECTIONS && perSecond >= 1 ? Math.round(perSecond) : known.count)
+                        limit.limit() != Limit.CONNECTIONS && perSecond >= 1 ? Math.round(perSecond) : known.count)
                 .count("refused", known.count)
                 .rate("refusedPerSecond", perSecond)
                 .chart(() -> new EvidenceChart(
@@ -213,11 +213,11 @@ final class CapacityCheck implements Check {
         now.reportCause(symptom);
     }
 
-    private void reportNear(Place place, Examination now) {
+    private void reportNear(ReachedLimit place, CheckRound now) {
         long used = used(place);
         OptionalDouble limit = OptionalDouble.of((double) limit(place.limit()));
         Symptom symptom = symptom(place, now.nanos())
-                .says(
+                .addSentence(
                         "capacity.near." + place.limit().setting(),
                         used,
                         limit(place.limit()),
@@ -236,14 +236,15 @@ final class CapacityCheck implements Check {
         now.reportCause(symptom);
     }
 
-    private Symptom symptom(Place place, long sinceNanos) {
-        return new Symptom(kind(), place, Severity.WARNING, sinceNanos)
-                .about(place.key().<Object>map(key -> key).orElse(place.limit().setting()))
-                .keys(place.key().stream().toList())
-                .count("limit", limit(place.limit()))
-                .advises(
-                        place.key().<NextStep>map(NextStep.ShowTimeLine::new).orElseGet(NextStep.ShowEvents::new),
+    private Symptom symptom(ReachedLimit limit, long sinceNanos) {
+        return new Symptom(kind(), limit, Severity.WARNING, sinceNanos)
+                .withSubject(
+                        limit.key().<Object>map(key -> key).orElse(limit.limit().setting()))
+                .keys(limit.key().stream().toList())
+                .count("limit", limit(limit.limit()))
+                .withAdvice(
+                        limit.key().<NextStep>map(NextStep.ShowTimeline::new).orElseGet(NextStep.ShowEvents::new),
                         "capacity.advice",
-                        place.limit().setting());
+                        limit.limit().setting());
     }
 }

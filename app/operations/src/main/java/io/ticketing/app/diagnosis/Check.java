@@ -12,7 +12,7 @@ interface Check extends LockListener {
     FindingKind kind();
 
     /** Reports the symptoms that are present now. This method is called about once a second. */
-    void examine(Examination now);
+    void examine(CheckRound now);
 
     /**
      * Returns whether the check depends on keys and events. While no keys and events arrive, the findings of such a

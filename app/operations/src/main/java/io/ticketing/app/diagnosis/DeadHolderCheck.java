@@ -1,7 +1,7 @@
 package io.ticketing.app.diagnosis;
 
 import io.ticketing.app.insight.client.Client;
-import io.ticketing.app.insight.locks.Holdings;
+import io.ticketing.app.insight.locks.KeysByClient;
 import io.ticketing.app.insight.pattern.LeaseFit;
 import io.ticketing.app.insight.series.TimeWindow;
 import io.ticketing.app.state.BoundedMap;
@@ -41,7 +41,7 @@ final class DeadHolderCheck implements Check {
     }
 
     @Override
-    public void examine(Examination now) {
+    public void examine(CheckRound now) {
         now.blockers().stream().filter(Client::isDisconnected).forEach(suspects::add);
         suspects.removeIf(client -> !client.isDisconnected());
         for (Client client : List.copyOf(suspects)) {
@@ -51,15 +51,15 @@ final class DeadHolderCheck implements Check {
         }
     }
 
-    private void examine(Client client, Examination now) {
-        Holdings.Held held = now.seen().holdings().of(client, now.nanos());
+    private void examine(Client client, CheckRound now) {
+        KeysByClient.ClientKeys held = now.observations().client().of(client, now.nanos());
         List<ReportedKey> keys = held.keys().stream()
                 .filter(key ->
                         !key.isExpiredAt(now.nanos()) && now.causeAt(key.key()).isEmpty())
                 .sorted(Comparator.comparing(ReportedKey::key))
                 .toList();
         if (keys.isEmpty() || isCommand(client, keys)) {
-            if (now.seen().holdings().countedNanos() > client.disconnectedNanos()) {
+            if (now.observations().client().countedNanos() > client.disconnectedNanos()) {
                 suspects.remove(client);
             }
         } else if (keys.stream().noneMatch(key -> holder(key).presence() == ObservedHolder.Presence.CONNECTED)) {
@@ -81,50 +81,53 @@ final class DeadHolderCheck implements Check {
                         || client.disconnectedNanos() - first.grantedNanos() < COMMAND_EXITS_NANOS);
     }
 
-    private void report(Client client, List<ReportedKey> held, int count, Examination now) {
+    private void report(Client client, List<ReportedKey> held, int count, CheckRound now) {
         List<BlockedGrant> blocked = now.blockedBy(client).stream()
                 .filter(grant -> grant.lastWantedNanos() > client.disconnectedNanos())
                 .toList();
-        Victims victims = Victims.of(blocked, now);
+        BlockedClients clients = BlockedClients.of(blocked, now);
         List<Key> keys = held.stream().map(ReportedKey::key).toList();
         if (blocked.stream().noneMatch(BlockedGrant::wasWaitedFor) && areLeftToExpire(keys, now)) {
             return;
         }
-        boolean isWanted = victims.areCurrent(now.stands(kind(), client), now);
+        boolean isWanted = clients.areStillBlocked(now.isActive(kind(), client), now);
         long leftNanos = held.stream()
                 .mapToLong(key -> holder(key).leaseEndsNanos() - now.nanos())
                 .max()
                 .orElseThrow();
         Symptom symptom = new Symptom(
                         kind(), client, isWanted ? Severity.WARNING : Severity.NOTICE, client.disconnectedNanos())
-                .about(now.subjectOf(keys))
-                .keys(Examination.keysOf(blocked))
+                .withSubject(now.subjectOf(keys))
+                .keys(CheckRound.keysOf(blocked))
                 .keys(keys)
                 .clients(List.of(client))
-                .says(
+                .addSentence(
                         client.wasDisconnectSeen() ? "dead.seen" : "dead.unseen",
-                        client.party(),
-                        Sentence.time(client.disconnectedNanos()),
+                        client.snapshot(),
+                        FindingMessage.time(client.disconnectedNanos()),
                         count,
-                        now.named(keys),
-                        Sentence.span(leftNanos))
+                        now.keysOrPatterns(keys),
+                        FindingMessage.span(leftNanos))
                 .count("keys", count)
                 .seconds("leaseLeftSeconds", leftNanos)
-                .advises(new NextStep.Release(held), "dead.advice", count)
+                .withAdvice(new NextStep.Release(held), "dead.advice", count)
                 .chart(() -> isWanted
-                        ? now.demandChart(Examination.keysOf(blocked))
+                        ? now.demandChart(CheckRound.keysOf(blocked))
                         : new EvidenceChart(
                                 EvidenceChart.Metric.HELD_KEYS,
-                                now.seen().patterns().of(keys.getFirst()).held(now.nanos())));
-        now.reportCause(isWanted ? victims.describe(symptom) : symptom.says("dead.unwanted", count));
+                                now.observations()
+                                        .patterns()
+                                        .of(keys.getFirst())
+                                        .held(now.nanos())));
+        now.reportCause(isWanted ? clients.describe(symptom) : symptom.addSentence("dead.unwanted", count));
     }
 
-    private static boolean areLeftToExpire(List<Key> keys, Examination now) {
+    private static boolean areLeftToExpire(List<Key> keys, CheckRound now) {
         return keys.stream()
-                .map(now.seen().patterns()::of)
+                .map(now.observations().patterns()::of)
                 .distinct()
-                .allMatch(
-                        history -> history.figures(TimeWindow.HOUR, now.nanos()).fit() == LeaseFit.LEFT_TO_EXPIRE);
+                .allMatch(activity ->
+                        activity.summary(TimeWindow.HOUR, now.nanos()).fit() == LeaseFit.LEFT_TO_EXPIRE);
     }
 
     private static ObservedHolder holder(ReportedKey key) {

@@ -6,7 +6,7 @@ import io.ticketing.app.insight.blocking.WaitLink;
 import io.ticketing.app.insight.client.Client;
 import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.insight.locks.Wait;
-import io.ticketing.app.insight.pattern.UsualHold;
+import io.ticketing.app.insight.pattern.TypicalHold;
 import io.ticketing.app.state.BoundedMap;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.WireVersion;
@@ -34,9 +34,9 @@ final class DeadlockCheck implements Check {
      * How long a certain cycle must last to be reported. It is shorter than the five seconds after which many clients
      * time out and retry.
      */
-    private static final long CLEAR_CYCLE_NANOS = 7 * SECOND / 2;
+    private static final long CERTAIN_CYCLE_NANOS = 7 * SECOND / 2;
 
-    private static final long DOUBTFUL_CYCLE_NANOS = 10 * SECOND;
+    private static final long UNCERTAIN_CYCLE_NANOS = 10 * SECOND;
 
     /**
      * How long a cycle is remembered after it was last seen. A cycle breaks briefly whenever a wait times out and is
@@ -67,7 +67,7 @@ final class DeadlockCheck implements Check {
     }
 
     @Override
-    public void examine(Examination now) {
+    public void examine(CheckRound now) {
         Map<Key, BlockedGrant> grants = new HashMap<>();
         now.blockers().forEach(client -> now.blockedBy(client).forEach(grant -> grants.put(grant.key(), grant)));
         List<Client> waiting =
@@ -89,7 +89,7 @@ final class DeadlockCheck implements Check {
                         || !each.getValue().keys().stream()
                                 .allMatch(key -> grants.containsKey(key)
                                         && each.getKey()
-                                                .contains(now.seen()
+                                                .contains(now.observations()
                                                         .tracker()
                                                         .keys()
                                                         .token(key))));
@@ -109,9 +109,9 @@ final class DeadlockCheck implements Check {
      * that wire a cycle between hosts is recorded too, as a guess.
      */
     private void noteCycles(
-            Map<Key, BlockedGrant> grants, UnaryOperator<Client> together, boolean isByHost, Examination now) {
+            Map<Key, BlockedGrant> grants, UnaryOperator<Client> together, boolean isByHost, CheckRound now) {
         for (WaitCycle cycle : WaitGraphBuilder.cyclesAmong(
-                grants.keySet(), together, now.seen().tracker(), now.nanos())) {
+                grants.keySet(), together, now.observations().tracker(), now.nanos())) {
             List<BlockedGrant> members = cycle.links().stream()
                     .map(link -> Objects.requireNonNull(grants.get(link.key())))
                     .toList();
@@ -131,11 +131,11 @@ final class DeadlockCheck implements Check {
      * has one wait, which began within the usual hold time. If there are more waits, or they began later, other threads
      * are merely queued behind a slow thread.
      */
-    private void noteWaitsForOwnKeys(Client client, Examination now) {
+    private void noteWaitsForOwnKeys(Client client, CheckRound now) {
         List<BlockedGrant> own = new ArrayList<>();
         List<Wait> waits = new ArrayList<>();
         for (BlockedGrant grant : now.blockedBy(client)) {
-            List<Wait> itself = now.seen().tracker().queues().of(new Subject.OfKey(grant.key())).stream()
+            List<Wait> itself = now.observations().tracker().queues().of(new Subject.OfKey(grant.key())).stream()
                     .filter(wait -> wait.client().equals(client))
                     .toList();
             if (!itself.isEmpty()) {
@@ -159,8 +159,8 @@ final class DeadlockCheck implements Check {
                     && afterNanos
                             <= Math.max(
                                     2 * SECOND,
-                                    now.usualHold(own.get(each).key())
-                                            .map(UsualHold::longNanos)
+                                    now.typicalHold(own.get(each).key())
+                                            .map(TypicalHold::p90Nanos)
                                             .orElse(0L));
         });
         if (beganInTime || cycles.containsKey(tokensOf(own))) {
@@ -168,14 +168,13 @@ final class DeadlockCheck implements Check {
         }
     }
 
-    private void note(List<BlockedGrant> members, List<Wait> waits, Proof proof, Examination now) {
+    private void note(List<BlockedGrant> members, List<Wait> waits, Proof proof, CheckRound now) {
         long closedNanos = LongStream.concat(
                         members.stream().mapToLong(grant -> grant.holder().grantedNanos()),
                         waits.stream().mapToLong(Wait::sinceNanos))
                 .max()
                 .orElseThrow();
-        List<Key> keys =
-                Examination.keysOf(members).stream().distinct().sorted().toList();
+        List<Key> keys = CheckRound.keysOf(members).stream().distinct().sorted().toList();
         cycles.merge(
                 tokensOf(members),
                 new Cycle(keys, proof, closedNanos, now.nanos()),
@@ -187,25 +186,26 @@ final class DeadlockCheck implements Check {
         return grants.stream().map(grant -> grant.holder().fencingToken()).collect(Collectors.toSet());
     }
 
-    private boolean hasLasted(Cycle cycle, List<BlockedGrant> members, Examination now) {
+    private boolean hasLasted(Cycle cycle, List<BlockedGrant> members, CheckRound now) {
         Long reported = reportedNanos.get(Set.copyOf(cycle.keys()));
         if (reported != null && now.isWithin(RECURRENCE_NANOS, reported)) {
             return true;
         }
-        long lastedNanos = now.seen().tracker().coverage().observedNanos(cycle.closedNanos(), cycle.seenNanos());
-        if (isClear(cycle, members)
+        long lastedNanos =
+                now.observations().tracker().coverage().observedNanos(cycle.closedNanos(), cycle.seenNanos());
+        if (isCertain(cycle, members)
                 || members.stream().allMatch(grant -> isOverdue(grant, 10, now).orElse(false))) {
-            return lastedNanos >= CLEAR_CYCLE_NANOS;
+            return lastedNanos >= CERTAIN_CYCLE_NANOS;
         }
-        return lastedNanos >= DOUBTFUL_CYCLE_NANOS
+        return lastedNanos >= UNCERTAIN_CYCLE_NANOS
                 && members.stream().allMatch(grant -> isOverdue(grant, 3, now).orElse(true));
     }
 
-    private static Optional<Boolean> isOverdue(BlockedGrant grant, int times, Examination now) {
-        return now.usualHold(grant.key()).map(usual -> usual.isExceeded(times, now.heldNanos(grant)));
+    private static Optional<Boolean> isOverdue(BlockedGrant grant, int times, CheckRound now) {
+        return now.typicalHold(grant.key()).map(usual -> usual.isExceeded(times, now.heldNanos(grant)));
     }
 
-    private static boolean isClear(Cycle cycle, List<BlockedGrant> members) {
+    private static boolean isCertain(Cycle cycle, List<BlockedGrant> members) {
         return cycle.proof() == Proof.SAME_OWNERS
                 || (cycle.proof() == Proof.SAME_CLIENTS
                         && clientsOf(members).size() > 1
@@ -216,35 +216,35 @@ final class DeadlockCheck implements Check {
         return members.stream().map(BlockedGrant::client).distinct().toList();
     }
 
-    private void report(Cycle cycle, List<BlockedGrant> members, Examination now) {
+    private void report(Cycle cycle, List<BlockedGrant> members, CheckRound now) {
         reportedNanos.put(Set.copyOf(cycle.keys()), now.nanos());
         List<Client> clients = clientsOf(members);
         // Suggest releasing the newest grant, because its holder loses the least work.
         BlockedGrant youngest = Collections.max(
                 members, Comparator.comparingLong(grant -> grant.holder().grantedNanos()));
         Symptom symptom = new Symptom(kind(), Set.copyOf(cycle.keys()), Severity.WARNING, cycle.closedNanos())
-                .about(cycle.keys().getFirst())
+                .withSubject(cycle.keys().getFirst())
                 .keys(cycle.keys())
                 .clients(clients)
                 .count("clients", clients.size())
                 .count("keys", cycle.keys().size())
                 .seconds("lastedSeconds", now.nanos() - cycle.closedNanos())
-                .advises(
-                        Examination.release(List.of(youngest)),
+                .withAdvice(
+                        CheckRound.release(List.of(youngest)),
                         clients.size() > 1 || members.size() > 1 ? "deadlock.advice" : "deadlock.advice.own",
                         youngest.key())
                 .chart(() -> now.demandChart(cycle.keys()));
         if (clients.size() > 1) {
-            symptom.says("deadlock.cycle", clients.size(), cycle.keys());
+            symptom.addSentence("deadlock.cycle", clients.size(), cycle.keys());
         } else {
-            symptom.says("deadlock.own", clients.getFirst().party(), cycle.keys());
+            symptom.addSentence("deadlock.own", clients.getFirst().snapshot(), cycle.keys());
         }
-        if (!isClear(cycle, members)) {
-            symptom.says(
+        if (!isCertain(cycle, members)) {
+            symptom.addSentence(
                     cycle.proof() == Proof.SAME_HOSTS ? "deadlock.guess.hosts" : "deadlock.guess",
-                    Sentence.span(now.nanos() - cycle.closedNanos()));
+                    FindingMessage.span(now.nanos() - cycle.closedNanos()));
         }
-        now.reportCause(Victims.of(members, now).describe(symptom));
+        now.reportCause(BlockedClients.of(members, now).describe(symptom));
     }
 
     /**

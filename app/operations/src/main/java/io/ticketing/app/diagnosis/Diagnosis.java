@@ -5,25 +5,25 @@ import java.util.List;
 /**
  * The problems of a server at one instant and in the preceding hour. Instances are immutable.
  *
- * @param standing the active findings, most important first. While the scope is not live, findings about keys are as
+ * @param active the active findings, most important first. While the scope is not live, findings about keys are as
  *     they were last seen
  * @param ended the findings that ended in the last hour, newest first; at most 500
  * @param leftOut the number of active findings beyond the 100 that are listed
  */
-public record Diagnosis(List<Finding> standing, List<Finding> ended, int leftOut, Scope scope) {
+public record Diagnosis(List<Finding> active, List<Finding> ended, int leftOut, DiagnosisScope scope) {
     /** The diagnosis before anything has been observed. */
-    public static final Diagnosis NONE = new Diagnosis(List.of(), List.of(), 0, Scope.NONE);
+    public static final Diagnosis NONE = new Diagnosis(List.of(), List.of(), 0, DiagnosisScope.NONE);
 
     /** Returns a copy with the same findings whose scope says that observation has been interrupted. */
     public Diagnosis interrupted() {
         return new Diagnosis(
-                standing,
+                active,
                 ended,
                 leftOut,
-                new Scope(
-                        Scope.Sight.INTERRUPTED,
+                new DiagnosisScope(
+                        DiagnosisScope.ObservationState.INTERRUPTED,
                         scope.fromNanos(),
-                        scope.heardNanos(),
+                        scope.toNanos(),
                         scope.unobservedNanos(),
                         scope.events(),
                         false,
@@ -32,6 +32,6 @@ public record Diagnosis(List<Finding> standing, List<Finding> ended, int leftOut
 
     /** Returns whether any active finding is a warning or critical. */
     public boolean needsAttention() {
-        return standing.stream().anyMatch(finding -> finding.severity().isAtLeast(Severity.WARNING));
+        return active.stream().anyMatch(finding -> finding.severity().isAtLeast(Severity.WARNING));
     }
 }

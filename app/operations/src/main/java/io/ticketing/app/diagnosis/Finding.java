@@ -1,6 +1,6 @@
 package io.ticketing.app.diagnosis;
 
-import io.ticketing.app.insight.client.Party;
+import io.ticketing.app.insight.client.ClientSnapshot;
 import io.ticketing.app.insight.pattern.KeyPattern;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
@@ -30,25 +30,25 @@ public record Finding(
         FindingKind kind,
         Severity severity,
         String subject,
-        List<Party> clients,
+        List<ClientSnapshot> clients,
         SequencedSet<Key> keys,
         Optional<KeyPattern> pattern,
         long sinceNanos,
         OptionalLong untilNanos,
         long lostNanos,
-        List<Sentence> summary,
-        Sentence advice,
+        List<FindingMessage> summary,
+        FindingMessage advice,
         NextStep nextStep,
         SequencedMap<String, Number> evidence,
         Optional<EvidenceChart> chart) {
 
     /** Orders findings by severity, then by the time lost (most first), then by age (oldest first). */
-    public static final Comparator<Finding> MOST_IMPORTANT_FIRST = Comparator.comparing(Finding::severity)
+    public static final Comparator<Finding> MAX_IMPORTANT_FIRST = Comparator.comparing(Finding::severity)
             .thenComparing(Comparator.comparingLong(Finding::lostNanos).reversed())
             .thenComparingLong(Finding::sinceNanos);
 
     /** Returns whether the finding is still active. */
-    public boolean stands() {
+    public boolean isActive() {
         return untilNanos.isEmpty();
     }
 

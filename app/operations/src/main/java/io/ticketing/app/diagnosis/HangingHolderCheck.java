@@ -1,7 +1,7 @@
 package io.ticketing.app.diagnosis;
 
 import io.ticketing.app.insight.client.Client;
-import io.ticketing.app.insight.pattern.UsualHold;
+import io.ticketing.app.insight.pattern.TypicalHold;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.protocol.Key;
 import java.util.Comparator;
@@ -10,20 +10,20 @@ import java.util.Optional;
 
 /** Finds a client that has held a key far longer than usual while other clients want the key. */
 final class HangingHolderCheck implements Check {
-    private static final long SHORTEST_HANG_NANOS = 10 * SECOND;
-    private static final int TIMES_A_LONG_HOLD = 3;
+    private static final long MIN_HANG_NANOS = 10 * SECOND;
+    private static final int LONG_HOLD_FACTOR = 3;
 
     /**
      * How long other clients must want the key. A single round of attempts, such as from the instances of a scheduler,
      * is too short to count.
      */
-    private static final long SHORTEST_DEMAND_NANOS = 3 * SECOND;
+    private static final long MIN_DEMAND_NANOS = 3 * SECOND;
 
     /**
      * How long other clients must want the key if its typical hold time is unknown. Their lost time is then the only
      * evidence.
      */
-    private static final long DEMAND_WITHOUT_USUAL_HOLD_NANOS = 20 * SECOND;
+    private static final long DEMAND_WITHOUT_TYPICAL_HOLD_NANOS = 20 * SECOND;
 
     @Override
     public FindingKind kind() {
@@ -35,7 +35,7 @@ final class HangingHolderCheck implements Check {
      * victim.
      */
     @Override
-    public void examine(Examination now) {
+    public void examine(CheckRound now) {
         for (Client client : now.blockers().stream()
                 .sorted(Comparator.comparing(each -> each.openWaits() > 0))
                 .toList()) {
@@ -48,23 +48,23 @@ final class HangingHolderCheck implements Check {
         }
     }
 
-    private static boolean isOverdue(BlockedGrant grant, Examination now) {
+    private static boolean isOverdue(BlockedGrant grant, CheckRound now) {
         long heldNanos = now.heldNanos(grant);
-        return heldNanos >= SHORTEST_HANG_NANOS
-                && now.usualHold(grant.key())
-                        .map(usual -> usual.isExceeded(TIMES_A_LONG_HOLD, heldNanos))
+        return heldNanos >= MIN_HANG_NANOS
+                && now.typicalHold(grant.key())
+                        .map(usual -> usual.isExceeded(LONG_HOLD_FACTOR, heldNanos))
                         // If the key had B replies recently, a full queue is the better explanation.
                         .orElseGet(() -> grant.blockage() == null
-                                || grant.blockage().lastBusyNanos() < now.nanos() - SHORTEST_HANG_NANOS);
+                                || grant.blockage().lastBusyNanos() < now.nanos() - MIN_HANG_NANOS);
     }
 
-    private void examine(Client client, List<BlockedGrant> overdue, Examination now) {
-        Victims victims = Victims.of(overdue, now);
+    private void examine(Client client, List<BlockedGrant> overdue, CheckRound now) {
+        BlockedClients clients = BlockedClients.of(overdue, now);
         BlockedGrant oldest = overdue.getFirst();
-        Optional<UsualHold> usual = now.usualHold(oldest.key());
-        long demandNanos = victims.lastWantedNanos() - victims.sinceNanos();
-        if (demandNanos < (usual.isPresent() ? SHORTEST_DEMAND_NANOS : DEMAND_WITHOUT_USUAL_HOLD_NANOS)
-                || !victims.areCurrent(now.stands(kind(), client) || usual.isEmpty(), now)) {
+        Optional<TypicalHold> usual = now.typicalHold(oldest.key());
+        long demandNanos = clients.lastWantedNanos() - clients.sinceNanos();
+        if (demandNanos < (usual.isPresent() ? MIN_DEMAND_NANOS : DEMAND_WITHOUT_TYPICAL_HOLD_NANOS)
+                || !clients.areStillBlocked(now.isActive(kind(), client) || usual.isEmpty(), now)) {
             return;
         }
         // Some long holds are intended: standby instances poll their leader's key for days, and the acquire command
@@ -72,37 +72,37 @@ final class HangingHolderCheck implements Check {
         boolean isDeliberate = client.wasDisconnectSeen() && DeadHolderCheck.isCommand(client, List.of(oldest.state()));
         boolean isTrouble =
                 usual.isPresent() || (!isDeliberate && overdue.stream().anyMatch(BlockedGrant::wasWaitedFor));
-        List<Key> keys = Examination.keysOf(overdue);
+        List<Key> keys = CheckRound.keysOf(overdue);
         long heldNanos = now.heldNanos(oldest);
         long leaseLeftNanos = oldest.holder().leaseEndsNanos() - now.nanos();
         Symptom symptom = new Symptom(
-                        kind(), client, isTrouble ? Severity.WARNING : Severity.NOTICE, victims.sinceNanos())
-                .about(now.subjectOf(keys))
+                        kind(), client, isTrouble ? Severity.WARNING : Severity.NOTICE, clients.sinceNanos())
+                .withSubject(now.subjectOf(keys))
                 .keys(keys)
                 .clients(List.of(client))
-                .says(
+                .addSentence(
                         keys.size() == 1 ? "hanging.one" : "hanging.many",
-                        client.party(),
-                        now.named(keys),
-                        Sentence.span(heldNanos),
+                        client.snapshot(),
+                        now.keysOrPatterns(keys),
+                        FindingMessage.span(heldNanos),
                         keys.size())
                 .count("keys", keys.size())
                 .seconds("heldSeconds", heldNanos)
                 .seconds("leaseLeftSeconds", leaseLeftNanos)
-                .advises(
-                        Examination.release(overdue),
+                .withAdvice(
+                        CheckRound.release(overdue),
                         isTrouble ? "hanging.advice" : "hanging.advice.unsure",
-                        Sentence.span(leaseLeftNanos))
+                        FindingMessage.span(leaseLeftNanos))
                 .chart(() -> now.demandChart(keys));
         usual.ifPresentOrElse(
-                hold -> symptom.says("hanging.usual", Sentence.span(hold.medianNanos()))
+                hold -> symptom.addSentence("hanging.usual", FindingMessage.span(hold.medianNanos()))
                         .seconds("usualHoldSeconds", hold.medianNanos()),
-                () -> symptom.says("hanging.unusual"));
-        victims.describe(symptom);
+                () -> symptom.addSentence("hanging.unusual"));
+        clients.describe(symptom);
         if (oldest.holder().presence() == ObservedHolder.Presence.GONE) {
-            symptom.says("hanging.closed");
+            symptom.addSentence("hanging.closed");
         } else if (client.openWaits() > 0 && !client.isConcurrent()) {
-            symptom.says("hanging.waits");
+            symptom.addSentence("hanging.waits");
         }
         now.reportCause(symptom);
     }

@@ -3,7 +3,7 @@ package io.ticketing.app.diagnosis;
 import io.ticketing.app.insight.blocking.Blockage;
 import io.ticketing.app.insight.client.Client;
 import io.ticketing.app.insight.client.Subject;
-import io.ticketing.app.insight.contention.Contention;
+import io.ticketing.app.insight.contention.ContentionTracker;
 import io.ticketing.app.insight.contention.EventCounts;
 import io.ticketing.app.insight.locks.Wait;
 import io.ticketing.app.insight.pattern.KeyPattern;
@@ -27,15 +27,15 @@ import java.util.stream.Stream;
  */
 final class HotKeyCheck implements Check {
     /** How long a queue must last to be reported. A queue that drains sooner is only a burst. */
-    private static final long SHORTEST_NANOS = 15 * SECOND;
+    private static final long MIN_DURATION_NANOS = 15 * SECOND;
 
     /**
      * The queue length from which a key is hot. In a queue that never empties, each request waits for as many holds as
      * there are waiters.
      */
-    private static final double FEWEST_WAITERS = 3.2;
+    private static final double MIN_WAITERS = 3.2;
 
-    private static final long SHORTEST_WAIT_NANOS = 3 * SECOND / 4;
+    private static final long MIN_WAIT_NANOS = 3 * SECOND / 4;
     private static final long NANOS_PER_MICRO = 1_000;
     private static final int MAX_EXAMINED = 200;
     private static final int MAX_REMEMBERED = 20_000;
@@ -61,15 +61,15 @@ final class HotKeyCheck implements Check {
     }
 
     @Override
-    public void examine(Examination now) {
+    public void examine(CheckRound now) {
         now.explainedKeys().forEach(key -> explainedNanos.put(key, now.nanos()));
-        List<Convoy> convoys = now.seen().tracker().keys().contended().values().stream()
+        List<Convoy> convoys = now.observations().tracker().keys().contended().values().stream()
                 .filter(state -> state.waiters() >= 2)
                 .sorted(Comparator.comparingInt(ReportedKey::waiters).reversed())
                 .limit(MAX_EXAMINED)
-                .flatMap(state ->
-                        now
-                                .seen()
+                .flatMap(
+                        state -> now
+                                .observations()
                                 .blockages()
                                 .of(state.key())
                                 .flatMap(blockage -> convoy(state, blockage, now))
@@ -78,25 +78,27 @@ final class HotKeyCheck implements Check {
         hot = convoys.stream().map(convoy -> convoy.state().key()).collect(Collectors.toSet());
         convoys.stream()
                 .collect(Collectors.groupingBy(
-                        convoy -> now.seen().patterns().patternOf(convoy.state().key()),
+                        convoy -> now.observations()
+                                .patterns()
+                                .patternOf(convoy.state().key()),
                         LinkedHashMap::new,
                         Collectors.toList()))
                 .forEach((pattern, all) -> report(pattern, all, now));
     }
 
-    private Optional<Convoy> convoy(ReportedKey state, Blockage blockage, Examination now) {
+    private Optional<Convoy> convoy(ReportedKey state, Blockage blockage, CheckRound now) {
         Key key = state.key();
         Long explained = explainedNanos.get(key);
-        if (blockage.episodeTurns() < 2
-                || now.nanos() - blockage.episodeSinceNanos() < SHORTEST_NANOS
-                || (explained != null && now.isWithin(SHORTEST_NANOS, explained))) {
+        if (blockage.episodeHolds() < 2
+                || now.nanos() - blockage.episodeSinceNanos() < MIN_DURATION_NANOS
+                || (explained != null && now.isWithin(MIN_DURATION_NANOS, explained))) {
             return Optional.empty();
         }
         // A key that is already hot needs only half the thresholds to stay hot, so that the finding does not flap.
         double share = hot.contains(key) ? 0.5 : 1;
         Series queue = now.queue(key);
-        int first = firstSlotOfQueue(queue, share * FEWEST_WAITERS);
-        if (first == queue.values().size() || (share == 1 && now.isWithin(SHORTEST_NANOS, queue.nanosAt(first)))) {
+        int first = firstSlotOfQueue(queue, share * MIN_WAITERS);
+        if (first == queue.values().size() || (share == 1 && now.isWithin(MIN_DURATION_NANOS, queue.nanosAt(first)))) {
             return Optional.empty();
         }
         return recentTurns(key, queue.nanosAt(first), now)
@@ -106,7 +108,7 @@ final class HotKeyCheck implements Check {
                         Math.max(blockage.episodeSinceNanos(), first <= 1 ? Long.MIN_VALUE : queue.nanosAt(first - 1)),
                         turns.waits().percentile(50) * NANOS_PER_MICRO,
                         turns.holds().percentile(50) * NANOS_PER_MICRO))
-                .filter(convoy -> convoy.waitNanos() >= share * SHORTEST_WAIT_NANOS);
+                .filter(convoy -> convoy.waitNanos() >= share * MIN_WAIT_NANOS);
     }
 
     /**
@@ -127,21 +129,21 @@ final class HotKeyCheck implements Check {
     }
 
     /** Returns the counts of the shortest recent window in which the key had at least two handovers. */
-    private static Optional<EventCounts> recentTurns(Key key, long queueSinceNanos, Examination now) {
-        Contention contention = now.seen().contention();
+    private static Optional<EventCounts> recentTurns(Key key, long queueSinceNanos, CheckRound now) {
+        ContentionTracker contention = now.observations().contention();
         return Stream.concat(
-                        Stream.of(contention.of(key, TimeWindow.MINUTE, now.nanos() - SHORTEST_NANOS, now.nanos())),
+                        Stream.of(contention.of(key, TimeWindow.MINUTE, now.nanos() - MIN_DURATION_NANOS, now.nanos())),
                         Stream.of(TimeWindow.values())
                                 .map(window -> contention.of(key, window, queueSinceNanos, now.nanos())))
-                .filter(turns -> turns.handOvers() >= 2)
+                .filter(turns -> turns.handovers() >= 2)
                 .findFirst();
     }
 
-    private void report(KeyPattern pattern, List<Convoy> convoys, Examination now) {
+    private void report(KeyPattern pattern, List<Convoy> convoys, CheckRound now) {
         Convoy worst = convoys.getFirst();
         List<Key> keys = convoys.stream().map(convoy -> convoy.state().key()).toList();
         List<Wait> waits = keys.stream()
-                .flatMap(key -> now.seen().tracker().queues().of(new Subject.OfKey(key)).stream())
+                .flatMap(key -> now.observations().tracker().queues().of(new Subject.OfKey(key)).stream())
                 .toList();
         List<Client> clients = waits.stream().map(Wait::client).distinct().toList();
         int requests =
@@ -158,25 +160,25 @@ final class HotKeyCheck implements Check {
                         pattern,
                         Severity.WARNING,
                         convoys.stream().mapToLong(Convoy::sinceNanos).min().orElseThrow())
-                .about(subject)
+                .withSubject(subject)
                 .keys(keys)
                 .clients(clients)
-                .lost(lostNanos)
-                .says(
+                .withLostTime(lostNanos)
+                .addSentence(
                         keys.size() == 1 ? "hot.one" : "hot.many",
                         subject,
                         requests,
-                        Sentence.span(worst.waitNanos()),
-                        Sentence.span(worst.holdNanos()),
+                        FindingMessage.span(worst.waitNanos()),
+                        FindingMessage.span(worst.holdNanos()),
                         keys.size())
-                .says("hot.blameless")
+                .addSentence("hot.blameless")
                 .count("keys", keys.size())
                 .count("waiting", requests)
                 .count("blockedClients", clients.size())
                 .seconds("waitSeconds", worst.waitNanos())
                 .seconds("holdSeconds", worst.holdNanos())
                 .seconds("lostSeconds", lostNanos)
-                .advises(new NextStep.ShowTimeLine(keys.getFirst()), "hot.advice")
+                .withAdvice(new NextStep.ShowTimeline(keys.getFirst()), "hot.advice")
                 .chart(() -> now.demandChart(keys)));
     }
 }

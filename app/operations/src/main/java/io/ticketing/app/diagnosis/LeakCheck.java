@@ -1,7 +1,7 @@
 package io.ticketing.app.diagnosis;
 
-import io.ticketing.app.insight.pattern.PatternFigures;
-import io.ticketing.app.insight.pattern.PatternHistory;
+import io.ticketing.app.insight.pattern.PatternActivity;
+import io.ticketing.app.insight.pattern.PatternSummary;
 import io.ticketing.app.insight.series.Series;
 import io.ticketing.app.insight.series.TimeWindow;
 import io.ticketing.app.state.ServerFacts;
@@ -18,14 +18,14 @@ import java.util.stream.IntStream;
  */
 final class LeakCheck implements Check {
     private static final int STEPS = 5;
-    private static final List<Integer> SLOTS_OF_A_STEP = List.of(2, 12);
-    private static final int FEWEST_KEYS = 15;
+    private static final List<Integer> SLOTS_PER_STEP = List.of(2, 12);
+    private static final int MIN_KEYS = 15;
 
     /**
      * Patterns with shorter leases are not reported. Their number of held keys levels off soon after it is noticed, as
      * it does for keys that are left to expire on purpose.
      */
-    private static final long SHORTEST_LEASE_NANOS = 100 * SECOND;
+    private static final long MIN_LEASE_NANOS = 100 * SECOND;
 
     private record Growth(double keys, long nanos, long sinceNanos) {
         double perSecond() {
@@ -44,28 +44,28 @@ final class LeakCheck implements Check {
     }
 
     @Override
-    public void examine(Examination now) {
-        for (PatternHistory history : now.seen().patterns().all()) {
-            if (history.held() >= FEWEST_KEYS || now.seen().tracker().keysLeftOut() > 0) {
-                examine(history, now);
+    public void examine(CheckRound now) {
+        for (PatternActivity activity : now.observations().patterns().all()) {
+            if (activity.held() >= MIN_KEYS || now.observations().tracker().keysLeftOut() > 0) {
+                examine(activity, now);
             }
         }
     }
 
-    private void examine(PatternHistory history, Examination now) {
-        Series held = history.held(now.nanos());
-        boolean stands = now.stands(kind(), history.pattern());
-        SLOTS_OF_A_STEP.stream()
+    private void examine(PatternActivity activity, CheckRound now) {
+        Series held = activity.held(now.nanos());
+        boolean stands = now.isActive(kind(), activity.pattern());
+        SLOTS_PER_STEP.stream()
                 .flatMap(slots -> growth(held, slots, stands, now).stream())
                 .findFirst()
                 .ifPresent(growth -> {
-                    PatternFigures figures = history.figures(TimeWindow.FIVE_MINUTES, now.nanos());
+                    PatternSummary summary = activity.summary(TimeWindow.FIVE_MINUTES, now.nanos());
                     // Rising load also increases the number of held keys, but at most to the grant rate times the hold
                     // time.
-                    double explained = figures.grantsPerSecond() * figures.holdP99() / SECOND;
-                    if (figures.longestLease() >= Math.max(SHORTEST_LEASE_NANOS, 2 * growth.nanos())
-                            && growth.keys() >= FEWEST_KEYS + 2 * explained) {
-                        report(history, figures, growth, now);
+                    double explained = summary.grantsPerSecond() * summary.holdP99() / SECOND;
+                    if (summary.longestLease() >= Math.max(MIN_LEASE_NANOS, 2 * growth.nanos())
+                            && growth.keys() >= MIN_KEYS + 2 * explained) {
+                        report(activity, summary, growth, now);
                     }
                 });
     }
@@ -74,13 +74,13 @@ final class LeakCheck implements Check {
      * Returns the growth of the series if it looks like a leak. A leak that is already reported continues as long as
      * there is any rise over its last two steps. A step that contains an outage need not rise.
      */
-    private static Optional<Growth> growth(Series held, int slotsOfAStep, boolean stands, Examination now) {
+    private static Optional<Growth> growth(Series held, int slotsOfAStep, boolean stands, CheckRound now) {
         List<Double> values = held.values();
         // Skip the newest slot, which is still incomplete.
         int last = values.size() - 2;
         int first = last - STEPS * slotsOfAStep;
         double total = values.get(last) - values.get(first);
-        if (Double.isNaN(total) || total < FEWEST_KEYS) {
+        if (Double.isNaN(total) || total < MIN_KEYS) {
             return Optional.empty();
         }
         boolean isSteady = IntStream.range(0, STEPS)
@@ -89,13 +89,13 @@ final class LeakCheck implements Check {
                     double rise = values.get(slot + slotsOfAStep) - values.get(slot);
                     return rise >= (slot == first ? 1 : Math.max(1, total / STEPS / 5))
                             || (slot != first
-                                    && now.seen()
+                                    && now.observations()
                                             .tracker()
                                             .coverage()
                                             .hasOutage(held.nanosAt(slot + 1), held.nanosAt(slot + slotsOfAStep + 1)));
                 });
         boolean goesOn = stands
-                && slotsOfAStep == SLOTS_OF_A_STEP.getFirst()
+                && slotsOfAStep == SLOTS_PER_STEP.getFirst()
                 && values.get(last) > values.get(last - 2 * slotsOfAStep);
         if (!isSteady && !goesOn) {
             return Optional.empty();
@@ -113,34 +113,34 @@ final class LeakCheck implements Check {
         return Optional.of(new Growth(keys, (last - first) * held.slotNanos(), held.nanosAt(begin + 1)));
     }
 
-    private void report(PatternHistory history, PatternFigures figures, Growth growth, Examination now) {
+    private void report(PatternActivity activity, PatternSummary summary, Growth growth, CheckRound now) {
         double perSecond = growth.perSecond();
-        Series series = history.held(now.nanos());
+        Series series = activity.held(now.nanos());
         long held = Math.round(series.values().getLast());
         boolean isSlow = perSecond < 1;
-        Symptom symptom = new Symptom(kind(), history.pattern(), Severity.WARNING, growth.sinceNanos())
-                .about(history.pattern())
-                .allKeysOf(history.pattern())
-                .clients(history.keepers())
-                .says(
+        Symptom symptom = new Symptom(kind(), activity.pattern(), Severity.WARNING, growth.sinceNanos())
+                .withSubject(activity.pattern())
+                .allKeysOf(activity.pattern())
+                .clients(activity.clientsKeepingKeys())
+                .addSentence(
                         isSlow ? "leak.minute" : "leak.second",
-                        history.pattern(),
+                        activity.pattern(),
                         Math.max(1, Math.round(isSlow ? 60 * perSecond : perSecond)),
                         held)
-                .says(
-                        figures.releases() == 0 ? "leak.none" : "leak.some",
-                        figures.releases(),
-                        figures.grants(),
-                        Sentence.time(history.beginNanos(TimeWindow.FIVE_MINUTES, now.nanos())))
+                .addSentence(
+                        summary.releases() == 0 ? "leak.none" : "leak.some",
+                        summary.releases(),
+                        summary.grants(),
+                        FindingMessage.time(activity.beginNanos(TimeWindow.FIVE_MINUTES, now.nanos())))
                 .count("held", held)
                 .rate("growthPerSecond", perSecond)
-                .count("grants", figures.grants())
-                .count("releases", figures.releases())
-                .seconds("leaseSeconds", figures.longestLease())
-                .advises(new NextStep.ShowKeys(), "leak.advice")
+                .count("grants", summary.grants())
+                .count("releases", summary.releases())
+                .seconds("leaseSeconds", summary.longestLease())
+                .withAdvice(new NextStep.ShowKeys(), "leak.advice")
                 .chart(() -> new EvidenceChart(EvidenceChart.Metric.HELD_KEYS, series));
         now.report(forecast(
-                symptom, perSecond, held, figures.longestLease(), now.state().facts()));
+                symptom, perSecond, held, summary.longestLease(), now.state().facts()));
     }
 
     /**
@@ -153,10 +153,12 @@ final class LeakCheck implements Check {
         long room = Math.max(0, limit - facts.figures().getKeys());
         if (limit > 0 && level - held >= room) {
             long untilNanos = Math.round(room / perSecond * SECOND);
-            return symptom.says("leak.limit", limit, Sentence.span(untilNanos)).seconds("secondsToLimit", untilNanos);
+            return symptom.addSentence("leak.limit", limit, FindingMessage.span(untilNanos))
+                    .seconds("secondsToLimit", untilNanos);
         }
         long rounded =
                 new BigDecimal(Math.max(level, held)).round(new MathContext(2)).longValue();
-        return symptom.says("leak.level", Sentence.span(leaseNanos), rounded).count("levelsOffAt", rounded);
+        return symptom.addSentence("leak.level", FindingMessage.span(leaseNanos), rounded)
+                .count("levelsOffAt", rounded);
     }
 }

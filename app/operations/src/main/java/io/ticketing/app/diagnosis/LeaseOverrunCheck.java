@@ -4,9 +4,9 @@ import io.ticketing.app.insight.client.Client;
 import io.ticketing.app.insight.locks.LateRelease;
 import io.ticketing.app.insight.pattern.KeyPattern;
 import io.ticketing.app.insight.pattern.LeaseFit;
-import io.ticketing.app.insight.pattern.PatternFigures;
-import io.ticketing.app.insight.pattern.PatternHistory;
-import io.ticketing.app.insight.pattern.PatternStatistics;
+import io.ticketing.app.insight.pattern.PatternActivity;
+import io.ticketing.app.insight.pattern.PatternSummary;
+import io.ticketing.app.insight.pattern.PatternTracker;
 import io.ticketing.app.insight.series.TimeWindow;
 import io.ticketing.app.state.BoundedMap;
 import java.util.Collections;
@@ -26,7 +26,7 @@ final class LeaseOverrunCheck implements Check {
     private static final int MAX_PATTERNS = 500;
     private static final int MAX_CLIENTS = 20;
 
-    private final PatternStatistics patterns;
+    private final PatternTracker patterns;
     private final Map<KeyPattern, Overruns> byPattern = new BoundedMap<>(MAX_PATTERNS, false);
 
     private static final class Overruns {
@@ -43,7 +43,7 @@ final class LeaseOverrunCheck implements Check {
 
     private record Near(KeyPattern pattern) {}
 
-    LeaseOverrunCheck(PatternStatistics patterns) {
+    LeaseOverrunCheck(PatternTracker patterns) {
         this.patterns = patterns;
     }
 
@@ -65,85 +65,85 @@ final class LeaseOverrunCheck implements Check {
     }
 
     @Override
-    public void examine(Examination now) {
+    public void examine(CheckRound now) {
         byPattern
                 .entrySet()
                 .removeIf(each -> now.nanos() - each.getValue().last.releasedNanos() > QUIET_NANOS
                         || !patterns.of(each.getValue().last.key()).pattern().equals(each.getKey()));
         byPattern.values().forEach(overruns -> report(overruns, now));
-        for (PatternHistory history : patterns.all()) {
-            if (history.lastTightNanos() > now.nanos() - QUIET_NANOS && !byPattern.containsKey(history.pattern())) {
-                noticeIfTight(history, now);
+        for (PatternActivity activity : patterns.all()) {
+            if (activity.lastTightNanos() > now.nanos() - QUIET_NANOS && !byPattern.containsKey(activity.pattern())) {
+                noticeIfTight(activity, now);
             }
         }
     }
 
-    private void report(Overruns overruns, Examination now) {
-        PatternHistory history = patterns.of(overruns.last.key());
-        PatternFigures figures = history.figures(TimeWindow.FIVE_MINUTES, now.nanos());
+    private void report(Overruns overruns, CheckRound now) {
+        PatternActivity activity = patterns.of(overruns.last.key());
+        PatternSummary summary = activity.summary(TimeWindow.FIVE_MINUTES, now.nanos());
         long leaseNanos = overruns.last.leaseNanos();
         Severity severity = overruns.hadOverlap ? Severity.CRITICAL : Severity.WARNING;
         Symptom symptom = new Symptom(
                         kind(),
-                        history.pattern(),
+                        activity.pattern(),
                         severity,
                         overruns.first.grantedNanos() + overruns.first.leaseNanos())
                 .keys(List.of(overruns.last.key()))
                 .clients(overruns.clients)
-                .lost(figures.lateReleases() * figures.longestOverrun())
-                .says(
+                .withLostTime(summary.lateReleases() * summary.longestOverrun())
+                .addSentence(
                         "overrun.late",
-                        figures.lateReleases(),
-                        figures.releases(),
-                        subject(history),
-                        Sentence.span(leaseNanos),
-                        Sentence.span(figures.longestOverrun()),
-                        Sentence.time(history.beginNanos(TimeWindow.FIVE_MINUTES, now.nanos())))
-                .says(
-                        figures.overlaps() > 0
+                        summary.lateReleases(),
+                        summary.releases(),
+                        subject(activity),
+                        FindingMessage.span(leaseNanos),
+                        FindingMessage.span(summary.longestOverrun()),
+                        FindingMessage.time(activity.beginNanos(TimeWindow.FIVE_MINUTES, now.nanos())))
+                .addSentence(
+                        summary.overlaps() > 0
                                 ? "overrun.overlaps"
                                 : overruns.hadOverlap ? "overrun.earlier" : "overrun.alone",
-                        figures.overlaps())
-                .count("lateReleases", figures.lateReleases())
-                .count("overlaps", figures.overlaps())
-                .seconds("longestOverrunSeconds", figures.longestOverrun());
-        now.report(describe(symptom, history, figures, leaseNanos, "overrun.advice", now));
+                        summary.overlaps())
+                .count("lateReleases", summary.lateReleases())
+                .count("overlaps", summary.overlaps())
+                .seconds("longestOverrunSeconds", summary.longestOverrun());
+        now.report(describe(symptom, activity, summary, leaseNanos, "overrun.advice", now));
     }
 
-    private void noticeIfTight(PatternHistory history, Examination now) {
-        PatternFigures figures = history.figures(TimeWindow.FIVE_MINUTES, now.nanos());
-        if (figures.fit() == LeaseFit.TIGHT) {
+    private void noticeIfTight(PatternActivity activity, CheckRound now) {
+        PatternSummary summary = activity.summary(TimeWindow.FIVE_MINUTES, now.nanos());
+        if (summary.fit() == LeaseFit.TIGHT) {
             Symptom symptom = new Symptom(
-                            kind(), new Near(history.pattern()), Severity.NOTICE, history.lastTightNanos())
-                    .says("overrun.near", subject(history), Sentence.span(figures.longestHold()));
-            now.report(describe(symptom, history, figures, figures.shortestLease(), "overrun.advice.near", now));
+                            kind(), new Near(activity.pattern()), Severity.NOTICE, activity.lastTightNanos())
+                    .addSentence("overrun.near", subject(activity), FindingMessage.span(summary.longestHold()));
+            now.report(describe(symptom, activity, summary, summary.shortestLease(), "overrun.advice.near", now));
         }
     }
 
-    private static Object subject(PatternHistory history) {
-        return history.onlyKey().<Object>map(key -> key).orElse(history.pattern());
+    private static Object subject(PatternActivity activity) {
+        return activity.onlyKey().<Object>map(key -> key).orElse(activity.pattern());
     }
 
     private static Symptom describe(
             Symptom symptom,
-            PatternHistory history,
-            PatternFigures figures,
+            PatternActivity activity,
+            PatternSummary summary,
             long leaseNanos,
             String advice,
-            Examination now) {
-        return symptom.about(subject(history))
-                .allKeysOf(history.pattern())
-                .count("releases", figures.releases())
+            CheckRound now) {
+        return symptom.withSubject(subject(activity))
+                .allKeysOf(activity.pattern())
+                .count("releases", summary.releases())
                 .seconds("leaseSeconds", leaseNanos)
-                .seconds("longestHoldSeconds", figures.longestHold())
-                .count("suggestedLeaseSeconds", figures.suggestedLeaseSeconds())
-                .advises(
-                        new NextStep.ShowPattern(history.pattern()),
+                .seconds("longestHoldSeconds", summary.longestHold())
+                .count("suggestedLeaseSeconds", summary.suggestedLeaseSeconds())
+                .withAdvice(
+                        new NextStep.ShowPattern(activity.pattern()),
                         advice,
-                        Sentence.span(figures.suggestedLeaseSeconds() * SECOND))
+                        FindingMessage.span(summary.suggestedLeaseSeconds() * SECOND))
                 .chart(() -> new EvidenceChart(
                         EvidenceChart.Metric.HOLD_SECONDS,
-                        history.longestHolds(now.nanos()),
+                        activity.longestHolds(now.nanos()),
                         OptionalDouble.of(leaseNanos / (double) SECOND)));
     }
 }

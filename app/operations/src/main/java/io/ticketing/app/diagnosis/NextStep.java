@@ -18,7 +18,7 @@ public sealed interface NextStep {
     record ShowKeys() implements NextStep {}
 
     /** Suggests looking at the timeline of a key's holds and waits. */
-    record ShowTimeLine(Key key) implements NextStep {}
+    record ShowTimeline(Key key) implements NextStep {}
 
     /** Suggests comparing the hold times of a pattern with its lease. */
     record ShowPattern(KeyPattern pattern) implements NextStep {}

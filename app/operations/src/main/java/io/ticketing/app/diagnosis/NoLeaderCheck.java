@@ -12,10 +12,10 @@ final class NoLeaderCheck implements Check {
     /** How long a cluster must lack a leader to be reported. An ordinary failover takes less time. */
     static final long ELECTION_NANOS = 5 * SECOND;
 
-    private final NodeWatch watch;
+    private final NodeAbsenceTracker tracker;
 
-    NoLeaderCheck(NodeWatch watch) {
-        this.watch = watch;
+    NoLeaderCheck(NodeAbsenceTracker tracker) {
+        this.tracker = tracker;
     }
 
     @Override
@@ -29,9 +29,9 @@ final class NoLeaderCheck implements Check {
     }
 
     @Override
-    public void examine(Examination now) {
+    public void examine(CheckRound now) {
         Nodes nodes = now.state().nodes();
-        OptionalLong sinceNanos = watch.withoutLeaderSince(now.nanos());
+        OptionalLong sinceNanos = tracker.withoutLeaderSince(now.nanos());
         if (sinceNanos.isEmpty()
                 || !(nodes.link() instanceof Link.NoLeader none)
                 || !none.claimed().isEmpty()) {
@@ -40,31 +40,31 @@ final class NoLeaderCheck implements Check {
         List<NodeState> away =
                 nodes.all().stream().filter(node -> !node.isLive()).toList();
         int answering = nodes.all().size() - away.size();
-        int missing = NodeWatch.majority(nodes) - answering;
+        int missing = NodeAbsenceTracker.majority(nodes) - answering;
         List<String> names = away.stream()
                 .map(node -> NodeDownCheck.nameWithAddress(node, nodes))
                 .toList();
         Symptom symptom = new Symptom(kind(), "", Severity.CRITICAL, sinceNanos.getAsLong())
-                .about(away.stream().map(NodeState::name).collect(Collectors.joining(",")))
-                .lost(now.nanos() - sinceNanos.getAsLong())
+                .withSubject(away.stream().map(NodeState::name).collect(Collectors.joining(",")))
+                .withLostTime(now.nanos() - sinceNanos.getAsLong())
                 .count("nodes", nodes.all().size())
                 .count("answering", answering)
-                .count("majority", NodeWatch.majority(nodes))
+                .count("majority", NodeAbsenceTracker.majority(nodes))
                 .seconds("withoutLeaderSeconds", now.nanos() - sinceNanos.getAsLong())
-                .chart(() -> watch.chart(nodes, now.nanos()));
+                .chart(() -> tracker.chart(nodes, now.nanos()));
         if (missing <= 0) {
-            symptom.says("leaderless.election", answering, nodes.all().size())
-                    .advises(new NextStep.ShowNodes(), "leaderless.advice.election");
+            symptom.addSentence("leaderless.election", answering, nodes.all().size())
+                    .withAdvice(new NextStep.ShowNodes(), "leaderless.advice.election");
         } else {
-            boolean areStopped = away.stream().allMatch(node -> watch.absence(node)
-                    .filter(NodeWatch.Absence::isRefused)
+            boolean areStopped = away.stream().allMatch(node -> tracker.absence(node)
+                    .filter(NodeAbsenceTracker.Absence::isRefused)
                     .isPresent());
-            symptom.says(
+            symptom.addSentence(
                             areStopped ? "leaderless.stopped" : "leaderless.silent",
                             answering,
                             nodes.all().size(),
                             missing)
-                    .advises(new NextStep.ShowNodes(), "leaderless.advice", missing, names);
+                    .withAdvice(new NextStep.ShowNodes(), "leaderless.advice", missing, names);
         }
         now.report(symptom);
     }

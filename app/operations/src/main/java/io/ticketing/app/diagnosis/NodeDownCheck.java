@@ -20,10 +20,10 @@ final class NodeDownCheck implements Check {
 
     private final Map<HostPort, Long> downSinceNanos = new HashMap<>();
 
-    private final NodeWatch watch;
+    private final NodeAbsenceTracker tracker;
 
-    NodeDownCheck(NodeWatch watch) {
-        this.watch = watch;
+    NodeDownCheck(NodeAbsenceTracker tracker) {
+        this.tracker = tracker;
     }
 
     @Override
@@ -37,7 +37,7 @@ final class NodeDownCheck implements Check {
     }
 
     @Override
-    public void examine(Examination now) {
+    public void examine(CheckRound now) {
         Nodes nodes = now.state().nodes();
         if (nodes.isCluster()) {
             nodes.all().forEach(node -> downSince(node, now)
@@ -51,50 +51,53 @@ final class NodeDownCheck implements Check {
      * Returns since when the node has been down, or empty if it is not down. While there is no leader, a node that was
      * already down stays down until it responds, and a node that fails is left to {@link NoLeaderCheck}.
      */
-    private OptionalLong downSince(NodeState node, Examination now) {
+    private OptionalLong downSince(NodeState node, CheckRound now) {
         Nodes nodes = now.state().nodes();
         Long known = downSinceNanos.get(node.id());
-        Optional<NodeWatch.Absence> absence = watch.absence(node);
+        Optional<NodeAbsenceTracker.Absence> absence = tracker.absence(node);
         if (nodes.leader().isEmpty()) {
             return known != null && !node.isLive() ? OptionalLong.of(known) : OptionalLong.empty();
         }
-        OptionalLong contactNanos = NodeWatch.lastContactNanos(nodes, node);
+        OptionalLong contactNanos = NodeAbsenceTracker.lastContactNanos(nodes, node);
         // A new leader reports its election as the last contact even if it has never heard from the node.
-        boolean isHeard =
-                contactNanos.orElse(Long.MIN_VALUE) > now.seen().tracker().termSinceNanos() + SECOND;
+        boolean isHeard = contactNanos.orElse(Long.MIN_VALUE)
+                > now.observations().tracker().termSinceNanos() + SECOND;
         if (known != null && !isHeard && !node.isLive()) {
             return OptionalLong.of(known);
         }
         if (contactNanos.isEmpty()) {
             return absence.stream()
-                    .mapToLong(NodeWatch.Absence::sinceNanos)
+                    .mapToLong(NodeAbsenceTracker.Absence::sinceNanos)
                     .filter(nanos -> now.nanos() - nanos >= GRACE_NANOS)
                     .findFirst();
         }
         long sinceNanos = contactNanos.getAsLong();
-        return nodes.leader().get().facts().figuresNanos() - sinceNanos < GRACE_NANOS
+        return nodes.leader().get().facts().statisticsNanos() - sinceNanos < GRACE_NANOS
                 ? OptionalLong.empty()
                 : OptionalLong.of(
                         isHeard
                                 ? sinceNanos
                                 : Math.min(
                                         sinceNanos,
-                                        absence.map(NodeWatch.Absence::sinceNanos)
+                                        absence.map(NodeAbsenceTracker.Absence::sinceNanos)
                                                 .orElse(sinceNanos)));
     }
 
-    private void report(NodeState node, long sinceNanos, Examination now) {
+    private void report(NodeState node, long sinceNanos, CheckRound now) {
         Nodes nodes = now.state().nodes();
-        int spare = nodes.all().size() - downSinceNanos.size() - NodeWatch.majority(nodes);
+        int spare = nodes.all().size() - downSinceNanos.size() - NodeAbsenceTracker.majority(nodes);
         Severity severity = now.nanos() - sinceNanos < RESTART_NANOS ? Severity.NOTICE : Severity.WARNING;
         Symptom symptom = new Symptom(kind(), node.id(), severity, sinceNanos)
-                .about(node.name())
-                .says(node.isLive() ? "down.cut" : "down.away", nameWithAddress(node, nodes), Sentence.time(sinceNanos))
+                .withSubject(node.name())
+                .addSentence(
+                        node.isLive() ? "down.cut" : "down.away",
+                        nameWithAddress(node, nodes),
+                        FindingMessage.time(sinceNanos))
                 .seconds("awaySeconds", now.nanos() - sinceNanos)
                 .count("nodes", nodes.all().size())
-                .advises(new NextStep.ShowNodes(), node.isLive() ? "down.advice.cut" : "down.advice", node.name())
-                .chart(() -> watch.chart(nodes, now.nanos()));
-        now.report(nodes.leader().isPresent() && spare == 0 ? symptom.says("down.last") : symptom);
+                .withAdvice(new NextStep.ShowNodes(), node.isLive() ? "down.advice.cut" : "down.advice", node.name())
+                .chart(() -> tracker.chart(nodes, now.nanos()));
+        now.report(nodes.leader().isPresent() && spare == 0 ? symptom.addSentence("down.last") : symptom);
     }
 
     /**

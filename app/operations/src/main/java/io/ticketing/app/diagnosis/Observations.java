@@ -1,12 +1,12 @@
 package io.ticketing.app.diagnosis;
 
 import io.ticketing.app.insight.activity.ActivityCounter;
-import io.ticketing.app.insight.blocking.Blockages;
-import io.ticketing.app.insight.contention.Contention;
+import io.ticketing.app.insight.blocking.BlockageTracker;
+import io.ticketing.app.insight.contention.ContentionTracker;
 import io.ticketing.app.insight.contention.HeatCounter;
-import io.ticketing.app.insight.locks.Holdings;
+import io.ticketing.app.insight.locks.KeysByClient;
 import io.ticketing.app.insight.locks.LockTracker;
-import io.ticketing.app.insight.pattern.PatternStatistics;
+import io.ticketing.app.insight.pattern.PatternTracker;
 
 /**
  * The statistics that checks read. Use them only on the thread that feeds the tracker.
@@ -15,9 +15,9 @@ import io.ticketing.app.insight.pattern.PatternStatistics;
  */
 public record Observations(
         LockTracker tracker,
-        Holdings holdings,
-        Blockages blockages,
-        Contention contention,
+        KeysByClient client,
+        BlockageTracker blockages,
+        ContentionTracker contention,
         HeatCounter queues,
-        PatternStatistics patterns,
+        PatternTracker patterns,
         ActivityCounter activity) {}

@@ -2,9 +2,9 @@ package io.ticketing.app.diagnosis;
 
 import io.ticketing.app.insight.client.Client;
 import io.ticketing.app.insight.client.Subject;
-import io.ticketing.app.insight.locks.Bar;
-import io.ticketing.app.insight.locks.Ended;
+import io.ticketing.app.insight.locks.EndedSpan;
 import io.ticketing.app.insight.locks.Hold;
+import io.ticketing.app.insight.locks.LockSpan;
 import io.ticketing.app.insight.locks.LockTracker;
 import io.ticketing.app.state.BoundedMap;
 import io.ticketing.observer.ObservedHolder;
@@ -27,13 +27,13 @@ import java.util.stream.Stream;
  */
 final class OrphanedGrantCheck implements Check {
     private static final int MAX_REMEMBERED = 20_000;
-    private static final int TIMES_A_LONG_HOLD = 10;
+    private static final int LONG_HOLD_FACTOR = 10;
 
     /**
      * The longest gap between leaders that is taken into account. After a longer gap, it is unknown when the old leader
      * stopped.
      */
-    private static final long LONGEST_ELECTION_NANOS = 15 * SECOND;
+    private static final long MAX_ELECTION_NANOS = 15 * SECOND;
 
     private final LockTracker tracker;
     private final Map<Long, Client> retriesByToken = new BoundedMap<>(MAX_REMEMBERED, false);
@@ -54,13 +54,14 @@ final class OrphanedGrantCheck implements Check {
     public void newLeader(String node, long sinceNanos, boolean isFirst) {
         lastOldTermNanos = isFirst
                 ? Long.MAX_VALUE
-                : Math.max(tracker.coverage().gaps().getLast().fromNanos(), sinceNanos - LONGEST_ELECTION_NANOS);
+                : Math.max(tracker.coverage().gaps().getLast().fromNanos(), sinceNanos - MAX_ELECTION_NANOS);
     }
 
     @Override
-    public void holdEnded(Ended hold) {
-        if (hold.bar().outcome() == Bar.Ending.RELEASED && hold.request().wire() == WireVersion.V0_3) {
-            finishedByOwner.put(hold.bar().owner(), hold.client());
+    public void holdEnded(EndedSpan hold) {
+        if (hold.span().outcome() == LockSpan.SpanOutcome.RELEASED
+                && hold.request().wire() == WireVersion.V0_3) {
+            finishedByOwner.put(hold.span().owner(), hold.client());
         }
     }
 
@@ -100,7 +101,7 @@ final class OrphanedGrantCheck implements Check {
     }
 
     @Override
-    public void examine(Examination now) {
+    public void examine(CheckRound now) {
         List<BlockedGrant> retried = new ArrayList<>();
         List<BlockedGrant> suspected = new ArrayList<>();
         for (Client client : now.blockers()) {
@@ -142,7 +143,7 @@ final class OrphanedGrantCheck implements Check {
         return !isStillConnected && retrier.equals(grant.client());
     }
 
-    private boolean isFromLastMoment(BlockedGrant grant, Examination now) {
+    private boolean isFromLastMoment(BlockedGrant grant, CheckRound now) {
         long grantedNanos = grant.holder().grantedNanos();
         if (grantedNanos >= tracker.termSinceNanos() || grantedNanos <= lastOldTermNanos - SECOND) {
             return false;
@@ -151,15 +152,15 @@ final class OrphanedGrantCheck implements Check {
         long heldNanos = now.nanos() - tracker.termSinceNanos();
         return heldNanos > 5 * SECOND
                 && now.isWithin(15 * SECOND, grant.lastWantedNanos())
-                && now.usualHold(grant.key())
-                        .filter(usual -> usual.isExceeded(TIMES_A_LONG_HOLD, heldNanos))
+                && now.typicalHold(grant.key())
+                        .filter(usual -> usual.isExceeded(LONG_HOLD_FACTOR, heldNanos))
                         .isPresent();
     }
 
-    private void report(String sentence, List<BlockedGrant> retried, List<BlockedGrant> suspected, Examination now) {
+    private void report(String sentence, List<BlockedGrant> retried, List<BlockedGrant> suspected, CheckRound now) {
         List<BlockedGrant> grants =
                 Stream.concat(retried.stream(), suspected.stream()).toList();
-        List<Key> keys = Examination.keysOf(grants);
+        List<Key> keys = CheckRound.keysOf(grants);
         long leftNanos = grants.stream()
                 .mapToLong(grant -> grant.holder().leaseEndsNanos() - now.nanos())
                 .max()
@@ -168,18 +169,18 @@ final class OrphanedGrantCheck implements Check {
                 .mapToLong(grant -> grant.holder().grantedNanos())
                 .min()
                 .orElseThrow();
-        now.reportCause(Victims.of(grants, now)
+        now.reportCause(BlockedClients.of(grants, now)
                 .describe(new Symptom(kind(), "", Severity.WARNING, sinceNanos)
-                        .about(now.subjectOf(keys))
+                        .withSubject(now.subjectOf(keys))
                         .keys(keys)
                         .clients(grants.stream().map(BlockedGrant::client).toList())
-                        .says(sentence, now.named(keys), keys.size(), retried.size())
-                        .says("orphan.lease", keys.size(), Sentence.span(leftNanos))
+                        .addSentence(sentence, now.keysOrPatterns(keys), keys.size(), retried.size())
+                        .addSentence("orphan.lease", keys.size(), FindingMessage.span(leftNanos))
                         .count("keys", keys.size())
                         .count("retried", retried.size())
                         .seconds("leaseLeftSeconds", leftNanos)
-                        .advises(
-                                Examination.release(grants),
+                        .withAdvice(
+                                CheckRound.release(grants),
                                 suspected.isEmpty() ? "orphan.advice" : "orphan.advice.guess")
                         .chart(() -> now.demandChart(keys))));
     }

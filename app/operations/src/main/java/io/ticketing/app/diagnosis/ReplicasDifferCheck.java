@@ -20,7 +20,7 @@ final class ReplicasDifferCheck implements Check {
     }
 
     @Override
-    public void examine(Examination now) {
+    public void examine(CheckRound now) {
         List<Divergence> all = now.state().nodes().divergences().all();
         if (all.isEmpty()) {
             return;
@@ -38,9 +38,9 @@ final class ReplicasDifferCheck implements Check {
                 .filter(name -> !name.equals(odd))
                 .toList();
         now.report(new Symptom(kind(), "", Severity.CRITICAL, now.nanos())
-                .about(odd)
-                .says("differ", odd, others, Formats.unsigned(first.appliedIndex()))
+                .withSubject(odd)
+                .addSentence("differ", odd, others, Formats.unsigned(first.appliedIndex()))
                 .count("appliedIndex", first.appliedIndex())
-                .advises(new NextStep.ShowNodes(), "differ.advice"));
+                .withAdvice(new NextStep.ShowNodes(), "differ.advice"));
     }
 }

@@ -2,9 +2,9 @@ package io.ticketing.app.diagnosis;
 
 import io.ticketing.app.insight.client.Client;
 import io.ticketing.app.insight.locks.Hold;
-import io.ticketing.app.insight.locks.Holdings;
-import io.ticketing.app.insight.pattern.PatternHistory;
-import io.ticketing.app.insight.pattern.UsualHold;
+import io.ticketing.app.insight.locks.KeysByClient;
+import io.ticketing.app.insight.pattern.PatternActivity;
+import io.ticketing.app.insight.pattern.TypicalHold;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.ServerFacts;
 import io.ticketing.observer.ObservedEvent;
@@ -32,14 +32,14 @@ import java.util.stream.Stream;
  * never observed, the restart is inferred from releases of tokens that the new process cannot have issued.
  */
 final class RestartCheck implements Check {
-    private static final long SHORTEST_NANOS = 120 * SECOND;
-    private static final long LONGEST_NANOS = 3_600 * SECOND;
+    private static final long MIN_DURATION_NANOS = 120 * SECOND;
+    private static final long MAX_DURATION_NANOS = 3_600 * SECOND;
 
     /**
      * The number of unknown tokens from one connection that indicates a restart. A few unknown tokens could be typing
      * mistakes.
      */
-    private static final int STRANGE_TOKENS_OF_A_CONNECTION = 5;
+    private static final int UNKNOWN_TOKENS_PER_CONNECTION = 5;
 
     /**
      * Fencing tokens are derived from the wall clock. A token from the last two days is smaller than a current token by
@@ -50,9 +50,9 @@ final class RestartCheck implements Check {
     /** Clients release this token as a keep-alive for their connection. */
     private static final long KEEP_ALIVE_TOKEN = -1;
 
-    private final Observations seen;
+    private final Observations observations;
     private final SequencedMap<Key, Forgotten> atRisk = new LinkedHashMap<>();
-    private final SequencedMap<Key, ReportedEvent> strangeTokens = new LinkedHashMap<>();
+    private final SequencedMap<Key, ReportedEvent> unknownTokens = new LinkedHashMap<>();
     private final Set<Client> holders = new LinkedHashSet<>();
     private final Set<Key> regranted = new LinkedHashSet<>();
     private final List<Key> keys = new ArrayList<>();
@@ -65,13 +65,13 @@ final class RestartCheck implements Check {
 
     private long firstToken = Long.MAX_VALUE;
     private long lastToken;
-    private long lastStrangeNanos;
+    private long lastUnknownTokenNanos;
     private boolean sawFirstEvent;
 
     private record Forgotten(ObservedHolder holder, Client client) {}
 
-    RestartCheck(Observations seen) {
-        this.seen = seen;
+    RestartCheck(Observations observations) {
+        this.observations = observations;
     }
 
     @Override
@@ -82,13 +82,13 @@ final class RestartCheck implements Check {
     /**
      * Returns when the server started if it is a single server that does not persist its locks, and otherwise empty.
      */
-    static OptionalLong forgetfulStartNanos(ConsoleState state) {
+    static OptionalLong inMemoryServerStartNanos(ConsoleState state) {
         ServerFacts facts = state.facts();
         return state.nodes().isCluster()
-                        || facts.figuresNanos() == 0
+                        || facts.statisticsNanos() == 0
                         || facts.welcome().getKeepsLocks()
                 ? OptionalLong.empty()
-                : OptionalLong.of(facts.figuresNanos()
+                : OptionalLong.of(facts.statisticsNanos()
                         - TimeUnit.MILLISECONDS.toNanos(facts.figures().getUptimeMillis()));
     }
 
@@ -96,12 +96,12 @@ final class RestartCheck implements Check {
     public void restarted(Collection<ReportedKey> lost, boolean keepsLocks, long atNanos) {
         restartNanos = atNanos;
         hasNewKeys = false;
-        untracked = keepsLocks ? 0 : seen.tracker().keysLeftOut();
-        Stream.of(atRisk.keySet(), strangeTokens.keySet(), holders, regranted, keys)
+        untracked = keepsLocks ? 0 : observations.tracker().keysLeftOut();
+        Stream.of(atRisk.keySet(), unknownTokens.keySet(), holders, regranted, keys)
                 .forEach(Collection::clear);
         forgotten = untracked;
-        long heardNanos = seen.tracker().coverage().heardNanos(atNanos);
-        Map<PatternHistory, Optional<UsualHold>> usualHolds = new HashMap<>();
+        long heardNanos = observations.tracker().coverage().lastContactNanos(atNanos);
+        Map<PatternActivity, Optional<TypicalHold>> usualHolds = new HashMap<>();
         for (ReportedKey state : lost) {
             ObservedHolder holder = state.holder();
             if (holder != null && !state.isExpiredAt(atNanos)) {
@@ -109,16 +109,17 @@ final class RestartCheck implements Check {
                 // If the hold was of normal length when the outage began and the outage lasted much longer, assume that
                 // the holder has finished.
                 boolean isDone = usualHolds
-                        .computeIfAbsent(seen.patterns().of(state.key()), history -> history.usualHold(atNanos))
-                        .filter(usual -> heardNanos - holder.grantedNanos() <= 3 * usual.longNanos() + SECOND
+                        .computeIfAbsent(
+                                observations.patterns().of(state.key()), activity -> activity.typicalHold(atNanos))
+                        .filter(usual -> heardNanos - holder.grantedNanos() <= 3 * usual.p90Nanos() + SECOND
                                 && usual.isExceeded(3, atNanos - holder.grantedNanos()))
                         .isPresent();
-                if (!isDone && atRisk.size() >= Holdings.MAX_LISTED) {
+                if (!isDone && atRisk.size() >= KeysByClient.MAX_LISTED) {
                     untracked++;
                 } else if (!isDone) {
                     atRisk.put(
                             state.key(),
-                            new Forgotten(holder, seen.tracker().holds().clientOf(holder)));
+                            new Forgotten(holder, observations.tracker().holds().clientOf(holder)));
                 }
             }
         }
@@ -133,7 +134,7 @@ final class RestartCheck implements Check {
             hasNewKeys = true;
             int before = atRisk.size();
             atRisk.entrySet().removeIf(each -> {
-                ObservedHolder now = seen.tracker().keys().holder(each.getKey());
+                ObservedHolder now = observations.tracker().keys().holder(each.getKey());
                 return now != null
                         && now.fencingToken() == each.getValue().holder().fencingToken()
                         && now.owner() == each.getValue().holder().owner();
@@ -158,7 +159,7 @@ final class RestartCheck implements Check {
     }
 
     @Override
-    public void happened(ReportedEvent event) {
+    public void onEvent(ReportedEvent event) {
         Key key = event.keys().getFirst();
         long token = event.fencingToken();
         sawFirstEvent |= event.sequence() == 1;
@@ -171,26 +172,27 @@ final class RestartCheck implements Check {
                 && token != KEEP_ALIVE_TOKEN
                 && token != 0
                 && (token < firstToken || token > lastToken)
-                && strangeTokens.size() < Holdings.MAX_LISTED) {
-            strangeTokens.put(key, event);
-            lastStrangeNanos = event.atNanos();
+                && unknownTokens.size() < KeysByClient.MAX_LISTED) {
+            unknownTokens.put(key, event);
+            lastUnknownTokenNanos = event.atNanos();
         }
     }
 
     @Override
-    public void examine(Examination now) {
-        OptionalLong startNanos = forgetfulStartNanos(now.state());
+    public void examine(CheckRound now) {
+        OptionalLong startNanos = inMemoryServerStartNanos(now.state());
         atRisk.values().removeIf(old -> old.holder().leaseEndsNanos() <= now.nanos());
-        if (forgotten > 0 && now.nanos() - restartNanos < (atRisk.isEmpty() ? SHORTEST_NANOS : LONGEST_NANOS)) {
+        if (forgotten > 0
+                && now.nanos() - restartNanos < (atRisk.isEmpty() ? MIN_DURATION_NANOS : MAX_DURATION_NANOS)) {
             // The statistics may still be those of the old process.
-            boolean hasNewFigures = now.state().facts().figuresNanos() >= restartNanos;
+            boolean hasNewFigures = now.state().facts().statisticsNanos() >= restartNanos;
             reportSeen(hasNewFigures ? Math.min(startNanos.orElse(restartNanos), restartNanos) : restartNanos, now);
         } else if (startNanos.isPresent()
-                && areOfEarlierProcess(strangeTokens.values())
-                && now.nanos() - lastStrangeNanos < SHORTEST_NANOS
-                && lastStrangeNanos - startNanos.getAsLong() < LONGEST_NANOS
+                && areOfEarlierProcess(unknownTokens.values())
+                && now.nanos() - lastUnknownTokenNanos < MIN_DURATION_NANOS
+                && lastUnknownTokenNanos - startNanos.getAsLong() < MAX_DURATION_NANOS
                 && sawFirstEvent
-                && seen.tracker().missedEvents() == 0) {
+                && observations.tracker().missedEvents() == 0) {
             reportInferred(startNanos.getAsLong(), now);
         }
     }
@@ -206,20 +208,20 @@ final class RestartCheck implements Check {
                         .collect(Collectors.groupingBy(ReportedEvent::address, Collectors.counting()))
                         .values()
                         .stream()
-                        .anyMatch(count -> count >= STRANGE_TOKENS_OF_A_CONNECTION);
+                        .anyMatch(count -> count >= UNKNOWN_TOKENS_PER_CONNECTION);
     }
 
-    private void reportSeen(long atNanos, Examination now) {
+    private void reportSeen(long atNanos, CheckRound now) {
         boolean isHarmless = keys.isEmpty() && untracked == 0;
         Severity severity = isHarmless ? Severity.NOTICE : regranted.isEmpty() ? Severity.WARNING : Severity.CRITICAL;
         Symptom symptom = new Symptom(kind(), restartNanos, severity, atNanos)
-                .about(keys.isEmpty() ? "" : now.subjectOf(keys))
+                .withSubject(keys.isEmpty() ? "" : now.subjectOf(keys))
                 .keys(regranted)
                 .keys(keys)
                 .clients(holders)
-                .lost(keys.size() * (now.nanos() - atNanos))
-                .says("restart.forgot", Sentence.time(atNanos), forgotten)
-                .says(
+                .withLostTime(keys.size() * (now.nanos() - atNanos))
+                .addSentence("restart.forgot", FindingMessage.time(atNanos), forgotten)
+                .addSentence(
                         isHarmless
                                 ? "restart.short"
                                 : atRisk.isEmpty() && untracked == 0 ? "restart.over" : "restart.working",
@@ -227,26 +229,26 @@ final class RestartCheck implements Check {
                 .count("forgottenLocks", forgotten)
                 .count("grantedAgain", regranted.size());
         if (!regranted.isEmpty()) {
-            symptom.says("restart.regranted", regranted.size(), now.named(regranted));
+            symptom.addSentence("restart.regranted", regranted.size(), now.keysOrPatterns(regranted));
         }
         now.report(describe(symptom, now));
     }
 
-    private void reportInferred(long startNanos, Examination now) {
+    private void reportInferred(long startNanos, CheckRound now) {
         Symptom symptom = new Symptom(kind(), "", Severity.WARNING, startNanos)
-                .about(now.subjectOf(strangeTokens.keySet()))
-                .keys(strangeTokens.keySet())
-                .says(
+                .withSubject(now.subjectOf(unknownTokens.keySet()))
+                .keys(unknownTokens.keySet())
+                .addSentence(
                         "restart.inferred",
-                        Sentence.time(startNanos),
-                        strangeTokens.size(),
-                        now.named(strangeTokens.keySet()))
-                .count("unknownTokens", strangeTokens.size());
+                        FindingMessage.time(startNanos),
+                        unknownTokens.size(),
+                        now.keysOrPatterns(unknownTokens.keySet()))
+                .count("unknownTokens", unknownTokens.size());
         now.report(describe(symptom, now));
     }
 
-    private static Symptom describe(Symptom symptom, Examination now) {
-        return symptom.advises(new NextStep.ShowEvents(), "restart.advice")
+    private static Symptom describe(Symptom symptom, CheckRound now) {
+        return symptom.withAdvice(new NextStep.ShowEvents(), "restart.advice")
                 .chart(() -> new EvidenceChart(
                         EvidenceChart.Metric.HELD_KEYS, now.activity().held()));
     }

@@ -1,7 +1,7 @@
 package io.ticketing.app.diagnosis;
 
 import io.ticketing.app.insight.blocking.Blockage;
-import io.ticketing.app.insight.blocking.FailedTries;
+import io.ticketing.app.insight.blocking.FailedAttempts;
 import io.ticketing.app.insight.client.Client;
 import io.ticketing.app.insight.pattern.KeyPattern;
 import io.ticketing.protocol.Key;
@@ -17,10 +17,10 @@ import java.util.Map;
  * similar but are not reported: their key is free between rounds, and each instance tries once per grant.
  */
 final class StarvationCheck implements Check {
-    private static final long SHORTEST_NANOS = 15 * SECOND;
-    private static final int FEWEST_TRIES = 6;
-    private static final int FEWEST_HAND_OVERS = 3;
-    private static final double LARGEST_FREE_SHARE = 0.1;
+    private static final long MIN_DURATION_NANOS = 15 * SECOND;
+    private static final int MIN_TRIES = 6;
+    private static final int MIN_HAND_OVERS = 3;
+    private static final double MAX_FREE_SHARE = 0.1;
 
     /**
      * If all clients ask without waiting, chance decides who gets the key. A client counts as starved only after this
@@ -28,9 +28,9 @@ final class StarvationCheck implements Check {
      */
     private static final int GRANTS_PER_WINNER = 8;
 
-    private record Starved(Key key, FailedTries tries, Blockage.Turnover others) {
+    private record Starved(Key key, FailedAttempts attempts, Blockage.Turnover others) {
         boolean isPassedOver() {
-            return 2 * others.handOvers() >= others.grants();
+            return 2 * others.handovers() >= others.grants();
         }
     }
 
@@ -45,15 +45,16 @@ final class StarvationCheck implements Check {
     }
 
     @Override
-    public void examine(Examination now) {
+    public void examine(CheckRound now) {
         Map<KeyPattern, List<Starved>> byPattern = new LinkedHashMap<>();
-        for (Blockage blockage : now.seen().blockages().all()) {
-            for (FailedTries tries : blockage.failedTries()) {
-                Starved starved =
-                        new Starved(blockage.key(), tries, blockage.turnover().minus(tries.atFirst()));
+        for (Blockage blockage : now.observations().blockages().all()) {
+            for (FailedAttempts attempts : blockage.failedTries()) {
+                Starved starved = new Starved(
+                        blockage.key(), attempts, blockage.turnover().minus(attempts.atFirst()));
                 if (isStarved(starved, blockage, now) && !isExplained(starved, now)) {
                     byPattern
-                            .computeIfAbsent(now.seen().patterns().patternOf(blockage.key()), _ -> new ArrayList<>())
+                            .computeIfAbsent(
+                                    now.observations().patterns().patternOf(blockage.key()), _ -> new ArrayList<>())
                             .add(starved);
                 }
             }
@@ -61,19 +62,19 @@ final class StarvationCheck implements Check {
         byPattern.forEach((pattern, all) -> report(pattern, all, now));
     }
 
-    private static boolean isStarved(Starved starved, Blockage blockage, Examination now) {
-        FailedTries tries = starved.tries();
-        long spanNanos = tries.lastNanos() - tries.firstNanos();
-        if (spanNanos < SHORTEST_NANOS
-                || tries.count() < (tries.queued() > 0 ? FEWEST_TRIES / 2 : FEWEST_TRIES)
-                || !now.isWithin(Math.max(Blockage.PAUSE_NANOS, 2 * spanNanos / tries.count()), tries.lastNanos())
-                || starved.others().freeNanos() > LARGEST_FREE_SHARE * spanNanos) {
+    private static boolean isStarved(Starved starved, Blockage blockage, CheckRound now) {
+        FailedAttempts attempts = starved.attempts();
+        long spanNanos = attempts.lastNanos() - attempts.firstNanos();
+        if (spanNanos < MIN_DURATION_NANOS
+                || attempts.count() < (attempts.queued() > 0 ? MIN_TRIES / 2 : MIN_TRIES)
+                || !now.isWithin(Math.max(Blockage.PAUSE_NANOS, 2 * spanNanos / attempts.count()), attempts.lastNanos())
+                || starved.others().freeNanos() > MAX_FREE_SHARE * spanNanos) {
             return false;
         }
         long grants = starved.others().grants();
-        boolean triesOnceARound = tries.count() <= 2 * grants && grants <= 2 * tries.count();
+        boolean triesOnceARound = attempts.count() <= 2 * grants && grants <= 2 * attempts.count();
         return starved.isPassedOver()
-                ? starved.others().handOvers() >= FEWEST_HAND_OVERS
+                ? starved.others().handovers() >= MIN_HAND_OVERS
                 : !triesOnceARound && grants >= (long) GRANTS_PER_WINNER * blockage.winners();
     }
 
@@ -81,45 +82,48 @@ final class StarvationCheck implements Check {
      * Returns whether another finding explains the starvation. A hot key explains waits that time out. It does not
      * explain a client that never joins the queue, which needs different advice.
      */
-    private static boolean isExplained(Starved starved, Examination now) {
+    private static boolean isExplained(Starved starved, CheckRound now) {
         return now.causeAt(starved.key())
-                .filter(cause ->
-                        cause.kind() != FindingKind.HOT_KEY || starved.tries().queued() > 0)
+                .filter(cause -> cause.kind() != FindingKind.HOT_KEY
+                        || starved.attempts().queued() > 0)
                 .isPresent();
     }
 
-    private void report(KeyPattern pattern, List<Starved> all, Examination now) {
+    private void report(KeyPattern pattern, List<Starved> all, CheckRound now) {
         List<Key> keys = all.stream().map(Starved::key).distinct().toList();
-        List<Client> clients =
-                all.stream().map(starved -> starved.tries().client()).distinct().toList();
-        long tries = all.stream().mapToLong(starved -> starved.tries().count()).sum();
+        List<Client> clients = all.stream()
+                .map(starved -> starved.attempts().client())
+                .distinct()
+                .toList();
+        long tries =
+                all.stream().mapToLong(starved -> starved.attempts().count()).sum();
         long lostNanos = all.stream()
-                .mapToLong(
-                        starved -> starved.tries().lastNanos() - starved.tries().firstNanos())
+                .mapToLong(starved ->
+                        starved.attempts().lastNanos() - starved.attempts().firstNanos())
                 .sum();
         Starved longest = Collections.min(
-                all, Comparator.comparingLong(starved -> starved.tries().firstNanos()));
-        String why = longest.tries().queued() > 0 ? "impatient" : longest.isPassedOver() ? "passed" : "outrun";
+                all, Comparator.comparingLong(starved -> starved.attempts().firstNanos()));
+        String why = longest.attempts().queued() > 0 ? "impatient" : longest.isPassedOver() ? "passed" : "outrun";
         Object subject = now.subjectOf(keys);
-        now.report(
-                new Symptom(kind(), pattern, Severity.WARNING, longest.tries().firstNanos())
-                        .about(subject)
-                        .keys(keys)
-                        .clients(clients)
-                        .lost(lostNanos)
-                        .says(
-                                "starvation." + why,
-                                clients.size(),
-                                subject,
-                                tries,
-                                longest.others().grants())
-                        .count("starvedClients", clients.size())
-                        .count("tries", tries)
-                        .count("grantsToOthers", longest.others().grants())
-                        .seconds("lostSeconds", lostNanos)
-                        .advises(
-                                new NextStep.ShowTimeLine(longest.key()),
-                                longest.tries().queued() > 0 ? "starvation.advice.longer" : "starvation.advice")
-                        .chart(() -> now.refusalsChart(keys)));
+        now.report(new Symptom(
+                        kind(), pattern, Severity.WARNING, longest.attempts().firstNanos())
+                .withSubject(subject)
+                .keys(keys)
+                .clients(clients)
+                .withLostTime(lostNanos)
+                .addSentence(
+                        "starvation." + why,
+                        clients.size(),
+                        subject,
+                        tries,
+                        longest.others().grants())
+                .count("starvedClients", clients.size())
+                .count("tries", tries)
+                .count("grantsToOthers", longest.others().grants())
+                .seconds("lostSeconds", lostNanos)
+                .withAdvice(
+                        new NextStep.ShowTimeline(longest.key()),
+                        longest.attempts().queued() > 0 ? "starvation.advice.longer" : "starvation.advice")
+                .chart(() -> now.refusalsChart(keys)));
     }
 }

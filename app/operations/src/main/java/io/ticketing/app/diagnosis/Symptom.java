@@ -1,8 +1,8 @@
 package io.ticketing.app.diagnosis;
 
 import io.ticketing.app.insight.client.Client;
-import io.ticketing.app.insight.client.Party;
-import io.ticketing.app.insight.locks.Holdings;
+import io.ticketing.app.insight.client.ClientSnapshot;
+import io.ticketing.app.insight.locks.KeysByClient;
 import io.ticketing.app.insight.pattern.KeyPattern;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A builder for what a check has detected in one round. {@link Episodes} combines the symptoms with the same identity
+ * A builder for what a check has detected in one round. {@link EpisodeTracker} combines the symptoms with the same identity
  * into one finding.
  */
 final class Symptom {
@@ -32,14 +32,14 @@ final class Symptom {
     private final Object identity;
     private final Severity severity;
     private final long sinceNanos;
-    private final List<Sentence> summary = new ArrayList<>();
+    private final List<FindingMessage> summary = new ArrayList<>();
     private final SequencedMap<String, Number> evidence = new LinkedHashMap<>();
     private final SequencedSet<Key> keys = new LinkedHashSet<>();
     private String subject = "";
-    private List<Party> clients = List.of();
+    private List<ClientSnapshot> clients = List.of();
     private Optional<KeyPattern> pattern = Optional.empty();
     private long lostNanos;
-    private @Nullable Sentence advice;
+    private @Nullable FindingMessage advice;
     private NextStep nextStep = new NextStep.ShowKeys();
     private Supplier<Optional<EvidenceChart>> chart = Optional::empty;
 
@@ -56,7 +56,7 @@ final class Symptom {
     }
 
     /** Sets the subject, which is a key, a pattern or the name of a node. */
-    Symptom about(Object named) {
+    Symptom withSubject(Object named) {
         subject = switch (named) {
             case Key key -> key.text();
             case KeyPattern all -> all.text();
@@ -66,7 +66,7 @@ final class Symptom {
     }
 
     Symptom keys(Collection<Key> concerned) {
-        concerned.stream().limit(Holdings.MAX_LISTED - keys.size()).forEachOrdered(keys::add);
+        concerned.stream().limit(KeysByClient.MAX_LISTED - keys.size()).forEachOrdered(keys::add);
         return this;
     }
 
@@ -80,24 +80,24 @@ final class Symptom {
                 .map(Client::current)
                 .distinct()
                 .limit(MAX_CLIENTS)
-                .map(Client::party)
+                .map(Client::snapshot)
                 .toList();
         return this;
     }
 
-    Symptom lost(long nanos) {
+    Symptom withLostTime(long nanos) {
         lostNanos = nanos;
         return this;
     }
 
-    Symptom says(String name, Object... parts) {
-        summary.add(Sentence.of(name, parts));
+    Symptom addSentence(String name, Object... parts) {
+        summary.add(FindingMessage.of(name, parts));
         return this;
     }
 
-    Symptom advises(NextStep step, String name, Object... parts) {
+    Symptom withAdvice(NextStep step, String name, Object... parts) {
         nextStep = step;
-        advice = Sentence.of(name, parts);
+        advice = FindingMessage.of(name, parts);
         return this;
     }
 
@@ -163,7 +163,7 @@ final class Symptom {
                 // Once a finding has ended, there is no point in releasing its tokens, and keeping them for an hour
                 // would waste memory.
                 untilNanos.isPresent() && nextStep instanceof NextStep.Release
-                        ? new NextStep.ShowTimeLine(keys.getFirst())
+                        ? new NextStep.ShowTimeline(keys.getFirst())
                         : nextStep,
                 Collections.unmodifiableSequencedMap(evidence),
                 untilNanos.isPresent() ? chart.get().map(EvidenceChart::withoutLastSlot) : chart.get());

@@ -6,7 +6,7 @@ import io.ticketing.app.settings.AlarmSettings;
 import io.ticketing.app.threshold.Alarm;
 import io.ticketing.app.threshold.AlarmSubject;
 import io.ticketing.app.threshold.AlarmsSnapshot;
-import io.ticketing.app.threshold.Moment;
+import io.ticketing.app.threshold.ClockReading;
 import io.ticketing.app.threshold.Threshold;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
@@ -41,7 +41,7 @@ public final class ThresholdFindings {
      * This method may be called from any thread.
      */
     public static Diagnosis add(Diagnosis diagnosis, AlarmsSnapshot alarms, Activity activity) {
-        List<Finding> causes = Stream.concat(diagnosis.standing().stream(), diagnosis.ended().stream())
+        List<Finding> causes = Stream.concat(diagnosis.active().stream(), diagnosis.ended().stream())
                 .toList();
         Function<List<Alarm>, Stream<Finding>> unexplained = all -> all.stream()
                 .filter(alarm -> causes.stream().noneMatch(cause -> explains(cause, alarm)))
@@ -51,11 +51,11 @@ public final class ThresholdFindings {
                 .map(together -> finding(together, activity));
         List<Alarm> ofLastHour = alarms.ended().stream()
                 .filter(alarm ->
-                        alarm.end().orElseThrow().nanos() >= diagnosis.scope().heardNanos() - TimeWindow.HOUR.nanos())
+                        alarm.end().orElseThrow().nanos() >= diagnosis.scope().toNanos() - TimeWindow.HOUR.nanos())
                 .toList();
         return new Diagnosis(
-                Stream.concat(diagnosis.standing().stream(), unexplained.apply(alarms.current()))
-                        .sorted(Finding.MOST_IMPORTANT_FIRST)
+                Stream.concat(diagnosis.active().stream(), unexplained.apply(alarms.current()))
+                        .sorted(Finding.MAX_IMPORTANT_FIRST)
                         .toList(),
                 Stream.concat(diagnosis.ended().stream(), unexplained.apply(ofLastHour))
                         .sorted(Comparator.comparingLong(
@@ -76,13 +76,15 @@ public final class ThresholdFindings {
     }
 
     private static Severity severity(Alarm alarm) {
-        return AlarmSettings.FIRST.everywhere().contains(alarm.threshold().text()) ? Severity.NOTICE : Severity.WARNING;
+        return AlarmSettings.DEFAULT.everywhere().contains(alarm.threshold().text())
+                ? Severity.NOTICE
+                : Severity.WARNING;
     }
 
     private static boolean explains(Finding cause, Alarm alarm) {
         boolean overlaps = cause.sinceNanos() - SLACK_NANOS
-                        <= alarm.end().map(Moment::nanos).orElse(Long.MAX_VALUE)
-                && (cause.stands()
+                        <= alarm.end().map(ClockReading::nanos).orElse(Long.MAX_VALUE)
+                && (cause.isActive()
                         || cause.untilNanos().getAsLong()
                                         + SLACK_NANOS
                                         + alarm.threshold().windowNanos()
@@ -119,15 +121,15 @@ public final class ThresholdFindings {
                         first.number(),
                         severity(first),
                         first.start().nanos())
-                .about(keys.isEmpty() ? node : keys.getFirst())
+                .withSubject(keys.isEmpty() ? node : keys.getFirst())
                 .keys(keys)
-                .says(
+                .addSentence(
                         sentence(first.threshold()),
                         keys.isEmpty() ? node : keys,
-                        new Sentence.Worst(worst),
+                        new FindingMessage.Worst(worst),
                         first.threshold().text())
                 .rate("worst", worst.worstInSeconds())
-                .advises(nextStep(first), "threshold.advice");
+                .withAdvice(nextStep(first), "threshold.advice");
         chart(first.threshold(), activity).ifPresent(chart -> symptom.chart(() -> chart));
         long sinceNanos = together.stream()
                 .mapToLong(alarm -> alarm.start().nanos())
@@ -135,7 +137,7 @@ public final class ThresholdFindings {
                 .orElseThrow();
         OptionalLong untilNanos = together.stream()
                 .flatMap(alarm -> alarm.end().stream())
-                .mapToLong(Moment::nanos)
+                .mapToLong(ClockReading::nanos)
                 .max();
         return symptom.toFinding(-first.number(), severity(first), sinceNanos, untilNanos);
     }

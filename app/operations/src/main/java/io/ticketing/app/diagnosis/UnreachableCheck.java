@@ -14,10 +14,10 @@ final class UnreachableCheck implements Check {
     /** How long the server must be unreachable to be reported. A planned restart usually takes less time. */
     private static final long RESTART_NANOS = 5 * SECOND;
 
-    private final NodeWatch watch;
+    private final NodeAbsenceTracker tracker;
 
-    UnreachableCheck(NodeWatch watch) {
-        this.watch = watch;
+    UnreachableCheck(NodeAbsenceTracker tracker) {
+        this.tracker = tracker;
     }
 
     @Override
@@ -31,61 +31,66 @@ final class UnreachableCheck implements Check {
     }
 
     @Override
-    public void examine(Examination now) {
+    public void examine(CheckRound now) {
         Nodes nodes = now.state().nodes();
         if (nodes.link() instanceof Link.NoLeader none) {
-            watch.withoutLeaderSince(now.nanos())
+            tracker.withoutLeaderSince(now.nanos())
                     .ifPresent(sinceNanos -> examineLeader(none.claimed(), sinceNanos, now));
         } else if (nodes.leader().isPresent()) {
             nodes.all().forEach(node -> examineFollower(node, now));
         } else if (!nodes.all().isEmpty()
-                && nodes.all().stream().allMatch(node -> watch.absence(node).isPresent())) {
+                && nodes.all().stream().allMatch(node -> tracker.absence(node).isPresent())) {
             examineServer(nodes, now);
         }
     }
 
-    private void examineServer(Nodes nodes, Examination now) {
-        List<NodeWatch.Absence> absences = nodes.all().stream()
-                .flatMap(node -> watch.absence(node).stream())
+    private void examineServer(Nodes nodes, CheckRound now) {
+        List<NodeAbsenceTracker.Absence> absences = nodes.all().stream()
+                .flatMap(node -> tracker.absence(node).stream())
                 .toList();
-        long sinceNanos =
-                absences.stream().mapToLong(NodeWatch.Absence::sinceNanos).max().orElseThrow();
+        long sinceNanos = absences.stream()
+                .mapToLong(NodeAbsenceTracker.Absence::sinceNanos)
+                .max()
+                .orElseThrow();
         if (now.nanos() - sinceNanos >= RESTART_NANOS || nodes.link() instanceof Link.Refused) {
             Symptom symptom = symptom("", Severity.WARNING, sinceNanos, now)
-                    .says(nodes.isCluster() ? "unreachable.cluster" : "unreachable.server", Sentence.time(sinceNanos));
+                    .addSentence(
+                            nodes.isCluster() ? "unreachable.cluster" : "unreachable.server",
+                            FindingMessage.time(sinceNanos));
             absences.stream()
                     .flatMap(absence -> absence.reason().stream())
                     .findFirst()
-                    .ifPresent(reason -> symptom.says("unreachable.reason", reason));
+                    .ifPresent(reason -> symptom.addSentence("unreachable.reason", reason));
             now.report(symptom);
         }
     }
 
-    private void examineLeader(String claimed, long sinceNanos, Examination now) {
+    private void examineLeader(String claimed, long sinceNanos, CheckRound now) {
         now.state().nodes().all().stream()
                 .filter(node -> !claimed.isEmpty()
                         && node.isLive()
                         && NodeState.nameOf(node.claimedLeader()).equals(claimed))
                 .findFirst()
                 .ifPresent(witness -> now.report(symptom(claimed, Severity.WARNING, sinceNanos, now)
-                        .says("unreachable.leader", witness.name(), claimed)));
+                        .addSentence("unreachable.leader", witness.name(), claimed)));
     }
 
-    private void examineFollower(NodeState node, Examination now) {
-        OptionalLong contactNanos = NodeWatch.lastContactNanos(now.state().nodes(), node);
-        watch.absence(node)
+    private void examineFollower(NodeState node, CheckRound now) {
+        OptionalLong contactNanos =
+                NodeAbsenceTracker.lastContactNanos(now.state().nodes(), node);
+        tracker.absence(node)
                 .filter(absence -> contactNanos.orElse(Long.MIN_VALUE)
                         > Math.max(absence.sinceNanos() + GRACE_NANOS, now.nanos() - GRACE_NANOS))
-                .filter(_ -> now.nanos() - now.seen().tracker().termSinceNanos() > 2 * GRACE_NANOS)
+                .filter(_ -> now.nanos() - now.observations().tracker().termSinceNanos() > 2 * GRACE_NANOS)
                 .ifPresent(absence -> now.report(symptom(node.name(), Severity.NOTICE, absence.sinceNanos(), now)
-                        .says("unreachable.follower", node.name())));
+                        .addSentence("unreachable.follower", node.name())));
     }
 
-    private Symptom symptom(String node, Severity severity, long sinceNanos, Examination now) {
+    private Symptom symptom(String node, Severity severity, long sinceNanos, CheckRound now) {
         return new Symptom(kind(), node, severity, sinceNanos)
-                .about(node)
+                .withSubject(node)
                 .seconds("unseenSeconds", now.nanos() - sinceNanos)
-                .advises(new NextStep.CheckConnection(), "unreachable.advice")
-                .chart(() -> watch.chart(now.state().nodes(), now.nanos()));
+                .withAdvice(new NextStep.CheckConnection(), "unreachable.advice")
+                .chart(() -> tracker.chart(now.state().nodes(), now.nanos()));
     }
 }

@@ -25,22 +25,22 @@ final class ClientPortChecks {
 
     private final HostPort address;
     private final DoctorRequest request;
-    private final DiagnosisBuilder diagnosis;
+    private final DoctorResultBuilder results;
 
-    ClientPortChecks(HostPort address, DoctorRequest request, DiagnosisBuilder diagnosis) {
+    ClientPortChecks(HostPort address, DoctorRequest request, DoctorResultBuilder results) {
         this.address = address;
         this.request = request;
-        this.diagnosis = diagnosis;
+        this.results = results;
     }
 
     /** Runs the checks and returns whether the port belongs to a Ticketing server. */
-    boolean speak() throws InterruptedException {
+    boolean run() throws InterruptedException {
         CompletableFuture<ConnectionState> settled = new CompletableFuture<>();
-        ClientOptions options = HarmlessRequests.options(request, ClientOptions.to(address))
+        ClientOptions options = ProbeRequests.options(request, ClientOptions.to(address))
                 .withoutRetry()
                 .withOnConnection(state -> settle(state, settled));
         try (NettyTicketingClient client = NettyTicketingClient.open(options)) {
-            return heard(settled.get(2 * request.patience().toMillis(), TimeUnit.MILLISECONDS), client);
+            return checkState(settled.get(2 * request.timeout().toMillis(), TimeUnit.MILLISECONDS), client);
         } catch (ExecutionException | TimeoutException impossible) {
             return unknown(
                     address + " accepted the connection but sent no greeting.",
@@ -55,28 +55,28 @@ final class ClientPortChecks {
     }
 
     private boolean unknown(String sentence, String advice) {
-        diagnosis.failed(WIRE, sentence, advice);
+        results.failed(WIRE, sentence, advice);
         return false;
     }
 
-    private boolean heard(ConnectionState state, NettyTicketingClient client) throws InterruptedException {
+    private boolean checkState(ConnectionState state, NettyTicketingClient client) throws InterruptedException {
         return switch (state) {
-            case ConnectionState.Connected connected -> greeted(connected.wire(), client);
+            case ConnectionState.Connected connected -> checkConnected(connected.wire(), client);
             case ConnectionState.Rejected(var _, Refusal refusal) -> rejected(refusal);
-            case ConnectionState.Waiting waiting -> unknown(waiting.reason(), whoIsIt());
+            case ConnectionState.Waiting waiting -> unknown(waiting.reason(), identifyService());
             case ConnectionState.Connecting _, ConnectionState.Closed _ ->
                 throw new IllegalStateException("The connection attempt has no result: " + state);
         };
     }
 
-    private String whoIsIt() throws InterruptedException {
+    private String identifyService() throws InterruptedException {
         return request.tls() instanceof ClientTls.Off ? new OtherServiceProbe(address, request).advice() : "";
     }
 
     private boolean rejected(Refusal refusal) {
         return switch (refusal.reason()) {
             case AUTH_FAILED, BAD_REQUEST -> {
-                diagnosis.failed(AUTHENTICATION, refusal.sentence(), tokenAdvice());
+                results.failed(AUTHENTICATION, refusal.sentence(), tokenAdvice());
                 yield true;
             }
             case NO_CONNECTION,
@@ -97,16 +97,16 @@ final class ClientPortChecks {
                 : "Compare the token with the server's. On wire 0.4, also compare the identity fingerprint.";
     }
 
-    private boolean greeted(WireVersion wire, NettyTicketingClient client) throws InterruptedException {
-        diagnosis.passed(WIRE, wire.label());
+    private boolean checkConnected(WireVersion wire, NettyTicketingClient client) throws InterruptedException {
+        results.passed(WIRE, wire.label());
         if (wire == WireVersion.V0_4) {
             accepted();
         }
         if (wire == WireVersion.V0_4 && request.identity().isPresent()) {
             leaveToCluster();
         } else {
-            HarmlessRequests.Answer answer = new HarmlessRequests(client, request.patience()).ask();
-            judge(answer, wire);
+            ProbeRequests.Answer answer = new ProbeRequests(client, request.timeout()).send();
+            recordAnswer(answer, wire);
         }
         return true;
     }
@@ -117,9 +117,9 @@ final class ClientPortChecks {
      */
     private void leaveToCluster() {
         if (request.addresses().size() > 1) {
-            diagnosis.skipped(REQUESTS, "checked below for the whole cluster");
+            results.skipped(REQUESTS, "checked below for the whole cluster");
         } else {
-            diagnosis.warned(
+            results.warned(
                     REQUESTS,
                     "Requests to a cluster cannot be tested with the address of only one node.",
                     "List the addresses of all nodes in slot order, separated by commas.");
@@ -127,7 +127,7 @@ final class ClientPortChecks {
     }
 
     private void accepted() {
-        diagnosis.passed(
+        results.passed(
                 AUTHENTICATION,
                 request.clientToken().isNone()
                         ? "the server requires no client token"
@@ -137,20 +137,20 @@ final class ClientPortChecks {
     /**
      * Records the result of the test requests. On wire 0.3, only the first reply shows whether the token was accepted.
      */
-    private void judge(HarmlessRequests.Answer answer, WireVersion wire) {
+    private void recordAnswer(ProbeRequests.Answer answer, WireVersion wire) {
         Optional<Refusal> refusal = answer.refusal();
         if (refusal.filter(ClientPortChecks::isAboutTheToken).isPresent()) {
             rejected(refusal.get());
         } else {
-            judgeAccepted(answer, wire);
+            recordAccepted(answer, wire);
         }
     }
 
-    private void judgeAccepted(HarmlessRequests.Answer answer, WireVersion wire) {
+    private void recordAccepted(ProbeRequests.Answer answer, WireVersion wire) {
         if (wire == WireVersion.V0_3 && !(answer.outcome() instanceof ReleaseOutcome.Unknown)) {
             accepted();
         }
-        answer.note(REQUESTS, diagnosis);
+        answer.note(REQUESTS, results);
     }
 
     private static boolean isAboutTheToken(Refusal refusal) {

@@ -13,13 +13,13 @@ import java.util.Optional;
 final class ClusterChecks {
     private static final String LEADER = "leader";
     private static final String STATE = "state";
-    private static final long LOOK_AGAIN_MILLIS = 100;
-    private static final long MUCH_LAG = 1_000;
+    private static final long POLL_INTERVAL_MILLIS = 100;
+    private static final long MAX_LAG = 1_000;
 
     private final DoctorRequest request;
     private final List<ExaminedServer> nodes;
     private final List<HostPort> addresses;
-    private final DiagnosisBuilder diagnosis = new DiagnosisBuilder(Diagnosis.CLUSTER);
+    private final DoctorResultBuilder results = new DoctorResultBuilder(DoctorResult.CLUSTER);
 
     /**
      * Creates the checks.
@@ -32,31 +32,31 @@ final class ClusterChecks {
         this.addresses = request.clients();
     }
 
-    Diagnosis compare() throws InterruptedException {
-        new NodeListCheck(welcomes(), addresses).compare(diagnosis);
+    DoctorResult compare() throws InterruptedException {
+        new NodeListCheck(welcomes(), addresses).compare(results);
         compareStates();
-        askAsAClient();
-        return diagnosis.findings();
+        sendTestRequests();
+        return results.build();
     }
 
     private List<Welcome> welcomes() {
         return nodes.stream()
-                .flatMap(node -> node.look().flatMap(ObserverProbe::known).stream())
+                .flatMap(node -> node.observerProbe().flatMap(ObserverProbe::receivedWelcome).stream())
                 .toList();
     }
 
     private void compareStates() throws InterruptedException {
-        Agreement agreement = agreement();
+        ClusterAgreement agreement = agreement();
         if (agreement.nodes().size() < 2) {
-            diagnosis.skipped(LEADER, "fewer than two nodes respond on their observer port");
+            results.skipped(LEADER, "fewer than two nodes respond on their observer port");
             return;
         }
-        if (agreement.isOnLeader()) {
-            diagnosis.passed(LEADER, agreement.leaderWords());
+        if (agreement.agreesOnLeader()) {
+            results.passed(LEADER, agreement.describeLeader());
         } else {
-            diagnosis.failed(
+            results.failed(
                     LEADER,
-                    agreement.leaderWords(),
+                    agreement.describeLeader(),
                     "A leader needs a majority of nodes that can reach each other. Check the connections between"
                             + " the nodes' log ports.");
         }
@@ -66,39 +66,40 @@ final class ClusterChecks {
     /**
      * Queries the nodes until they agree on a leader or the timeout ends. Nodes disagree briefly during an election.
      */
-    private Agreement agreement() throws InterruptedException {
-        long end = System.nanoTime() + request.patience().toNanos();
-        Agreement agreement = askAll();
-        while (!agreement.isOnLeader() && agreement.nodes().size() > 1 && System.nanoTime() < end) {
-            Thread.sleep(LOOK_AGAIN_MILLIS);
+    private ClusterAgreement agreement() throws InterruptedException {
+        long end = System.nanoTime() + request.timeout().toNanos();
+        ClusterAgreement agreement = askAll();
+        while (!agreement.agreesOnLeader() && agreement.nodes().size() > 1 && System.nanoTime() < end) {
+            Thread.sleep(POLL_INTERVAL_MILLIS);
             agreement = askAll();
         }
         return agreement;
     }
 
-    private Agreement askAll() throws InterruptedException {
-        List<Agreement.AddressedFigures> said = new ArrayList<>();
+    private ClusterAgreement askAll() throws InterruptedException {
+        List<ClusterAgreement.QueriedNode> said = new ArrayList<>();
         for (ExaminedServer node : nodes) {
-            Optional<NodeFigures> figures =
-                    node.look().isPresent() ? node.look().get().figures() : Optional.empty();
-            figures.ifPresent(newest -> said.add(new Agreement.AddressedFigures(node.address(), newest)));
+            Optional<NodeFigures> figures = node.observerProbe().isPresent()
+                    ? node.observerProbe().get().figures()
+                    : Optional.empty();
+            figures.ifPresent(newest -> said.add(new ClusterAgreement.QueriedNode(node.address(), newest)));
         }
-        return new Agreement(said);
+        return new ClusterAgreement(said);
     }
 
-    private void compareReplicas(Agreement agreement) {
+    private void compareReplicas(ClusterAgreement agreement) {
         if (agreement.isDiverged()) {
-            diagnosis.failed(
+            results.failed(
                     STATE,
-                    "Nodes have different states at the same log index:  " + agreement.indexWords() + ".",
+                    "Nodes have different states at the same log index:  " + agreement.describeIndexes() + ".",
                     "Stop the node that differs, keep its data directory, and report this as a bug.");
-        } else if (agreement.lag() > MUCH_LAG) {
-            diagnosis.warned(
-                    STATE, agreement.indexWords(), "Check the disk and the network of the node that is behind.");
+        } else if (agreement.lag() > MAX_LAG) {
+            results.warned(
+                    STATE, agreement.describeIndexes(), "Check the disk and the network of the node that is behind.");
         } else {
-            diagnosis.passed(
+            results.passed(
                     STATE,
-                    agreement.indexWords()
+                    agreement.describeIndexes()
                             + (agreement.hasSharedIndex()
                                     ? ""
                                     : "; the locks were not compared, because no two nodes are at the same index"));
@@ -106,11 +107,11 @@ final class ClusterChecks {
     }
 
     /** Sends test requests through a client that knows all addresses, as applications do. */
-    private void askAsAClient() throws InterruptedException {
-        ClientOptions options = HarmlessRequests.options(
+    private void sendTestRequests() throws InterruptedException {
+        ClientOptions options = ProbeRequests.options(
                 request, ClientOptions.to(addresses.getFirst()).withAddresses(addresses));
         try (NettyTicketingClient client = NettyTicketingClient.open(options)) {
-            new HarmlessRequests(client, request.patience()).ask().note("requests", diagnosis);
+            new ProbeRequests(client, request.timeout()).send().note("requests", results);
         }
     }
 }

@@ -17,28 +17,28 @@ import java.util.stream.IntStream;
  */
 public final class Doctor {
     private final DoctorRequest request;
-    private final InstantSource wall;
+    private final InstantSource clock;
 
     /**
      * Creates a doctor for one request.
      *
-     * @param wall the clock against which the expiry of certificates is checked
+     * @param clock the clock against which the expiry of certificates is checked
      */
-    public Doctor(DoctorRequest request, InstantSource wall) {
+    public Doctor(DoctorRequest request, InstantSource clock) {
         this.request = request;
-        this.wall = wall;
+        this.clock = clock;
     }
 
     /**
      * Returns one report for each address, in order, and for a cluster one more report about all nodes together. The
      * checks change nothing on the servers.
      */
-    public List<Diagnosis> examine() throws InterruptedException {
+    public List<DoctorResult> examine() throws InterruptedException {
         List<ExaminedServer> nodes = examineEach();
         try {
-            List<Diagnosis> findings =
-                    new ArrayList<>(nodes.stream().map(ExaminedServer::findings).toList());
-            if (nodes.size() > 1 && findings.stream().noneMatch(Diagnosis::isWrongAddress)) {
+            List<DoctorResult> findings =
+                    new ArrayList<>(nodes.stream().map(ExaminedServer::result).toList());
+            if (nodes.size() > 1 && findings.stream().noneMatch(DoctorResult::hasInvalidAddress)) {
                 findings.add(new ClusterChecks(request, nodes).compare());
             }
             return findings;
@@ -66,21 +66,21 @@ public final class Doctor {
     /** Runs all checks for the server at this index. Each check depends on the ones before it. */
     private ExaminedServer examine(int index) throws InterruptedException {
         String text = request.addresses().get(index);
-        DiagnosisBuilder diagnosis = new DiagnosisBuilder(text);
-        Optional<HostPort> address = AddressReading.read(text, diagnosis);
+        DoctorResultBuilder diagnosis = new DoctorResultBuilder(text);
+        Optional<HostPort> address = AddressCheck.read(text, diagnosis);
         Optional<ObserverProbe> look = Optional.empty();
-        if (address.isPresent() && isSpokenTo(address.get(), diagnosis)) {
-            look = new ObserverChecks(request, diagnosis).look(address.get(), observer(index));
+        if (address.isPresent() && checkClientPort(address.get(), diagnosis)) {
+            look = new ObserverChecks(request, diagnosis).run(address.get(), observer(index));
         } else {
             diagnosis.skipped("the rest", "not checked, because an earlier check failed");
         }
-        return new ExaminedServer(text, diagnosis.findings(), look);
+        return new ExaminedServer(text, diagnosis.build(), look);
     }
 
-    private boolean isSpokenTo(HostPort address, DiagnosisBuilder diagnosis) throws InterruptedException {
-        return new ReachabilityChecks(address, request.patience(), diagnosis).isReached()
-                && new TlsProbe(address, request.patience(), wall, diagnosis).isSecured(TlsSetup.of(request.tls()))
-                && new ClientPortChecks(address, request, diagnosis).speak();
+    private boolean checkClientPort(HostPort address, DoctorResultBuilder diagnosis) throws InterruptedException {
+        return new ReachabilityChecks(address, request.timeout(), diagnosis).isReached()
+                && new TlsProbe(address, request.timeout(), clock, diagnosis).isSecured(TlsSetup.of(request.tls()))
+                && new ClientPortChecks(address, request, diagnosis).run();
     }
 
     private Optional<String> observer(int index) {

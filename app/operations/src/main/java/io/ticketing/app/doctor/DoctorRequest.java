@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param addresses the address of a server, or those of all nodes of a cluster in slot order, as the user wrote them;
  *     at least one
  * @param observers the observer address of each server, or an empty list to use each client port + 100
- * @param patience the timeout of each check that waits for the network
+ * @param timeout the timeout of each check that waits for the network
  */
 public record DoctorRequest(
         List<String> addresses,
@@ -24,7 +24,7 @@ public record DoctorRequest(
         ObserverToken observerToken,
         Optional<IdentityFingerprint> identity,
         ClientTls tls,
-        Duration patience) {
+        Duration timeout) {
     public DoctorRequest {
         addresses = List.copyOf(addresses);
         observers = List.copyOf(observers);

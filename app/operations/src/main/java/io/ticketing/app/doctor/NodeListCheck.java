@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 record NodeListCheck(List<Welcome> welcomes, List<HostPort> given) {
     private static final String STEP = "members";
 
-    void compare(DiagnosisBuilder diagnosis) {
+    void compare(DoctorResultBuilder diagnosis) {
         if (welcomes.isEmpty()) {
             diagnosis.skipped(STEP, "no node responds on its observer port");
         } else if (welcomes.stream().anyMatch(welcome -> welcome.getMode() != Mode.MODE_CLUSTER)) {
@@ -55,7 +55,7 @@ record NodeListCheck(List<Welcome> welcomes, List<HostPort> given) {
         return lists;
     }
 
-    private void compareWithGiven(Map<String, List<String>> lists, DiagnosisBuilder diagnosis) {
+    private void compareWithGiven(Map<String, List<String>> lists, DoctorResultBuilder diagnosis) {
         List<String> named = given.stream().map(HostPort::toString).toList();
         if (lists.containsValue(named)) {
             diagnosis.passed(STEP, "the nodes are configured with these addresses in this order");

@@ -19,22 +19,22 @@ final class ObserverChecks {
     private static final String OBSERVER = "observer";
     private static final String CLOCK = "clock";
     private static final String PORTS = "ports";
-    private static final long FAR_MILLIS = 2_000;
+    private static final long MAX_CLOCK_OFFSET_MILLIS = 2_000;
     private static final double NANOS_PER_MILLI = 1e6;
 
     private final DoctorRequest request;
-    private final DiagnosisBuilder diagnosis;
+    private final DoctorResultBuilder results;
 
-    ObserverChecks(DoctorRequest request, DiagnosisBuilder diagnosis) {
+    ObserverChecks(DoctorRequest request, DoctorResultBuilder results) {
         this.request = request;
-        this.diagnosis = diagnosis;
+        this.results = results;
     }
 
     /**
      * Runs the checks and returns the open connection, which the caller must close. Returns empty if the observer port
      * cannot be used.
      */
-    Optional<ObserverProbe> look(HostPort client, Optional<String> named) throws InterruptedException {
+    Optional<ObserverProbe> run(HostPort client, Optional<String> named) throws InterruptedException {
         Optional<HostPort> address = addressOf(client, named);
         if (address.isEmpty()) {
             return Optional.empty();
@@ -43,11 +43,11 @@ final class ObserverChecks {
         Optional<String> refusal = probe.refusal();
         if (refusal.isPresent()) {
             probe.close();
-            turnedAway(address.get(), named.isPresent(), refusal.get());
+            recordRefusal(address.get(), named.isPresent(), refusal.get());
             return Optional.empty();
         }
-        welcomed(address.get(), probe.known().orElseThrow());
-        noteClock(probe.trip());
+        recordWelcome(address.get(), probe.receivedWelcome().orElseThrow());
+        noteClock(probe.awaitRoundTrip());
         notePairing(new Endpoint(client, address.get()));
         return Optional.of(probe);
     }
@@ -57,13 +57,13 @@ final class ObserverChecks {
             return Optional.of(
                     named.map(text -> AddressText.observer(text, client)).orElseGet(client::observerByConvention));
         } catch (IllegalArgumentException none) {
-            diagnosis.failed(OBSERVER, String.valueOf(none.getMessage()), "Specify the observer port with --observer.");
+            results.failed(OBSERVER, String.valueOf(none.getMessage()), "Specify the observer port with --observer.");
             return Optional.empty();
         }
     }
 
-    private void welcomed(HostPort address, Welcome welcome) {
-        diagnosis.passed(
+    private void recordWelcome(HostPort address, Welcome welcome) {
+        results.passed(
                 OBSERVER,
                 address + ", server version " + KeyText.escaped(welcome.getServerVersion()) + ", "
                         + (welcome.getMode() == Mode.MODE_CLUSTER
@@ -75,29 +75,29 @@ final class ObserverChecks {
      * Records that the observer port could not be used. A closed port is only a warning unless the user named it,
      * because a server need not have an observer port or expose it to other machines.
      */
-    private void turnedAway(HostPort address, boolean isNamed, String sentence) {
-        if (!isNamed && PortProbe.of(address, request.patience()) instanceof PortProbe.Closed) {
-            diagnosis.warned(
+    private void recordRefusal(HostPort address, boolean isNamed, String sentence) {
+        if (!isNamed && PortProbe.of(address, request.timeout()) instanceof PortProbe.Closed) {
+            results.warned(
                     OBSERVER,
                     sentence,
                     "The console and the keys and watch commands need the observer port. If it has another address,"
                             + " specify it with --observer. By default it listens only on loopback, and older servers"
                             + " have no observer port.");
         } else {
-            diagnosis.failed(OBSERVER, sentence, "");
+            results.failed(OBSERVER, sentence, "");
         }
     }
 
     private void notePairing(Endpoint endpoint) throws InterruptedException {
         PortPairing pairing = new PortPairing(
-                HarmlessRequests.options(request, ClientOptions.to(endpoint.client())),
+                ProbeRequests.options(request, ClientOptions.to(endpoint.client())),
                 node -> ObserverProbe.options(node, request),
-                request.patience());
+                request.timeout());
         switch (pairing.check(endpoint)) {
-            case SAME -> diagnosis.passed(PORTS, "both ports belong to the same server or cluster");
-            case UNKNOWN -> diagnosis.skipped(PORTS, "could not check whether both ports belong to the same server");
+            case SAME -> results.passed(PORTS, "both ports belong to the same server or cluster");
+            case UNKNOWN -> results.skipped(PORTS, "could not check whether both ports belong to the same server");
             case DIFFERENT ->
-                diagnosis.failed(
+                results.failed(
                         PORTS,
                         "The observer port " + endpoint.observer() + " belongs to another server than the client port "
                                 + endpoint.client() + ".",
@@ -107,7 +107,7 @@ final class ObserverChecks {
 
     private void noteClock(Optional<Signal.RoundTrip> measured) {
         if (measured.isEmpty()) {
-            diagnosis.failed(
+            results.failed(
                     CLOCK, "The server did not answer pings in time.", "Check whether the server is overloaded.");
             return;
         }
@@ -118,14 +118,14 @@ final class ObserverChecks {
                 "%+d ms relative to this machine's clock, round trip %.1f ms",
                 offset,
                 trip.roundTripNanos() / NANOS_PER_MILLI);
-        if (Math.abs(offset) > FAR_MILLIS) {
-            diagnosis.warned(
+        if (Math.abs(offset) > MAX_CLOCK_OFFSET_MILLIS) {
+            results.warned(
                     CLOCK,
                     detail,
                     "Synchronize both clocks with NTP. Leases do not depend on the clock, but certificates and log"
                             + " timestamps do.");
         } else {
-            diagnosis.passed(CLOCK, detail);
+            results.passed(CLOCK, detail);
         }
     }
 }

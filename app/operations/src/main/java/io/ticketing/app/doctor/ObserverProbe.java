@@ -30,15 +30,15 @@ final class ObserverProbe implements AutoCloseable {
     private final CompletableFuture<Signal.RoundTrip> measured = new CompletableFuture<>();
     private final CompletableFuture<NodeFigures> described = new CompletableFuture<>();
     private final AtomicInteger trips = new AtomicInteger();
-    private final Duration patience;
+    private final Duration timeout;
     private final ObserverClient session;
     private volatile @Nullable Welcome welcome;
     private volatile @Nullable NodeFigures figures;
 
     ObserverProbe(HostPort address, DoctorRequest request) {
-        patience = request.patience();
+        timeout = request.timeout();
         session = ObserverClient.start(
-                options(address, request), ObserverSubscription.figuresOnly(FIGURES_EVERY_MILLIS), this::happened);
+                options(address, request), ObserverSubscription.figuresOnly(FIGURES_EVERY_MILLIS), this::onSignal);
     }
 
     static ObserverOptions options(HostPort address, DoctorRequest request) {
@@ -47,13 +47,13 @@ final class ObserverProbe implements AutoCloseable {
                 request.observerToken(),
                 request.tls(),
                 "ticketing doctor",
-                request.patience(),
+                request.timeout(),
                 PING_EVERY,
                 System::nanoTime,
                 InstantSource.system());
     }
 
-    private void happened(Signal signal) {
+    private void onSignal(Signal signal) {
         switch (signal) {
             case Signal.Connected connected -> {
                 welcome = connected.welcome();
@@ -79,7 +79,7 @@ final class ObserverProbe implements AutoCloseable {
 
     /** Returns why the observer connection failed or timed out, or empty if the server accepted it. */
     Optional<String> refusal() throws InterruptedException {
-        return within(greeted, patience.multipliedBy(2))
+        return within(greeted, timeout.multipliedBy(2))
                 .orElseGet(() -> Optional.of("The observer port did not respond in time."));
     }
 
@@ -89,7 +89,7 @@ final class ObserverProbe implements AutoCloseable {
     }
 
     /** Returns the server's welcome message if it has already arrived. */
-    Optional<Welcome> known() {
+    Optional<Welcome> receivedWelcome() {
         return Optional.ofNullable(welcome);
     }
 
@@ -97,8 +97,8 @@ final class ObserverProbe implements AutoCloseable {
      * Waits for a few pings and returns the measurement, which has the clock offset of the best round trip. Returns
      * empty on a timeout.
      */
-    Optional<Signal.RoundTrip> trip() throws InterruptedException {
-        return within(measured, patience);
+    Optional<Signal.RoundTrip> awaitRoundTrip() throws InterruptedException {
+        return within(measured, timeout);
     }
 
     private static <T> Optional<T> within(CompletableFuture<T> future, Duration time) throws InterruptedException {
@@ -111,7 +111,7 @@ final class ObserverProbe implements AutoCloseable {
 
     /** Returns the latest statistics, and waits for them if none have arrived yet. */
     Optional<NodeFigures> figures() throws InterruptedException {
-        return within(described, patience).map(first -> figures == null ? first : figures);
+        return within(described, timeout).map(first -> figures == null ? first : figures);
     }
 
     @Override

@@ -50,10 +50,10 @@ final class OtherServiceProbe {
 
     private Socket dial(SocketFactory sockets) throws IOException {
         List<InetAddress> found = List.of(InetAddress.getAllByName(address.host()));
-        return BlockingDialer.connect(found, address.port(), request.patience(), (one, timeoutMillis) -> {
+        return BlockingDialer.connect(found, address.port(), request.timeout(), (one, timeoutMillis) -> {
             Socket socket = sockets.createSocket();
             try {
-                socket.setSoTimeout((int) request.patience().toMillis());
+                socket.setSoTimeout((int) request.timeout().toMillis());
                 socket.connect(one, timeoutMillis);
                 return socket;
             } catch (IOException failed) {

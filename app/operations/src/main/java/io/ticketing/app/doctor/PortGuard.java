@@ -58,7 +58,7 @@ public final class PortGuard implements Store.Listener {
         // other nodes.
         if (state.target().isPresent() && !state.sandbox() && state.link().isLive()) {
             for (NodeState node : state.nodes().all()) {
-                if (!node.told() && node.isLive()) {
+                if (!node.isDiscovered() && node.isLive()) {
                     examine(state.target().get(), node.endpoint(), node.facts().welcome());
                 }
             }
@@ -72,8 +72,8 @@ public final class PortGuard implements Store.Listener {
         }
         if (!target.safeguards().readOnly()) {
             worker.execute(() -> ask(target, endpoint));
-        } else if (before == null && !endpoint.isByConvention()) {
-            notices.accept(PortPairing.doubt(endpoint));
+        } else if (before == null && !endpoint.hasDefaultObserverPort()) {
+            notices.accept(PortPairing.uncheckedProblem(endpoint));
         }
     }
 
@@ -81,7 +81,7 @@ public final class PortGuard implements Store.Listener {
         try {
             boolean isStillShown = store.state().target().equals(Optional.of(target));
             if (isStillShown && check.of(target, endpoint) == PortPairing.Verdict.DIFFERENT) {
-                store.dispatch(new Action.PortsDiffer(target, PortPairing.difference(endpoint)));
+                store.dispatch(new Action.PortsDiffer(target, PortPairing.mismatchProblem(endpoint)));
             }
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();

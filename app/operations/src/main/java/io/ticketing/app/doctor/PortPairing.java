@@ -35,11 +35,11 @@ import java.util.function.Function;
 public final class PortPairing {
 
     /** How long to wait for the event. A busy server reports events as missed before they lag this far behind. */
-    private static final Duration EVENT_PATIENCE = Duration.ofSeconds(3);
+    private static final Duration EVENT_TIMEOUT = Duration.ofSeconds(3);
 
     private final ClientOptions client;
     private final Function<HostPort, ObserverOptions> observers;
-    private final Duration patience;
+    private final Duration timeout;
 
     /** The result of the check. */
     public enum Verdict {
@@ -54,12 +54,12 @@ public final class PortPairing {
      *
      * @param client the options for connecting to the client port; their addresses are ignored
      * @param observers returns the options for connecting to an observer port
-     * @param patience the timeout for each reply
+     * @param timeout the timeout for each reply
      */
-    public PortPairing(ClientOptions client, Function<HostPort, ObserverOptions> observers, Duration patience) {
+    public PortPairing(ClientOptions client, Function<HostPort, ObserverOptions> observers, Duration timeout) {
         this.client = client;
         this.observers = observers;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /** Creates a check that uses this target's tokens and TLS settings. */
@@ -85,12 +85,12 @@ public final class PortPairing {
     }
 
     /** Returns the problem which reports that these ports belong to different servers. */
-    public static Problem difference(Endpoint endpoint) {
+    public static Problem mismatchProblem(Endpoint endpoint) {
         return AppProblem.of("ports.differ", endpoint.observer(), endpoint.client());
     }
 
     /** Returns the problem which reports that these ports of a read-only server could not be checked. */
-    public static Problem doubt(Endpoint endpoint) {
+    public static Problem uncheckedProblem(Endpoint endpoint) {
         return AppProblem.of("ports.unchecked", endpoint.observer(), endpoint.client());
     }
 
@@ -99,9 +99,9 @@ public final class PortPairing {
      * client port.
      */
     public Optional<Welcome> welcome(Endpoint endpoint) throws InterruptedException {
-        try (KeyWitness witness = new KeyWitness(
-                observers.apply(endpoint.observer()), HarmlessRequests.newKey(), new CountDownLatch(1))) {
-            return witness.awaitWelcome(patience);
+        try (KeyEventWatcher watcher = new KeyEventWatcher(
+                observers.apply(endpoint.observer()), ProbeRequests.newKey(), new CountDownLatch(1))) {
+            return watcher.awaitWelcome(timeout);
         }
     }
 
@@ -110,12 +110,12 @@ public final class PortPairing {
      * marked read-only.
      */
     public Verdict check(Endpoint endpoint) throws InterruptedException {
-        Key key = HarmlessRequests.newKey();
+        Key key = ProbeRequests.newKey();
         CountDownLatch seen = new CountDownLatch(1);
-        List<KeyWitness> witnesses = new ArrayList<>();
+        List<KeyEventWatcher> witnesses = new ArrayList<>();
         try {
-            witnesses.add(new KeyWitness(observers.apply(endpoint.observer()), key, seen));
-            Optional<Welcome> welcome = witnesses.getFirst().awaitWelcome(patience);
+            witnesses.add(new KeyEventWatcher(observers.apply(endpoint.observer()), key, seen));
+            Optional<Welcome> welcome = witnesses.getFirst().awaitWelcome(timeout);
             if (welcome.isEmpty()) {
                 return Verdict.UNKNOWN;
             }
@@ -123,12 +123,12 @@ public final class PortPairing {
             Optional<HostPort> leader =
                     otherLeader(welcome.get(), witnesses.getFirst().figures());
             if (leader.isPresent()) {
-                witnesses.add(new KeyWitness(observers.apply(leader.get()), key, seen));
-                var _ = witnesses.getLast().awaitWelcome(patience);
+                witnesses.add(new KeyEventWatcher(observers.apply(leader.get()), key, seen));
+                var _ = witnesses.getLast().awaitWelcome(timeout);
             }
             return judge(release(endpoint.client(), key), welcome.get(), witnesses.getLast(), seen);
         } finally {
-            witnesses.forEach(KeyWitness::close);
+            witnesses.forEach(KeyEventWatcher::close);
         }
     }
 
@@ -143,18 +143,18 @@ public final class PortPairing {
     private ReleaseOutcome release(HostPort address, Key key) throws InterruptedException {
         try (NettyTicketingClient asked =
                 NettyTicketingClient.open(client.withAddresses(List.of(address)).withoutRetry())) {
-            return HarmlessRequests.release(asked, key, patience);
+            return ProbeRequests.release(asked, key, timeout);
         }
     }
 
-    private Verdict judge(ReleaseOutcome outcome, Welcome welcome, KeyWitness witness, CountDownLatch seen)
+    private Verdict judge(ReleaseOutcome outcome, Welcome welcome, KeyEventWatcher watcher, CountDownLatch seen)
             throws InterruptedException {
         return switch (outcome) {
             case ReleaseOutcome.NotCurrent _ -> {
-                if (seen.await(EVENT_PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+                if (seen.await(EVENT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                     yield Verdict.SAME;
                 }
-                yield witness.hasSeenEverything() && witness.isOfClusterOf(welcome)
+                yield watcher.hasSeenEverything() && watcher.isOfClusterOf(welcome)
                         ? Verdict.DIFFERENT
                         : Verdict.UNKNOWN;
             }

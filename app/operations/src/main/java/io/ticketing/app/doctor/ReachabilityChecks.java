@@ -18,13 +18,13 @@ final class ReachabilityChecks {
     private static final double NANOS_PER_MILLI = 1e6;
 
     private final HostPort address;
-    private final Duration patience;
-    private final DiagnosisBuilder diagnosis;
+    private final Duration timeout;
+    private final DoctorResultBuilder results;
 
-    ReachabilityChecks(HostPort address, Duration patience, DiagnosisBuilder diagnosis) {
+    ReachabilityChecks(HostPort address, Duration timeout, DoctorResultBuilder results) {
         this.address = address;
-        this.patience = patience;
-        this.diagnosis = diagnosis;
+        this.timeout = timeout;
+        this.results = results;
     }
 
     /** Returns whether any of the host's addresses accepts a connection. Clients also try all addresses. */
@@ -38,36 +38,35 @@ final class ReachabilityChecks {
         FutureTask<InetAddress[]> lookUp = new FutureTask<>(() -> InetAddress.getAllByName(address.host()));
         Thread.ofVirtual().start(lookUp);
         try {
-            List<InetAddress> found = List.of(lookUp.get(patience.toMillis(), TimeUnit.MILLISECONDS));
-            diagnosis.passed(
-                    NAME, found.stream().map(InetAddress::getHostAddress).collect(Collectors.joining(", ")));
+            List<InetAddress> found = List.of(lookUp.get(timeout.toMillis(), TimeUnit.MILLISECONDS));
+            results.passed(NAME, found.stream().map(InetAddress::getHostAddress).collect(Collectors.joining(", ")));
             return found;
         } catch (ExecutionException unknown) {
-            diagnosis.failed(
+            results.failed(
                     NAME,
                     "The host name " + address.host() + " cannot be resolved.",
                     "Check its spelling and this machine's DNS settings.");
         } catch (TimeoutException silent) {
-            diagnosis.failed(
+            results.failed(
                     NAME,
-                    "The DNS lookup did not finish within  " + patience.toSeconds() + " s.",
+                    "The DNS lookup did not finish within  " + timeout.toSeconds() + " s.",
                     "Check this machine's DNS settings, or use the server's IP address.");
         }
         return List.of();
     }
 
     private boolean connect(List<InetAddress> found) {
-        PortProbe probe = PortProbe.of(found, address.port(), patience);
+        PortProbe probe = PortProbe.of(found, address.port(), timeout);
         switch (probe) {
-            case PortProbe.Open open -> diagnosis.passed(CONNECTION, describe(open, found));
+            case PortProbe.Open open -> results.passed(CONNECTION, describe(open, found));
             case PortProbe.Closed _ ->
-                diagnosis.failed(
+                results.failed(
                         CONNECTION,
                         "Nothing listens on " + withPort(found) + ".",
                         "Start the server there, or check the host and port. By default, a server listens only on"
                                 + " loopback.");
             case PortProbe.Unreachable(String sentence) ->
-                diagnosis.failed(CONNECTION, sentence, "Check the network and any firewalls between the two machines.");
+                results.failed(CONNECTION, sentence, "Check the network and any firewalls between the two machines.");
         }
         return probe instanceof PortProbe.Open;
     }

@@ -33,38 +33,38 @@ import javax.net.ssl.SSLSession;
 final class TlsProbe {
     private static final String STEP = "TLS";
 
-    private static final Duration SOON = Duration.ofDays(14);
+    private static final Duration EXPIRY_WARNING = Duration.ofDays(14);
 
     private final HostPort address;
-    private final Duration patience;
-    private final InstantSource wall;
-    private final DiagnosisBuilder diagnosis;
+    private final Duration timeout;
+    private final InstantSource clock;
+    private final DoctorResultBuilder results;
 
-    TlsProbe(HostPort address, Duration patience, InstantSource wall, DiagnosisBuilder diagnosis) {
+    TlsProbe(HostPort address, Duration timeout, InstantSource clock, DoctorResultBuilder results) {
         this.address = address;
-        this.patience = patience;
-        this.wall = wall;
-        this.diagnosis = diagnosis;
+        this.timeout = timeout;
+        this.clock = clock;
+        this.results = results;
     }
 
     /** Returns whether a connection with the chosen TLS settings is possible. It is always true if TLS is off. */
     boolean isSecured(TlsSetup setup) throws InterruptedException {
         return switch (setup) {
             case TlsSetup.Plain _ -> {
-                diagnosis.skipped(STEP, "not requested");
+                results.skipped(STEP, "not requested");
                 yield true;
             }
             case TlsSetup.Broken broken -> failed(broken.sentence(), "");
-            case TlsSetup.Ready ready -> shake(ready);
+            case TlsSetup.Ready ready -> handshake(ready);
         };
     }
 
     private boolean failed(String detail, String advice) {
-        diagnosis.failed(STEP, detail, advice);
+        results.failed(STEP, detail, advice);
         return false;
     }
 
-    private boolean shake(TlsSetup.Ready ready) throws InterruptedException {
+    private boolean handshake(TlsSetup.Ready ready) throws InterruptedException {
         EventLoopGroup group = EventLoops.single("ticketing-doctor");
         try {
             SslHandler handler = ready.context().newHandler(ByteBufAllocator.DEFAULT, address.host(), address.port());
@@ -76,9 +76,9 @@ final class TlsProbe {
                 }
             };
             new TcpDialer()
-                    .dial(group.next(), address, 0, patience, initializer)
-                    .get(patience.toMillis(), TimeUnit.MILLISECONDS);
-            handler.handshakeFuture().get(patience.toMillis(), TimeUnit.MILLISECONDS);
+                    .dial(group.next(), address, 0, timeout, initializer)
+                    .get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            handler.handshakeFuture().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
             return note(handler.engine().getSession());
         } catch (ExecutionException refused) {
             return failed(
@@ -88,7 +88,7 @@ final class TlsProbe {
                     "");
         } catch (TimeoutException silent) {
             return failed(
-                    "The TLS handshake did not finish within  " + patience.toSeconds() + " s.",
+                    "The TLS handshake did not finish within  " + timeout.toSeconds() + " s.",
                     "Check whether this port uses TLS, and whether the server is overloaded.");
         } finally {
             var _ = group.shutdownGracefully(0, 0, TimeUnit.SECONDS);
@@ -98,22 +98,22 @@ final class TlsProbe {
     private boolean note(SSLSession session) {
         List<X509Certificate> chain = chainOf(session);
         String detail = session.getProtocol() + ", " + session.getCipherSuite() + "; "
-                + chain.stream().map(TlsProbe::words).collect(Collectors.joining("; "));
-        ending(chain)
+                + chain.stream().map(TlsProbe::describe).collect(Collectors.joining("; "));
+        expiringSoon(chain)
                 .ifPresentOrElse(
-                        last -> diagnosis.warned(
+                        last -> results.warned(
                                 STEP,
                                 detail,
                                 "The certificate of " + name(last) + " expires on "
                                         + last.getNotAfter().toInstant() + ". Renew it before then."),
-                        () -> diagnosis.passed(STEP, detail));
+                        () -> results.passed(STEP, detail));
         return true;
     }
 
-    private Optional<X509Certificate> ending(List<X509Certificate> chain) {
+    private Optional<X509Certificate> expiringSoon(List<X509Certificate> chain) {
         return chain.stream()
                 .filter(one ->
-                        one.getNotAfter().toInstant().isBefore(wall.instant().plus(SOON)))
+                        one.getNotAfter().toInstant().isBefore(clock.instant().plus(EXPIRY_WARNING)))
                 .findFirst();
     }
 
@@ -126,7 +126,7 @@ final class TlsProbe {
         }
     }
 
-    private static String words(X509Certificate certificate) {
+    private static String describe(X509Certificate certificate) {
         return name(certificate) + " issued by "
                 + KeyText.escaped(certificate.getIssuerX500Principal().getName()) + ", valid until "
                 + certificate.getNotAfter().toInstant();

@@ -16,7 +16,7 @@ public final class Html {
     private final Svg svg;
 
     /** Starts a page in the current language of the console. */
-    public Html(String title, Map<Ink, String> colours, String style) {
+    public Html(String title, Map<ThemeColour, String> colours, String style) {
         this(Texts.isGerman() ? Locale.GERMAN : Locale.ENGLISH, title, colours, style);
     }
 
@@ -25,7 +25,7 @@ public final class Html {
      *
      * @param style the CSS of the page, which can use each colour as a variable, such as {@code --TEXT}
      */
-    public Html(Locale language, String title, Map<Ink, String> colours, String style) {
+    public Html(Locale language, String title, Map<ThemeColour, String> colours, String style) {
         svg = new Svg(colours);
         page.append(
                 """

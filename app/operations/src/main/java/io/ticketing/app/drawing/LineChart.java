@@ -18,7 +18,12 @@ import java.util.stream.DoubleStream;
  * @param untilMillis the end of the time range, which must be after {@code fromMillis}
  */
 public record LineChart(
-        List<Sample> samples, long fromMillis, long untilMillis, Ink ink, List<Marker> markers, Style style) {
+        List<Sample> samples,
+        long fromMillis,
+        long untilMillis,
+        ThemeColour colour,
+        List<Marker> markers,
+        Style style) {
     private static final double SCALE_EMS = 3.2;
     private static final double UNIT_EMS = 0.4;
     private static final double TOP_EMS = 1.4;
@@ -36,7 +41,7 @@ public record LineChart(
      *
      * @param sign one character above the line, which shows the kind of event without relying on colour
      */
-    public record Marker(long wallMillis, String sign, Ink ink) {}
+    public record Marker(long wallMillis, String sign, ThemeColour colour) {}
 
     /** A level that is drawn as a dashed line, such as a limit. The scale always includes it. */
     public record Reference(double value, String label) {}
@@ -67,8 +72,9 @@ public record LineChart(
     }
 
     /** Creates a line chart with a scale of whole numbers. */
-    public LineChart(List<Sample> samples, long fromMillis, long untilMillis, Ink ink, List<Marker> markers) {
-        this(samples, fromMillis, untilMillis, ink, markers, Style.COUNTS);
+    public LineChart(
+            List<Sample> samples, long fromMillis, long untilMillis, ThemeColour colour, List<Marker> markers) {
+        this(samples, fromMillis, untilMillis, colour, markers, Style.COUNTS);
     }
 
     /** Drops the samples and markers outside the chart's time range. */
@@ -82,25 +88,25 @@ public record LineChart(
     }
 
     /** Draws the chart over the whole area of the sketch. Draws nothing if the area is too small. */
-    public void draw(Sketch sketch) {
-        if (plotWidth(sketch) < sketch.em() || yOf(sketch, 0) <= yOf(sketch, 1)) {
+    public void draw(DrawingBuilder builder) {
+        if (plotWidth(builder) < builder.em() || yOf(builder, 0) <= yOf(builder, 1)) {
             return;
         }
         double top = topOfScale();
-        drawScale(sketch, top);
-        drawTimes(sketch);
+        drawScale(builder, top);
+        drawTimes(builder);
         if (style.barMillis() > 0) {
-            drawBars(sketch, top);
+            drawBars(builder, top);
         } else {
-            drawLine(sketch, top);
+            drawLine(builder, top);
         }
-        style.reference().ifPresent(level -> drawReference(sketch, level, top));
-        drawMarkers(sketch);
+        style.reference().ifPresent(level -> drawReference(builder, level, top));
+        drawMarkers(builder);
     }
 
     /** Returns the time at this x coordinate. A coordinate outside the plot gives the nearer end of the time range. */
-    public long millisAt(Sketch sketch, double x) {
-        double share = Math.clamp((x - xOf(sketch, fromMillis)) / Math.max(1, plotWidth(sketch)), 0, 1);
+    public long millisAt(DrawingBuilder builder, double x) {
+        double share = Math.clamp((x - xOf(builder, fromMillis)) / Math.max(1, plotWidth(builder)), 0, 1);
         return fromMillis + Math.round(share * (untilMillis - fromMillis));
     }
 
@@ -125,14 +131,14 @@ public record LineChart(
         return Math.max(1, Math.ceil(highest / (2 * power))) * 2 * power;
     }
 
-    private void drawScale(Sketch sketch, double top) {
-        double left = xOf(sketch, fromMillis);
-        boolean hasRoomForHalf = yOf(sketch, 0) - yOf(sketch, 1) > 3 * sketch.em();
+    private void drawScale(DrawingBuilder builder, double top) {
+        double left = xOf(builder, fromMillis);
+        boolean hasRoomForHalf = yOf(builder, 0) - yOf(builder, 1) > 3 * builder.em();
         for (int halves = 0; halves <= 2; halves += hasRoomForHalf ? 1 : 2) {
-            double y = Math.floor(yOf(sketch, halves / 2.0)) + 0.5;
+            double y = Math.floor(yOf(builder, halves / 2.0)) + 0.5;
             String label = scaleLabel(top * halves / 2);
-            sketch.line(left, y, xOf(sketch, untilMillis), y, halves == 0 ? Ink.LINE : Ink.TRACK);
-            sketch.text(left - sketch.widthOf(label + " "), y, label, Ink.MUTED);
+            builder.line(left, y, xOf(builder, untilMillis), y, halves == 0 ? ThemeColour.LINE : ThemeColour.TRACK);
+            builder.text(left - builder.widthOf(label + " "), y, label, ThemeColour.MUTED);
         }
     }
 
@@ -148,66 +154,66 @@ public record LineChart(
         return round >= 1_000 ? round / 1_000 + "k" : Long.toString(round);
     }
 
-    private void drawTimes(Sketch sketch) {
+    private void drawTimes(DrawingBuilder builder) {
         List<Ticks.Tick> ticks = Ticks.of(untilMillis - fromMillis, untilMillis, Math.max(2, (int)
-                (plotWidth(sketch) / (TICK_EMS * sketch.em()))));
+                (plotWidth(builder) / (TICK_EMS * builder.em()))));
         boolean areMinutes = ticks.stream().allMatch(tick -> tick.wallMillis() % 60_000 == 0);
-        double base = yOf(sketch, 0);
+        double base = yOf(builder, 0);
         for (Ticks.Tick tick : ticks) {
             String time = Formats.clockTime(tick.wallMillis());
             String label = areMinutes ? time.substring(0, time.lastIndexOf(':')) : time;
-            double x = xOf(sketch, tick.wallMillis());
-            sketch.line(x, base, x, base + sketch.em() / 3, Ink.LINE);
-            sketch.text(
-                    Math.min(x - sketch.widthOf(label) / 2, sketch.width() - sketch.widthOf(label)),
-                    base + sketch.em(),
+            double x = xOf(builder, tick.wallMillis());
+            builder.line(x, base, x, base + builder.em() / 3, ThemeColour.LINE);
+            builder.text(
+                    Math.min(x - builder.widthOf(label) / 2, builder.width() - builder.widthOf(label)),
+                    base + builder.em(),
                     label,
-                    Ink.MUTED);
+                    ThemeColour.MUTED);
         }
     }
 
-    private void drawBars(Sketch sketch, double top) {
-        double base = yOf(sketch, 0);
+    private void drawBars(DrawingBuilder builder, double top) {
+        double base = yOf(builder, 0);
         for (Sample sample : samples) {
             if (!Double.isNaN(sample.value())) {
-                double left = Math.floor(xOf(sketch, Math.max(fromMillis, sample.wallMillis() - style.barMillis())));
-                double width = Math.max(1, Math.floor(xOf(sketch, sample.wallMillis())) - left - 1);
-                double height = Math.max(1, base - yOf(sketch, sample.value() / top));
-                sketch.box(left, base - height, width, height, ink, BAR_OPACITY);
+                double left = Math.floor(xOf(builder, Math.max(fromMillis, sample.wallMillis() - style.barMillis())));
+                double width = Math.max(1, Math.floor(xOf(builder, sample.wallMillis())) - left - 1);
+                double height = Math.max(1, base - yOf(builder, sample.value() / top));
+                builder.box(left, base - height, width, height, colour, BAR_OPACITY);
             }
         }
     }
 
     /** Draws a reference line. Its label goes above the chart, where it covers nothing. */
-    private void drawReference(Sketch sketch, Reference level, double top) {
-        double right = xOf(sketch, untilMillis);
-        drawDashes(sketch, xOf(sketch, fromMillis), right, yOf(sketch, level.value() / top));
-        double labelX = right - sketch.widthOf(level.label());
-        drawDashes(sketch, labelX - 2 * sketch.em(), labelX - sketch.em() / 2, sketch.em() * 0.6);
-        sketch.text(labelX, sketch.em() * 0.6, level.label(), Ink.TEXT);
+    private void drawReference(DrawingBuilder builder, Reference level, double top) {
+        double right = xOf(builder, untilMillis);
+        drawDashes(builder, xOf(builder, fromMillis), right, yOf(builder, level.value() / top));
+        double labelX = right - builder.widthOf(level.label());
+        drawDashes(builder, labelX - 2 * builder.em(), labelX - builder.em() / 2, builder.em() * 0.6);
+        builder.text(labelX, builder.em() * 0.6, level.label(), ThemeColour.TEXT);
     }
 
-    private static void drawDashes(Sketch sketch, double left, double right, double y) {
-        double dash = sketch.em() / 3;
+    private static void drawDashes(DrawingBuilder builder, double left, double right, double y) {
+        double dash = builder.em() / 3;
         double sharpY = Math.floor(y) + 0.5;
         for (double x = left; x < right; x += 1.8 * dash) {
-            sketch.line(x, sharpY, Math.min(right, x + dash), sharpY, Ink.TEXT);
+            builder.line(x, sharpY, Math.min(right, x + dash), sharpY, ThemeColour.TEXT);
         }
     }
 
-    private void drawLine(Sketch sketch, double top) {
-        double base = yOf(sketch, 0);
+    private void drawLine(DrawingBuilder builder, double top) {
+        double base = yOf(builder, 0);
         double lastX = 0;
         double lastY = Double.NaN;
-        for (Map.Entry<Long, Double> peak : peaksByPixel(sketch).entrySet()) {
+        for (Map.Entry<Long, Double> peak : peaksByPixel(builder).entrySet()) {
             long x = peak.getKey();
-            double y = yOf(sketch, peak.getValue() / top);
+            double y = yOf(builder, peak.getValue() / top);
             if (!Double.isNaN(y) && !Double.isNaN(lastY)) {
                 for (double left = lastX; left < x; left += STEP_PIXELS) {
                     double edge = lastY + (y - lastY) * (left + STEP_PIXELS / 2.0 - lastX) / (x - lastX);
-                    sketch.box(left, edge, STEP_PIXELS, base - edge, ink, AREA_OPACITY);
+                    builder.box(left, edge, STEP_PIXELS, base - edge, colour, AREA_OPACITY);
                 }
-                sketch.line(lastX, lastY, (double) x, y, ink, sketch.em() / 7);
+                builder.line(lastX, lastY, (double) x, y, colour, builder.em() / 7);
             }
             lastX = (double) x;
             lastY = y;
@@ -218,44 +224,44 @@ public record LineChart(
      * Returns the highest sample for each step of the x axis. Steps are at whole pixels, so that the strips of the
      * shaded area join without seams.
      */
-    private Map<Long, Double> peaksByPixel(Sketch sketch) {
+    private Map<Long, Double> peaksByPixel(DrawingBuilder builder) {
         Map<Long, Double> peaks = new LinkedHashMap<>();
         for (Sample sample : samples) {
-            long x = Math.round(xOf(sketch, sample.wallMillis()) / STEP_PIXELS) * STEP_PIXELS;
+            long x = Math.round(xOf(builder, sample.wallMillis()) / STEP_PIXELS) * STEP_PIXELS;
             peaks.merge(x, sample.value(), (was, next) -> was.isNaN() || next > was ? next : was);
         }
         return peaks;
     }
 
     /** Draws the markers. If markers of the same kind would overlap, only the first is drawn. */
-    private void drawMarkers(Sketch sketch) {
+    private void drawMarkers(DrawingBuilder builder) {
         Map<String, Double> lastXBySign = new HashMap<>();
         for (Marker marker : markers.stream()
                 .sorted(Comparator.comparingLong(Marker::wallMillis))
                 .toList()) {
-            double x = Math.floor(xOf(sketch, marker.wallMillis()));
-            if (x - lastXBySign.getOrDefault(marker.sign(), 0.0) >= sketch.em()) {
+            double x = Math.floor(xOf(builder, marker.wallMillis()));
+            if (x - lastXBySign.getOrDefault(marker.sign(), 0.0) >= builder.em()) {
                 lastXBySign.put(marker.sign(), x);
-                sketch.box(x, sketch.em(), 1, yOf(sketch, 0) - sketch.em(), marker.ink(), 0.45);
-                sketch.text(x - sketch.widthOf(marker.sign()) / 2, sketch.em() / 2, marker.sign(), marker.ink());
+                builder.box(x, builder.em(), 1, yOf(builder, 0) - builder.em(), marker.colour(), 0.45);
+                builder.text(x - builder.widthOf(marker.sign()) / 2, builder.em() / 2, marker.sign(), marker.colour());
             }
         }
     }
 
-    private double xOf(Sketch sketch, long wallMillis) {
-        return scaleEms() * sketch.em() + plotWidth(sketch) * (wallMillis - fromMillis) / (untilMillis - fromMillis);
+    private double xOf(DrawingBuilder builder, long wallMillis) {
+        return scaleEms() * builder.em() + plotWidth(builder) * (wallMillis - fromMillis) / (untilMillis - fromMillis);
     }
 
-    private static double yOf(Sketch sketch, double share) {
-        double base = sketch.height() - AXIS_EMS * sketch.em();
-        return base - share * (base - TOP_EMS * sketch.em());
+    private static double yOf(DrawingBuilder builder, double share) {
+        double base = builder.height() - AXIS_EMS * builder.em();
+        return base - share * (base - TOP_EMS * builder.em());
     }
 
     private double scaleEms() {
         return style.isSeconds() ? SCALE_EMS + UNIT_EMS : SCALE_EMS;
     }
 
-    private double plotWidth(Sketch sketch) {
-        return sketch.width() - (scaleEms() + 0.6) * sketch.em();
+    private double plotWidth(DrawingBuilder builder) {
+        return builder.width() - (scaleEms() + 0.6) * builder.em();
     }
 }

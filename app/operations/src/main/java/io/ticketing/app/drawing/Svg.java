@@ -11,15 +11,15 @@ import java.util.Map;
 public final class Svg {
     private static final String FONT = "system-ui, 'Segoe UI', Roboto, 'DejaVu Sans', sans-serif";
 
-    private final Map<Ink, String> colours;
+    private final Map<ThemeColour, String> colours;
 
     /**
      * Creates a writer.
      *
-     * @param colours a CSS colour, such as {@code #1f6f43}, for {@link Ink#SURFACE} and for every ink that the drawings
+     * @param colours a CSS colour, such as {@code #1f6f43}, for {@link ThemeColour#SURFACE} and for every ink that the drawings
      *     use
      */
-    public Svg(Map<Ink, String> colours) {
+    public Svg(Map<ThemeColour, String> colours) {
         this.colours = Map.copyOf(colours);
     }
 
@@ -36,48 +36,49 @@ public final class Svg {
                 + width
                 + "\" height=\"" + height + "\" viewBox=\"0 0 " + width + " " + height + "\" font-family=\"" + FONT
                 + "\">\n");
-        svg.append(element(new Mark.Box(0, 0, drawing.width(), drawing.height(), Ink.SURFACE, 1)));
-        for (Mark mark : drawing.marks()) {
-            svg.append(element(mark));
+        svg.append(element(new DrawingElement.Box(0, 0, drawing.width(), drawing.height(), ThemeColour.SURFACE, 1)));
+        for (DrawingElement element : drawing.elements()) {
+            svg.append(element(element));
         }
         return svg.append("</svg>\n").toString();
     }
 
-    private String element(Mark mark) {
-        return switch (mark) {
-            case Mark.Box box ->
-                "<rect" + place(box.x(), box.y(), box.width(), box.height()) + colour("fill", box.ink())
+    private String element(DrawingElement element) {
+        return switch (element) {
+            case DrawingElement.Box box ->
+                "<rect" + place(box.x(), box.y(), box.width(), box.height()) + colour("fill", box.colour())
                         + attribute("fill-opacity", box.opacity()) + "/>\n";
-            case Mark.Outline outline ->
+            case DrawingElement.Outline outline ->
                 "<rect" + place(outline.x(), outline.y(), outline.width(), outline.height()) + " fill=\"none\""
-                        + colour("stroke", outline.ink()) + (outline.isDashed() ? " stroke-dasharray=\"2 2\"" : "")
+                        + colour("stroke", outline.colour()) + (outline.isDashed() ? " stroke-dasharray=\"2 2\"" : "")
                         + "/>\n";
-            case Mark.Line line ->
+            case DrawingElement.Line line ->
                 "<line" + attribute("x1", line.fromX()) + attribute("y1", line.fromY()) + attribute("x2", line.toX())
-                        + attribute("y2", line.toY()) + colour("stroke", line.ink())
+                        + attribute("y2", line.toY()) + colour("stroke", line.colour())
                         + attribute("stroke-width", line.width()) + attribute("stroke-opacity", line.opacity())
                         + "/>\n";
-            case Mark.Sector sector -> "<path d=\"" + path(sector) + "\"" + colour("fill", sector.ink()) + "/>\n";
-            case Mark.CentredText text ->
+            case DrawingElement.Sector sector ->
+                "<path d=\"" + path(sector) + "\"" + colour("fill", sector.colour()) + "/>\n";
+            case DrawingElement.CentredText text ->
                 "<text" + attribute("x", text.x()) + attribute("y", text.y()) + attribute("font-size", text.size())
                         + " dominant-baseline=\"central\" text-anchor=\"middle\""
-                        + (text.isBold() ? " font-weight=\"bold\"" : "") + colour("fill", text.ink()) + ">"
+                        + (text.isBold() ? " font-weight=\"bold\"" : "") + colour("fill", text.colour()) + ">"
                         + Markup.escaped(text.text()) + "</text>\n";
-            case Mark.Text text ->
+            case DrawingElement.Text text ->
                 "<text" + attribute("x", text.x()) + attribute("y", text.y()) + attribute("font-size", text.size())
-                        + " dominant-baseline=\"central\" xml:space=\"preserve\"" + colour("fill", text.ink()) + ">"
+                        + " dominant-baseline=\"central\" xml:space=\"preserve\"" + colour("fill", text.colour()) + ">"
                         + Markup.escaped(text.text()) + "</text>\n";
         };
     }
 
     /** Draws the arc in two halves, because SVG omits an arc that ends where it starts. */
-    private static String path(Mark.Sector sector) {
+    private static String path(DrawingElement.Sector sector) {
         String arc = " A" + number(sector.radius()) + " " + number(sector.radius()) + " 0 0 1 ";
         return "M" + number(sector.x()) + " " + number(sector.y()) + " L" + onRim(sector, 0) + arc + onRim(sector, 0.5)
                 + arc + onRim(sector, 1) + " Z";
     }
 
-    private static String onRim(Mark.Sector sector, double share) {
+    private static String onRim(DrawingElement.Sector sector, double share) {
         double angle = Math.TAU * (sector.start() + share * sector.extent());
         return number(sector.x() + sector.radius() * Math.sin(angle)) + " "
                 + number(sector.y() - sector.radius() * Math.cos(angle));
@@ -87,8 +88,8 @@ public final class Svg {
         return attribute("x", x) + attribute("y", y) + attribute("width", width) + attribute("height", height);
     }
 
-    private String colour(String name, Ink ink) {
-        return " " + name + "=\"" + colours.get(ink) + "\"";
+    private String colour(String name, ThemeColour colour) {
+        return " " + name + "=\"" + colours.get(colour) + "\"";
     }
 
     private static String attribute(String name, double number) {

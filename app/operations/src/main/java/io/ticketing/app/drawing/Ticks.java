@@ -25,10 +25,10 @@ public final class Ticks {
      *
      * @param lengthMillis the duration that the axis covers, greater than 0
      * @param endWallMillis the wall time at the end of the axis
-     * @param most the approximate maximum number of ticks
+     * @param max the approximate maximum number of ticks
      */
-    public static List<Tick> of(long lengthMillis, long endWallMillis, int most) {
-        long step = step(lengthMillis / Math.max(1, most));
+    public static List<Tick> of(long lengthMillis, long endWallMillis, int max) {
+        long step = step(lengthMillis / Math.max(1, max));
         long begin = endWallMillis - lengthMillis;
         List<Tick> ticks = new ArrayList<>();
         for (long wall = Math.ceilDiv(begin, step) * step; wall <= endWallMillis; wall += step) {
@@ -37,9 +37,9 @@ public final class Ticks {
         return ticks;
     }
 
-    private static long step(long leastMillis) {
+    private static long step(long minMillis) {
         for (long step : STEPS_MILLIS) {
-            if (step >= leastMillis) {
+            if (step >= minMillis) {
                 return step;
             }
         }

@@ -15,7 +15,7 @@ public sealed interface ExportOutcome {
     record Written(Path file, long rows, List<Problem> leftOut) implements ExportOutcome {}
 
     /** The export was cancelled. Any previous file is unchanged. */
-    record Stopped(Path file) implements ExportOutcome {}
+    record Cancelled(Path file) implements ExportOutcome {}
 
     /** The export failed with the given error from the operating system. Any previous file is unchanged. */
     record Failed(Path file, Problem cause) implements ExportOutcome {}

@@ -20,13 +20,13 @@ public final class Exporter {
         this.zone = zone;
     }
 
-    public ExportOutcome write(Sheet<?> sheet, Format format, Path file, Progress progress) {
-        RowCount count = new RowCount(progress);
+    public ExportOutcome write(Sheet<?> sheet, TableFormat format, Path file, ExportListener listener) {
+        RowCounter count = new RowCounter(listener);
         Sheet<?> counted = sheet.countedBy(count);
         WholeFile.Contents body =
                 switch (format) {
-                    case CSV -> text(to -> new Csv(zone).write(counted, to));
-                    case JSON_LINES -> text(to -> new JsonRows(zone).write(counted, to));
+                    case CSV -> text(to -> new CsvWriter(zone).write(counted, to));
+                    case JSON_LINES -> text(to -> new JsonLinesWriter(zone).write(counted, to));
                 };
         return write(file, body, () -> new ExportOutcome.Written(file, count.rows(), count.leftOut()));
     }
@@ -53,8 +53,8 @@ public final class Exporter {
         try {
             WholeFile.writeDocument(file, body);
             return written.get();
-        } catch (RowCount.Stopped stopped) {
-            return new ExportOutcome.Stopped(file);
+        } catch (RowCounter.Stopped stopped) {
+            return new ExportOutcome.Cancelled(file);
         } catch (IOException failed) {
             return new ExportOutcome.Failed(file, AppProblem.ofWriting(failed));
         }

@@ -1,8 +1,8 @@
 package io.ticketing.app.export;
 
 import io.ticketing.app.drawing.Drawing;
-import io.ticketing.app.drawing.Ink;
 import io.ticketing.app.drawing.Svg;
+import io.ticketing.app.drawing.ThemeColour;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.ProblemException;
 import java.awt.image.BufferedImage;
@@ -19,8 +19,8 @@ public sealed interface Picture {
     /** Writes the content of the picture's file. */
     void writeTo(OutputStream out) throws IOException;
 
-    /** A vector picture, written as SVG. {@code colours} must have a colour for every {@link Ink}. */
-    record Vector(Drawing drawing, Map<Ink, String> colours) implements Picture {
+    /** A vector picture, written as SVG. {@code colours} must have a colour for every {@link ThemeColour}. */
+    record Vector(Drawing drawing, Map<ThemeColour, String> colours) implements Picture {
         @Override
         public void writeTo(OutputStream out) throws IOException {
             Writer text = new OutputStreamWriter(out, StandardCharsets.UTF_8);

@@ -11,7 +11,7 @@ import java.util.function.Function;
  *
  * @param <R> the type of a row
  */
-public record Sheet<R>(List<Field<R>> fields, Rows<R> rows) implements TableSnapshot {
+public record Sheet<R>(List<Field<R>> fields, RowSource<R> source) implements TableSnapshot {
     /**
      * A column of the table.
      *
@@ -34,21 +34,22 @@ public record Sheet<R>(List<Field<R>> fields, Rows<R> rows) implements TableSnap
     }
 
     /** Returns a copy of this table that counts each row before it is written. */
-    Sheet<R> countedBy(RowCount count) {
-        return new Sheet<>(fields, taker -> rows.forEach(new Counted<>(count, taker)));
+    Sheet<R> countedBy(RowCounter count) {
+        return new Sheet<>(fields, consumer -> source.forEach(new Counted<>(count, consumer)));
     }
 
     /** Counts the rows that it passes on. */
-    private record Counted<R>(RowCount count, Rows.Taker<? super R> taker) implements Rows.Taker<R> {
+    private record Counted<R>(RowCounter count, RowSource.RowConsumer<? super R> consumer)
+            implements RowSource.RowConsumer<R> {
         @Override
-        public void take(R row) throws IOException {
+        public void accept(R row) throws IOException {
             count.next();
-            taker.take(row);
+            consumer.accept(row);
         }
 
         @Override
-        public void goOn() throws IOException {
-            count.goOn();
+        public void checkCancelled() throws IOException {
+            count.checkCancelled();
         }
 
         @Override
@@ -62,8 +63,8 @@ public record Sheet<R>(List<Field<R>> fields, Rows<R> rows) implements TableSnap
     }
 
     /** Passes the cells of each row to the taker, in order. */
-    void forEach(Rows.Taker<List<Cell>> taker) throws IOException {
-        rows.forEach(row -> taker.take(
+    void forEach(RowSource.RowConsumer<List<Cell>> consumer) throws IOException {
+        source.forEach(row -> consumer.accept(
                 fields.stream().map(field -> field.value().apply(row)).toList()));
     }
 }

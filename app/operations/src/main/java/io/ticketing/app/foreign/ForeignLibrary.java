@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("restricted")
 public final class ForeignLibrary {
     /** The maximum length of a C string that is read. No secret or error message is this long. */
-    private static final long LONGEST_TEXT_BYTES = 1 << 16;
+    private static final long MAX_TEXT_BYTES = 1 << 16;
 
     private final SymbolLookup symbols;
 
@@ -84,7 +84,7 @@ public final class ForeignLibrary {
 
     /** Reads the NUL-terminated string at this address. */
     public static String text(MemorySegment at) {
-        return at.reinterpret(LONGEST_TEXT_BYTES).getString(0);
+        return at.reinterpret(MAX_TEXT_BYTES).getString(0);
     }
 
     /** Reads this many bytes at this address as UTF-8. */

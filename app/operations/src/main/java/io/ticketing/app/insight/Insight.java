@@ -2,7 +2,7 @@ package io.ticketing.app.insight;
 
 import io.ticketing.app.diagnosis.Diagnosis;
 import io.ticketing.app.insight.client.Subject;
-import io.ticketing.app.insight.locks.Limits;
+import io.ticketing.app.insight.locks.InsightLimits;
 import io.ticketing.app.insight.locks.LockTracker;
 import io.ticketing.app.insight.locks.Wait;
 import io.ticketing.app.state.Changes;
@@ -31,8 +31,8 @@ public final class Insight {
      */
     private static final int ALWAYS_KEPT_KEYS = 1_000;
 
-    private final Limits limits;
-    private Statistics statistics;
+    private final InsightLimits limits;
+    private InsightStatistics statistics;
     private List<String> prefixes = List.of();
     private ConsoleState state = ConsoleState.EMPTY;
     private boolean isLoadingHistory;
@@ -48,12 +48,12 @@ public final class Insight {
 
     /** Creates an empty insight with the default limits. */
     public Insight() {
-        this(Limits.USUAL);
+        this(InsightLimits.DEFAULT);
     }
 
-    Insight(Limits limits) {
+    Insight(InsightLimits limits) {
         this.limits = limits;
-        this.statistics = new Statistics(limits);
+        this.statistics = new InsightStatistics(limits);
     }
 
     /**
@@ -62,7 +62,7 @@ public final class Insight {
      */
     public void accept(ConsoleState next, Changes changes, long nowNanos) {
         if (changes.newServer() && changes.replaceAll()) {
-            beginAnew(nowNanos);
+            reset(nowNanos);
         }
         LockTracker tracker = statistics.tracker;
         boolean lackedHistory = lacksHistory(state);
@@ -72,19 +72,19 @@ public final class Insight {
         } else {
             noteProcess(lackedHistory, nowNanos);
         }
-        tracker.knowForcedReleases(this::isOwnForcedRelease);
+        tracker.setForcedReleaseTest(this::isOwnForcedRelease);
         tracker.accept(changes, nowNanos);
         noteTotals(nowNanos);
         // A recording begins with several steps at the same instant. The server was already connected before them, so
         // they must not count as a reconnect.
         if (nowNanos != begunNanos || next.link().isLive()) {
-            tracker.link(next.link().isLive(), nowNanos);
+            tracker.setConnected(next.link().isLive(), nowNanos);
         }
-        pass(nowNanos);
+        advance(nowNanos);
     }
 
-    private void beginAnew(long nowNanos) {
-        statistics = new Statistics(limits);
+    private void reset(long nowNanos) {
+        statistics = new InsightStatistics(limits);
         statistics.patterns.usePrefixes(prefixes);
         state = ConsoleState.EMPTY;
         begunNanos = nowNanos;
@@ -114,7 +114,7 @@ public final class Insight {
         if (!serverId.isEmpty() && state.facts().isWelcomed() && !serverId.equals(welcome.getServerId())) {
             statistics.tracker.restarted(welcome.getKeepsLocks(), nowNanos);
         } else if (lackedHistory && state.link().isLive()) {
-            statistics.tracker.skipUnheardTime(false, nowNanos);
+            statistics.tracker.skipUnobservedTime(false, nowNanos);
         }
         serverId = state.facts().isWelcomed() ? welcome.getServerId() : serverId;
     }
@@ -144,15 +144,15 @@ public final class Insight {
         boolean isPartial = isHeard
                 && known == keys.contended().size()
                 && state.facts().keysInAll() > Math.max(known, ALWAYS_KEPT_KEYS);
-        statistics.tracker.leaveOutKeys(isPartial ? state.facts().keysInAll() - known : 0);
+        statistics.tracker.setKeysLeftOut(isPartial ? state.facts().keysInAll() - known : 0);
         if (isPartial) {
             statistics.activity.partialAt(nowNanos);
         }
     }
 
-    private void pass(long nowNanos) {
-        statistics.tracker.tidy(nowNanos);
-        statistics.diagnostician.pass(state, isLoadingHistory, nowNanos);
+    private void advance(long nowNanos) {
+        statistics.tracker.endStaleEntries(nowNanos);
+        statistics.engine.advance(state, isLoadingHistory, nowNanos);
     }
 
     /** Sets the key prefixes from the name table. {@link #snapshot} sets them from its query. */
@@ -182,14 +182,14 @@ public final class Insight {
      * {@link #snapshot}.
      */
     public Diagnosis diagnosis(long nowNanos) {
-        pass(nowNanos);
-        return statistics.diagnostician.diagnosis();
+        advance(nowNanos);
+        return statistics.engine.diagnosis();
     }
 
     /** Returns the current statistics and findings for this query. */
     public InsightSnapshot snapshot(InsightQuery query, long nowNanos) {
         usePrefixes(query.prefixes());
-        pass(nowNanos);
+        advance(nowNanos);
         return statistics.snapshot(query, nowNanos);
     }
 }

@@ -10,11 +10,11 @@ import java.util.function.UnaryOperator;
  * Feeds the steps of a store to an {@link Insight} on a separate thread, and publishes a snapshot several times a
  * second. The store's thread only adds its changes to a bounded backlog.
  */
-public final class InsightFeed implements Insights, AutoCloseable {
+public final class InsightFeed implements InsightSource, AutoCloseable {
     private static final int MAX_EVENTS = 50_000;
-    private static final long EVERY_MILLIS = 250;
-    private static final int RESTS_A_SNAPSHOT = 3;
-    private static final long LONGEST_REST_NANOS = 2_000_000_000L;
+    private static final long MIN_INTERVAL_MILLIS = 250;
+    private static final int PAUSE_FACTOR = 3;
+    private static final long MAX_INTERVAL_NANOS = 2_000_000_000L;
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private volatile InsightAndBacklog fed = new InsightAndBacklog(new Insight(), new EventBacklog(MAX_EVENTS));
@@ -22,7 +22,7 @@ public final class InsightFeed implements Insights, AutoCloseable {
     private final Store.Subscription subscription;
     private final Thread thread;
     private volatile InsightSnapshot newest = InsightSnapshot.NONE;
-    private volatile InsightQuery query = InsightQuery.FIRST;
+    private volatile InsightQuery query = InsightQuery.DEFAULT;
     private volatile boolean isLoadingHistory;
 
     /** An insight and the steps that have not been applied to it yet. */
@@ -91,7 +91,9 @@ public final class InsightFeed implements Insights, AutoCloseable {
         long endNanos = nanoTime.getAsLong();
         return endNanos
                 + Math.clamp(
-                        RESTS_A_SNAPSHOT * (endNanos - startNanos), EVERY_MILLIS * NANOS_PER_MILLI, LONGEST_REST_NANOS);
+                        PAUSE_FACTOR * (endNanos - startNanos),
+                        MIN_INTERVAL_MILLIS * NANOS_PER_MILLI,
+                        MAX_INTERVAL_NANOS);
     }
 
     @Override

@@ -25,7 +25,7 @@ public record InsightQuery(
         TimeWindow patternWindow,
         List<String> prefixes) {
     /** The default query, which is used until a view changes it. */
-    public static final InsightQuery FIRST = new InsightQuery(
+    public static final InsightQuery DEFAULT = new InsightQuery(
             Grouping.KEY,
             TimeWindow.FIVE_MINUTES,
             Optional.empty(),
@@ -34,27 +34,27 @@ public record InsightQuery(
             List.of());
 
     /** Returns this query with another grouping. */
-    public InsightQuery by(Grouping next) {
+    public InsightQuery withGrouping(Grouping next) {
         return new InsightQuery(next, window, focus, selected, patternWindow, prefixes);
     }
 
     /** Returns this query with another window for the contention statistics and the heat map. */
-    public InsightQuery over(TimeWindow next) {
+    public InsightQuery withWindow(TimeWindow next) {
         return new InsightQuery(grouping, next, focus, selected, patternWindow, prefixes);
     }
 
     /** Returns this query with the timeline of another subject. */
-    public InsightQuery at(Subject next) {
+    public InsightQuery withFocus(Subject next) {
         return new InsightQuery(grouping, window, Optional.of(next), selected, patternWindow, prefixes);
     }
 
     /** Returns this query with another selected key, or with none. */
-    public InsightQuery selecting(Optional<Key> next) {
+    public InsightQuery withSelected(Optional<Key> next) {
         return new InsightQuery(grouping, window, focus, next, patternWindow, prefixes);
     }
 
     /** Returns this query with another window for the pattern statistics. */
-    public InsightQuery patternsOver(TimeWindow next) {
+    public InsightQuery withPatternWindow(TimeWindow next) {
         return new InsightQuery(grouping, window, focus, selected, next, prefixes);
     }
 

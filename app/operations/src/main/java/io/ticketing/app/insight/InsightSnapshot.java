@@ -6,11 +6,11 @@ import io.ticketing.app.insight.activity.Activity;
 import io.ticketing.app.insight.blocking.Blockers;
 import io.ticketing.app.insight.blocking.FairnessReport;
 import io.ticketing.app.insight.blocking.WaitGraph;
-import io.ticketing.app.insight.contention.Figures;
+import io.ticketing.app.insight.contention.ContentionStatistics;
 import io.ticketing.app.insight.contention.HeatMap;
-import io.ticketing.app.insight.pattern.PatternFigures;
+import io.ticketing.app.insight.pattern.PatternSummary;
 import io.ticketing.app.insight.series.Series;
-import io.ticketing.app.insight.timeline.TimeLineSnapshot;
+import io.ticketing.app.insight.timeline.TimelineSnapshot;
 import io.ticketing.app.threshold.AlarmsSnapshot;
 import java.util.List;
 
@@ -18,8 +18,8 @@ import java.util.List;
  * The statistics and findings at one instant. Instances are immutable.
  *
  * @param atNanos when the snapshot was taken, from the local monotonic clock
- * @param figuresNanos when {@code rows}, {@code blockers} and the time series were computed
- * @param query the query that {@code rows} and {@code timeLine} answer
+ * @param statisticsNanos when {@code rows}, {@code blockers} and the time series were computed
+ * @param query the query that {@code rows} and {@code timeline} answer
  * @param rows the statistics of all contended subjects, in no particular order
  * @param events the number of events that were seen
  * @param missed the number of events that were missed
@@ -31,33 +31,33 @@ import java.util.List;
  */
 public record InsightSnapshot(
         long atNanos,
-        long figuresNanos,
+        long statisticsNanos,
         InsightQuery query,
-        List<Figures> rows,
+        List<ContentionStatistics> rows,
         long events,
         long missed,
         LeftOut leftOut,
         WaitGraph graph,
         FairnessReport fairness,
-        TimeLineSnapshot timeLine,
+        TimelineSnapshot timeline,
         Blockers blockers,
         Activity activity,
         HeatMap heatMap,
         Series queue,
-        List<PatternFigures> patterns,
+        List<PatternSummary> patterns,
         Diagnosis diagnosis) {
     /** The snapshot before anything has been observed. */
     public static final InsightSnapshot NONE = new InsightSnapshot(
             0,
             0,
-            InsightQuery.FIRST,
+            InsightQuery.DEFAULT,
             List.of(),
             0,
             0,
             new LeftOut(0, 0, 0, 0),
             WaitGraph.NONE,
             FairnessReport.NONE,
-            TimeLineSnapshot.NONE,
+            TimelineSnapshot.NONE,
             Blockers.NONE,
             Activity.NONE,
             HeatMap.NONE,
@@ -69,7 +69,7 @@ public record InsightSnapshot(
     InsightSnapshot interrupted() {
         return new InsightSnapshot(
                 atNanos,
-                figuresNanos,
+                statisticsNanos,
                 query,
                 rows,
                 events,
@@ -77,7 +77,7 @@ public record InsightSnapshot(
                 leftOut,
                 graph,
                 fairness,
-                timeLine,
+                timeline,
                 blockers,
                 activity,
                 heatMap,
@@ -97,10 +97,10 @@ public record InsightSnapshot(
     /**
      * Counts what was dropped because of size limits.
      *
-     * @param figures the subjects of the query's grouping whose statistics were evicted
+     * @param subjects the subjects of the query's grouping whose statistics were evicted
      * @param waits the waits that were not tracked
      * @param holds the holds that were not tracked to their end
      * @param keys the keys that the server had at this point in time but did not keep in its history
      */
-    public record LeftOut(long figures, long waits, long holds, int keys) {}
+    public record LeftOut(long subjects, long waits, long holds, int keys) {}
 }

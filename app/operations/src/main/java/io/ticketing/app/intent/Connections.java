@@ -49,11 +49,11 @@ final class Connections implements AutoCloseable {
     }
 
     /** Opens, changes and closes connections until they match the wanted ones. */
-    void become(WantedConnections wanted) {
+    void reconcile(WantedConnections wanted) {
         if (!wanted.clientAddresses().equals(clientAddresses)) {
             reopenClient(wanted.clientAddresses());
         }
-        sessions.become(wanted.sessions());
+        sessions.reconcile(wanted.sessions());
     }
 
     private void reopenClient(List<HostPort> addresses) {

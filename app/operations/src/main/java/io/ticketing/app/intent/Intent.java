@@ -1,6 +1,6 @@
 package io.ticketing.app.intent;
 
-import io.ticketing.app.release.ReleaseOrder;
+import io.ticketing.app.release.ForceReleaseRequest;
 import io.ticketing.app.release.SeenLock;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.RequestStatus;
@@ -79,10 +79,10 @@ public sealed interface Intent {
      * Releases locks that other clients hold. Each lock is released only if it is still held with the fencing token
      * that the operator saw.
      */
-    record ForceRelease(ReleaseOrder order) implements Request {
-        /** Releases a single lock. See {@link SeenLock} and {@link ReleaseOrder} for the parameters. */
+    record ForceRelease(ForceReleaseRequest request) implements Request {
+        /** Releases a single lock. See {@link SeenLock} and {@link ForceReleaseRequest} for the parameters. */
         public ForceRelease(Key key, KeySet keys, long seenToken, String reason, String typedKey) {
-            this(new ReleaseOrder(List.of(new SeenLock(key, keys, seenToken)), reason, typedKey));
+            this(new ForceReleaseRequest(List.of(new SeenLock(key, keys, seenToken)), reason, typedKey));
         }
     }
 

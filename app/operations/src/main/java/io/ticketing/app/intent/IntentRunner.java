@@ -1,9 +1,9 @@
 package io.ticketing.app.intent;
 
 import io.ticketing.app.audit.AuditTrail;
-import io.ticketing.app.release.ReleaseOrder;
+import io.ticketing.app.release.ForceReleaseRequest;
+import io.ticketing.app.release.ForceReleaser;
 import io.ticketing.app.release.ReleaseResult;
-import io.ticketing.app.release.Releaser;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.RequestEntry;
@@ -45,7 +45,7 @@ public final class IntentRunner implements AutoCloseable {
     private final Sandbox sandbox;
     private final LongSupplier nanoTime;
     private final AuditTrail audit;
-    private final Permission permission;
+    private final RequestGuard guard;
     private final Store.Subscription following;
     private @Nullable Connections connections;
     private Set<Key> watched = Set.of();
@@ -61,9 +61,9 @@ public final class IntentRunner implements AutoCloseable {
             Sandbox sandbox,
             LongSupplier nanoTime,
             AuditTrail audit,
-            Permission permission) {
+            RequestGuard guard) {
         this.audit = audit;
-        this.permission = permission;
+        this.guard = guard;
         this.store = store;
         this.network = network;
         this.sandbox = sandbox;
@@ -99,9 +99,9 @@ public final class IntentRunner implements AutoCloseable {
         List<HostPort> found = wanted.clientAddresses().stream()
                 .filter(node -> !target.clients().contains(node))
                 .toList();
-        Target marked = permission.withMarksOf(found, target);
+        Target marked = guard.withSavedSafeguards(found, target);
         if (marked.equals(target)) {
-            current.become(wanted);
+            current.reconcile(wanted);
         } else {
             connect(marked, false);
         }
@@ -109,42 +109,42 @@ public final class IntentRunner implements AutoCloseable {
 
     /** Runs the intent asynchronously. Any thread may call this method. Intents are dropped after {@link #close}. */
     public void run(Intent intent) {
-        thread.execute(() -> carryOut(intent));
+        thread.execute(() -> runNow(intent));
     }
 
-    private void carryOut(Intent intent) {
+    private void runNow(Intent intent) {
         switch (intent) {
             case Intent.Connect connect ->
-                connect(permission.withMarksOf(connect.target().clients(), connect.target()), false);
+                connect(guard.withSavedSafeguards(connect.target().clients(), connect.target()), false);
             case Intent.StartSandbox start -> startSandbox(start.withLoad());
             case Intent.StartLocalCluster start -> startLocalCluster(start.nodes());
             case Intent.Disconnect _ -> disconnect();
             case Intent.WatchQueues watch -> watchQueues(watch.keys());
             case Intent.RequestTo(Optional<Target> shown, Intent.Request request) ->
-                carryOut(request, target().flatMap(target -> permission.whyNot(target, shown)));
-            case Intent.Request request -> carryOut(request, Optional.empty());
+                runNow(request, target().flatMap(target -> guard.refusalReason(target, shown)));
+            case Intent.Request request -> runNow(request, Optional.empty());
             case Intent.ClearRequests _ -> store.dispatch(new Action.RequestsCleared());
             case Intent.ShowReplica show -> store.dispatch(new Action.ReplicaChosen(show.node()));
             case Intent.AcknowledgeDivergences _ -> store.dispatch(new Action.DivergencesAcknowledged());
         }
     }
 
-    private void carryOut(Intent.Request request, Optional<Problem> whyNot) {
+    private void runNow(Intent.Request request, Optional<Problem> whyNot) {
         switch (request) {
             case Intent.Acquire acquire -> acquire(acquire, whyNot);
             case Intent.Release release -> release(release, whyNot);
-            case Intent.ForceRelease force -> forceRelease(force.order(), whyNot);
+            case Intent.ForceRelease force -> forceRelease(force.request(), whyNot);
         }
     }
 
     private void connect(Target chosen, boolean isSandbox) {
-        Target target = permission.withSafeguards(chosen);
+        Target target = guard.withSafeguards(chosen);
         closeConnections();
         store.dispatch(new Action.TargetChosen(target, isSandbox));
         Connections opened = new Connections(store, network, target);
         connections = opened;
         opened.watchQueues(watched);
-        opened.become(WantedConnections.first(target));
+        opened.reconcile(WantedConnections.first(target));
     }
 
     private void startSandbox(boolean withLoad) {
@@ -214,8 +214,8 @@ public final class IntentRunner implements AutoCloseable {
                                         .thenApply(RequestStatuses::release))));
     }
 
-    private void forceRelease(ReleaseOrder order, Optional<Problem> whyNot) {
-        List<RequestEntry> releases = order.requests(lastRequestId + 1, nanoTime.getAsLong());
+    private void forceRelease(ForceReleaseRequest request, Optional<Problem> whyNot) {
+        List<RequestEntry> releases = request.requests(lastRequestId + 1, nanoTime.getAsLong());
         lastRequestId += releases.size();
         ListedReleases listed = new ListedReleases(releases, () -> ++lastRequestId);
         long id = listed.entry().id();
@@ -225,8 +225,8 @@ public final class IntentRunner implements AutoCloseable {
             if (listed.isBatch()) {
                 show.accept(List.of());
             }
-            var _ = new Releaser(route.target(), client, () -> nodeOf(client), audit, thread)
-                    .release(order, releases, listed.isBatch() ? WireTap.NONE : tap(client, id), show)
+            var _ = new ForceReleaser(route.target(), client, () -> nodeOf(client), audit, thread)
+                    .release(request, releases, listed.isBatch() ? WireTap.NONE : tap(client, id), show)
                     .thenAccept(show);
         });
     }
@@ -246,7 +246,7 @@ public final class IntentRunner implements AutoCloseable {
             end(entry.id(), new RequestStatus.Refused(AppProblem.of("unconnected")));
             return Optional.empty();
         }
-        Optional<Problem> refusal = whyNot.or(() -> permission.whyNot(current.target()));
+        Optional<Problem> refusal = whyNot.or(() -> guard.refusalReason(current.target()));
         refusal.ifPresent(problem -> end(entry.id(), new RequestStatus.Refused(problem)));
         return refusal.isPresent() ? Optional.empty() : Optional.of(new Route(current.target(), client));
     }

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
  */
 final class ListedReleases {
     private final List<RequestEntry> releases;
-    private final Map<Long, Integer> placeByToken;
+    private final Map<Long, Integer> indexByToken;
     private final RequestEntry entry;
 
     /**
@@ -26,7 +26,7 @@ final class ListedReleases {
      */
     ListedReleases(List<RequestEntry> releases, LongSupplier nextId) {
         this.releases = new ArrayList<>(releases);
-        this.placeByToken = IntStream.range(0, releases.size())
+        this.indexByToken = IntStream.range(0, releases.size())
                 .boxed()
                 .collect(Collectors.toUnmodifiableMap(
                         place -> releases.get(place).fencingToken(), place -> place, (earlier, _) -> earlier));
@@ -58,6 +58,6 @@ final class ListedReleases {
         for (int i = results.size() - 1; i >= 0 && releases.get(i).isRunning(); i--) {
             releases.set(i, releases.get(i).ended(results.get(i).status(), nowNanos));
         }
-        return new RequestStatus.Batch(List.copyOf(releases), placeByToken);
+        return new RequestStatus.Batch(List.copyOf(releases), indexByToken);
     }
 }

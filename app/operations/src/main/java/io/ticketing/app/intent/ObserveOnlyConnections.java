@@ -23,7 +23,7 @@ public final class ObserveOnlyConnections implements AutoCloseable {
     private final ExecutorService thread = new SerialExecutor("watching");
     private final Store store;
     private final Target target;
-    private final Observing network;
+    private final SessionOpener network;
     private final ObserverSessions sessions = new ObserverSessions(this::observe);
     private final Store.Subscription following;
     /** Accessed only on the state thread. */
@@ -34,18 +34,18 @@ public final class ObserveOnlyConnections implements AutoCloseable {
 
     /** Opens observer sessions. */
     @FunctionalInterface
-    public interface Observing {
+    public interface SessionOpener {
         /** Opens a session with the node at this observer address. */
         ObserverSession observe(HostPort node, ObserverSubscription subscription, Consumer<Signal> signals);
     }
 
     /** Makes this target the store's current target, and observes all of its keys and events. */
-    public ObserveOnlyConnections(Store store, Target target, Observing network) {
+    public ObserveOnlyConnections(Store store, Target target, SessionOpener network) {
         this(store, target, ObserverSubscription.EVERYTHING, network);
     }
 
     /** Makes this target the store's current target, and observes only the keys, queues and events in {@code scope}. */
-    public ObserveOnlyConnections(Store store, Target target, ObserverSubscription scope, Observing network) {
+    public ObserveOnlyConnections(Store store, Target target, ObserverSubscription scope, SessionOpener network) {
         this.scope = scope;
         this.store = store;
         this.target = target;
@@ -69,7 +69,7 @@ public final class ObserveOnlyConnections implements AutoCloseable {
             Set<Key> queues = scope.queuesOf();
             thread.execute(() -> {
                 sessions.watchQueues(queues);
-                sessions.become(wanted);
+                sessions.reconcile(wanted);
             });
         }
     }

@@ -31,7 +31,7 @@ final class ObserverSessions implements AutoCloseable {
         this.opener = opener;
     }
 
-    void become(List<WantedConnections.Session> wanted) {
+    void reconcile(List<WantedConnections.Session> wanted) {
         List<HostPort> nodes =
                 wanted.stream().map(WantedConnections.Session::node).toList();
         List<HostPort> surplus =

@@ -26,7 +26,7 @@ public record TappedNetwork(Network network, SignalBuffer tap) implements Networ
             Target target, HostPort node, ObserverSubscription subscription, Consumer<Signal> signals) {
         tap.opened(target, node);
         ObserverSession session = network.observe(target, node, subscription, signal -> {
-            tap.heard(target, node, signal);
+            tap.onSignal(target, node, signal);
             signals.accept(signal);
         });
         return new Tapped(session, target, node, tap);

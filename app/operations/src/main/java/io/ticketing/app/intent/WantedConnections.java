@@ -24,9 +24,9 @@ record WantedConnections(Optional<Target> target, List<Session> sessions, List<H
      *
      * @param node the node's observer address
      * @param subscription what to subscribe to, apart from the wait queues
-     * @param reading a counter; when it changes, the session subscribes again and so gets a new snapshot
+     * @param snapshotGeneration a counter; when it changes, the session subscribes again and so gets a new snapshot
      */
-    record Session(HostPort node, ObserverSubscription subscription, int reading) {
+    record Session(HostPort node, ObserverSubscription subscription, int snapshotGeneration) {
         /**
          * Returns this session narrowed to the given scope. If the scope wants only new events, every node is asked for
          * them, because subscribing to a new leader after it has become known would miss its first events.
@@ -44,17 +44,17 @@ record WantedConnections(Optional<Target> target, List<Session> sessions, List<H
                     events && scope.eventsFromOldest(),
                     subscription.figuresEveryMillis(),
                     subscription.keys());
-            return new Session(node, narrowed, reading);
+            return new Session(node, narrowed, snapshotGeneration);
         }
     }
 
     /** Short enough that the console notices a new leader without a visible delay. */
-    private static final int FIGURES_EVERY_MILLIS = 250;
+    private static final int STATISTICS_EVERY_MILLIS = 250;
 
     private static final ObserverSubscription LEADER =
-            ObserverSubscription.EVERYTHING.withFiguresEvery(FIGURES_EVERY_MILLIS);
+            ObserverSubscription.EVERYTHING.withFiguresEvery(STATISTICS_EVERY_MILLIS);
     private static final ObserverSubscription REPLICA = LEADER.withoutEvents();
-    private static final ObserverSubscription FOLLOWER = ObserverSubscription.figuresOnly(FIGURES_EVERY_MILLIS);
+    private static final ObserverSubscription FOLLOWER = ObserverSubscription.figuresOnly(STATISTICS_EVERY_MILLIS);
 
     /** Returns the connections to open before any node has answered. */
     static WantedConnections first(Target target) {
@@ -77,7 +77,9 @@ record WantedConnections(Optional<Target> target, List<Session> sessions, List<H
     private static Session session(Nodes nodes, NodeState node, Optional<HostPort> replica) {
         if (nodes.isSource(node.id())) {
             return new Session(
-                    node.id(), nodes.isCluster() ? LEADER : ObserverSubscription.EVERYTHING, nodes.reading());
+                    node.id(),
+                    nodes.isCluster() ? LEADER : ObserverSubscription.EVERYTHING,
+                    nodes.snapshotGeneration());
         }
         boolean compared = replica.filter(node.id()::equals).isPresent();
         return new Session(node.id(), compared ? REPLICA : FOLLOWER, 0);

@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** Stores secrets in the macOS login keychain, using the Keychain Services of Apple's Security framework. */
-final class MacKeychain implements KeyRing {
+final class MacKeychain implements Keyring {
     private static final int DONE = 0;
     private static final int NOT_FOUND = -25_300;
     /** This and the next two constants are errSecUserCanceled, errSecAuthFailed and errSecInteractionNotAllowed. */
@@ -102,11 +102,11 @@ final class MacKeychain implements KeyRing {
         }
     }
 
-    private static void check(int status) throws KeyRingFailure {
+    private static void check(int status) throws KeyringException {
         switch (status) {
             case DONE -> {}
-            case CANCELLED, NOT_ALLOWED, NO_WINDOW -> throw new KeyRingFailure(AppProblem.of("keyring.locked"));
-            default -> throw new KeyRingFailure(AppProblem.of("keyring.refused", "OSStatus " + status));
+            case CANCELLED, NOT_ALLOWED, NO_WINDOW -> throw new KeyringException(AppProblem.of("keyring.locked"));
+            default -> throw new KeyringException(AppProblem.of("keyring.refused", "OSStatus " + status));
         }
     }
 }

@@ -19,7 +19,7 @@ import java.util.Optional;
  * API of freedesktop.org.
  */
 @SuppressWarnings("restricted")
-final class SecretService implements KeyRing {
+final class SecretService implements Keyring {
     private static final String SERVER = "server";
     private static final String SECRET = "secret";
     /**
@@ -75,7 +75,7 @@ final class SecretService implements KeyRing {
             return memory.allocateFrom(text);
         }
 
-        void check() throws KeyRingFailure {
+        void check() throws KeyringException {
             MemorySegment raised = error.get(ADDRESS, 0);
             if (ForeignLibrary.isNull(raised)) {
                 return;
@@ -85,7 +85,7 @@ final class SecretService implements KeyRing {
             String message = ForeignLibrary.text(fields.get(ADDRESS, 8));
             Problem problem = problem(domain, fields.get(JAVA_INT, 4), message);
             freeError.call(raised);
-            throw new KeyRingFailure(problem);
+            throw new KeyringException(problem);
         }
 
         @Override
@@ -130,11 +130,11 @@ final class SecretService implements KeyRing {
      * Throws if the entry exists but is locked. A lookup skips locked entries without an error, but a search still
      * lists them.
      */
-    private void checkUnlocked(Call call) throws KeyRingFailure {
+    private void checkUnlocked(Call call) throws KeyringException {
         MemorySegment items = search.address(NULL, schema, call.attributes, 0, NULL, NULL);
         if (!ForeignLibrary.isNull(items)) {
             freeList.call(items, library.symbol("g_object_unref"));
-            throw new KeyRingFailure(AppProblem.of("keyring.locked"));
+            throw new KeyringException(AppProblem.of("keyring.locked"));
         }
     }
 

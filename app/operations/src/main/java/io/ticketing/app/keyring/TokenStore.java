@@ -1,7 +1,7 @@
 package io.ticketing.app.keyring;
 
 import io.ticketing.app.settings.SettingsFile;
-import io.ticketing.app.settings.TokenPlace;
+import io.ticketing.app.settings.TokenStorage;
 import io.ticketing.app.state.Tokens;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
@@ -17,8 +17,8 @@ import java.util.Optional;
  * user enters a password. This class is thread-safe.
  */
 public final class TokenStore {
-    private final KeyRing system;
-    private final SealedFile file;
+    private final Keyring system;
+    private final EncryptedTokenFile file;
 
     /** The result of looking up the tokens of a server. */
     public sealed interface Lookup {
@@ -29,40 +29,40 @@ public final class TokenStore {
          * The token file needs its passphrase. If {@code isNew} is set, the file does not exist yet and a passphrase
          * must be chosen.
          */
-        record Sealed(boolean isNew) implements Lookup {}
+        record NeedsPassphrase(boolean isNew) implements Lookup {}
 
         /** The lookup failed, so it is unknown whether tokens are stored. */
         record Failed(Problem problem) implements Lookup {}
     }
 
-    public TokenStore(KeyRing system, SealedFile file) {
+    public TokenStore(Keyring system, EncryptedTokenFile file) {
         this.system = system;
         this.file = file;
     }
 
     /** Creates a store that uses the system's keyring and the token file next to these settings. */
     public static TokenStore beside(SettingsFile settings) {
-        return new TokenStore(SystemKeyRing.open(), new SealedFile(settings.tokensPath(), new SecureRandom()));
+        return new TokenStore(SystemKeyring.open(), new EncryptedTokenFile(settings.tokensPath(), new SecureRandom()));
     }
 
     /** Looks up the tokens of the server with these client addresses. */
-    public Lookup find(TokenPlace place, String server) {
-        if (!place.isKept()) {
+    public Lookup find(TokenStorage storage, String server) {
+        if (!storage.isStored()) {
             return new Lookup.Found(Tokens.NONE);
         }
-        if (place == TokenPlace.FILE && !file.isOpen()) {
-            return new Lookup.Sealed(!file.exists());
+        if (storage == TokenStorage.FILE && !file.isOpen()) {
+            return new Lookup.NeedsPassphrase(!file.exists());
         }
         try {
             return new Lookup.Found(Tokens.of(
-                    read(place, SecretName.CLIENT_TOKEN, server), read(place, SecretName.OBSERVER_TOKEN, server)));
+                    read(storage, SecretName.CLIENT_TOKEN, server), read(storage, SecretName.OBSERVER_TOKEN, server)));
         } catch (IOException failed) {
             return new Lookup.Failed(problemOf(failed));
         }
     }
 
-    private String read(TokenPlace place, SecretName name, String server) throws IOException {
-        return at(place)
+    private String read(TokenStorage storage, SecretName name, String server) throws IOException {
+        return at(storage)
                 .read(new SecretId(name, server))
                 .map(SecretText::reveal)
                 .orElse("");
@@ -80,30 +80,30 @@ public final class TokenStore {
      * Stores the tokens that are not empty, and leaves any other stored token unchanged. Returns the problem if that
      * fails.
      */
-    public Optional<Problem> keep(TokenPlace place, String server, Tokens tokens) {
+    public Optional<Problem> store(TokenStorage storage, String server, Tokens tokens) {
         return tried(() -> {
             write(
-                    place,
+                    storage,
                     new SecretId(SecretName.CLIENT_TOKEN, server),
                     tokens.client().bytes());
             write(
-                    place,
+                    storage,
                     new SecretId(SecretName.OBSERVER_TOKEN, server),
                     tokens.observer().bytes());
         });
     }
 
-    private void write(TokenPlace place, SecretId entry, byte[] token) throws IOException {
+    private void write(TokenStorage storage, SecretId entry, byte[] token) throws IOException {
         if (token.length > 0) {
-            at(place).write(entry, SecretText.of(new String(token, StandardCharsets.UTF_8)));
+            at(storage).write(entry, SecretText.of(new String(token, StandardCharsets.UTF_8)));
         }
     }
 
     /** Removes this server's tokens. Returns the problem if that fails, in which case they may still be stored. */
-    public Optional<Problem> forget(TokenPlace place, String server) {
+    public Optional<Problem> delete(TokenStorage storage, String server) {
         return tried(() -> {
             for (SecretName name : SecretName.values()) {
-                at(place).remove(new SecretId(name, server));
+                at(storage).remove(new SecretId(name, server));
             }
         });
     }
@@ -122,12 +122,12 @@ public final class TokenStore {
     }
 
     private static Problem problemOf(IOException failed) {
-        return failed instanceof KeyRingFailure failure
-                ? failure.problem()
+        return failed instanceof KeyringException exception
+                ? exception.problem()
                 : AppProblem.of("keyring.disk", Problem.from(failed));
     }
 
-    private KeyRing at(TokenPlace place) {
-        return place == TokenPlace.FILE ? file : system;
+    private Keyring at(TokenStorage storage) {
+        return storage == TokenStorage.FILE ? file : system;
     }
 }

@@ -20,7 +20,7 @@ import java.util.Optional;
  * Stores secrets in the Windows Credential Manager. See CredRead, CredWrite, CredDelete and CREDENTIAL in wincred.h.
  */
 @SuppressWarnings("restricted")
-final class WindowsCredentials implements KeyRing {
+final class WindowsCredentials implements Keyring {
     private static final int GENERIC = 1;
     private static final int KEPT_ON_THIS_MACHINE = 2;
     private static final int NOT_FOUND = 1_168;
@@ -102,10 +102,10 @@ final class WindowsCredentials implements KeyRing {
         }
     }
 
-    private static void failUnlessNotFound(MemorySegment error) throws KeyRingFailure {
+    private static void failUnlessNotFound(MemorySegment error) throws KeyringException {
         int code = error.get(JAVA_INT, 0);
         if (code != NOT_FOUND) {
-            throw new KeyRingFailure(AppProblem.of("keyring.refused", "Windows error " + code));
+            throw new KeyringException(AppProblem.of("keyring.refused", "Windows error " + code));
         }
     }
 }

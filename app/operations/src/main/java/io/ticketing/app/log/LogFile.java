@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * are kept.
  */
 public final class LogFile {
-    /** The name of the log file in the {@link #folder}. Older files have a number appended. */
+    /** The name of the log file in the {@link #directory}. Older files have a number appended. */
     public static final String NAME = "ticketing.log";
 
     private static final String OURS = "io.ticketing";
@@ -31,7 +31,7 @@ public final class LogFile {
     private LogFile() {}
 
     /** Returns the log directory, or empty if the user has no home directory. */
-    public static Optional<Path> folder() {
+    public static Optional<Path> directory() {
         return UserFolders.ofThisProcess().state().map(state -> state.resolve("log"));
     }
 
@@ -43,7 +43,7 @@ public final class LogFile {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
             Logger ours = context.getLogger(OURS);
             if (ours.getAppender(NAME) == null) {
-                keepStandardErrorCalm(context);
+                limitStandardErrorToWarnings(context);
                 ours.addAppender(appender(context, folder));
                 ours.setLevel(level);
             }
@@ -53,7 +53,7 @@ public final class LogFile {
     /**
      * Limits standard error to warnings, so that lowering the level for the file does not add output to the terminal.
      */
-    private static void keepStandardErrorCalm(LoggerContext context) {
+    private static void limitStandardErrorToWarnings(LoggerContext context) {
         ThresholdFilter warnings = new ThresholdFilter();
         warnings.setLevel(Level.WARN.toString());
         warnings.start();

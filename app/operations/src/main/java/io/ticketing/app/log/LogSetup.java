@@ -18,10 +18,10 @@ public final class LogSetup {
     public static void writeJson() {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context
                 && root(context).getAppender(STANDARD_ERROR) instanceof OutputStreamAppender<ILoggingEvent> appender) {
-            JsonLines lines = new JsonLines();
-            lines.setContext(context);
-            lines.start();
-            appender.setEncoder(lines);
+            JsonLogEncoder encoder = new JsonLogEncoder();
+            encoder.setContext(context);
+            encoder.start();
+            appender.setEncoder(encoder);
         }
     }
 

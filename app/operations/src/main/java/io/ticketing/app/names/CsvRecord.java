@@ -1,6 +1,6 @@
 package io.ticketing.app.names;
 
-import io.ticketing.app.export.Formulas;
+import io.ticketing.app.export.FormulaEscaper;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -45,7 +45,7 @@ record CsvRecord(Separator separator, List<String> cells, int end, boolean hasOp
             String bare = cell.group("bare");
             hasOpenQuote |= bare != null && OPEN_QUOTE.matcher(bare).matches();
             String value = bare != null ? bare : cell.group("quoted").replace("\"\"", "\"");
-            cells.add(Formulas.unescaped(value));
+            cells.add(FormulaEscaper.unescaped(value));
             end = cell.end();
             isLast = cell.group("end").isEmpty() || cell.group("end").equals("\n");
         }

@@ -21,27 +21,27 @@ final class CsvTable {
      * The number of cells that counts as strong evidence: a title rarely has this many values, and an entry rarely has
      * this many known headings.
      */
-    private static final int TELLING_CELLS = 3;
+    private static final int MIN_EVIDENCE_CELLS = 3;
 
     private final int headingsLine;
     private final Headings headings;
     private final CsvRecord.Separator separator;
-    private final NamesReading reading;
+    private final NamesCollector collector;
 
     /** The fields of the entry in the previous record; empty if that record was not an entry. */
     private Map<NameField, String> above = Map.of();
 
-    private CsvTable(int headingsLine, CsvRecord headings, NamesReading reading) {
+    private CsvTable(int headingsLine, CsvRecord headings, NamesCollector collector) {
         this.headingsLine = headingsLine;
         this.headings = new Headings(headings.cells());
         this.separator = headings.separator();
-        this.reading = reading;
+        this.collector = collector;
     }
 
-    static CsvTable begin(int line, CsvRecord headings, NamesReading reading) {
-        CsvTable table = new CsvTable(line, headings, reading);
+    static CsvTable begin(int line, CsvRecord headings, NamesCollector collector) {
+        CsvTable table = new CsvTable(line, headings, collector);
         if (!table.headings.areSufficient()) {
-            reading.leaveOut(line, AppProblem.of("names.header.later"));
+            collector.leaveOut(line, AppProblem.of("names.header.later"));
         }
         return table;
     }
@@ -64,7 +64,7 @@ final class CsvTable {
         long cellsFromFirstValue =
                 record.cells().stream().dropWhile(String::isBlank).count();
         return (colons == 0 || colons == filled.size())
-                && (known >= TELLING_CELLS || cellsFromFirstValue == filled.size())
+                && (known >= MIN_EVIDENCE_CELLS || cellsFromFirstValue == filled.size())
                 && (next.areSufficient() || 2 * known > filled.size());
     }
 
@@ -77,10 +77,10 @@ final class CsvTable {
         if (record.cells().isEmpty()) {
             return;
         }
-        reading.forbidRewriting();
+        collector.forbidRewriting();
         Map<NameField, String> fields = headings.read(record.cells());
         if (fields.containsKey(NameField.SERVICE) && hasKeysOrAddresses(fields) && !isComment(record)) {
-            reading.leaveOut(line, AppProblem.of("names.above"));
+            collector.leaveOut(line, AppProblem.of("names.above"));
         }
     }
 
@@ -91,11 +91,11 @@ final class CsvTable {
             return;
         }
         if (isComment(record)) {
-            reading.forbidRewriting();
+            collector.forbidRewriting();
         } else if (record.hasOpenQuote()) {
-            reading.leaveOutEntry(line, AppProblem.of("names.quote"));
+            collector.leaveOutEntry(line, AppProblem.of("names.quote"));
         } else if (record.cells().size() > headings.texts().size()) {
-            reading.leaveOutEntry(line, AppProblem.of("names.cells"));
+            collector.leaveOutEntry(line, AppProblem.of("names.cells"));
         } else {
             addEntry(line, record, previous);
         }
@@ -109,23 +109,23 @@ final class CsvTable {
     private void addEntry(int line, CsvRecord record, Map<NameField, String> previous) {
         Map<NameField, String> fields = headings.read(record.cells());
         if (isSectionTitle(record, fields)) {
-            reading.leaveOut(
+            collector.leaveOut(
                     line, AppProblem.of("names.section", record.filled().getFirst()));
             return;
         }
         skipUnusedColumns(line, record.cells());
         boolean isMerged = continues(previous, fields);
         Map<NameField, String> whole = isMerged ? withServiceOf(previous, fields) : fields;
-        if (!reading.add(line, whole, _ -> line)) {
+        if (!collector.add(line, whole, _ -> line)) {
             return;
         }
         above = whole;
         String service = text(whole, NameField.SERVICE);
         if (isMerged) {
-            reading.forbidRewriting();
-            reading.warn(line, AppProblem.of("names.merged", service));
+            collector.forbidRewriting();
+            collector.warn(line, AppProblem.of("names.merged", service));
         } else if (service.endsWith(":") || NameEntry.isRange(service)) {
-            reading.warn(line, AppProblem.of("names.shifted", service));
+            collector.warn(line, AppProblem.of("names.shifted", service));
         }
     }
 
@@ -136,7 +136,7 @@ final class CsvTable {
     private static boolean isSectionTitle(CsvRecord record, Map<NameField, String> fields) {
         List<String> filled = record.filled();
         boolean isOneText = filled.size() == 1
-                || (filled.size() >= TELLING_CELLS
+                || (filled.size() >= MIN_EVIDENCE_CELLS
                         && fields.containsKey(NameField.ADDRESSES)
                         && filled.stream().distinct().count() == 1);
         return isOneText && !hasKeysOrAddresses(fields);
@@ -158,9 +158,9 @@ final class CsvTable {
                 continue;
             }
             if (heading.isBlank()) {
-                reading.leaveOut(line, AppProblem.of("names.heading.none", column + 1));
+                collector.leaveOut(line, AppProblem.of("names.heading.none", column + 1));
             } else {
-                reading.skipHeading(headingsLine, heading);
+                collector.skipHeading(headingsLine, heading);
             }
         }
     }

@@ -22,7 +22,7 @@ final class Headings {
     Headings(List<String> texts) {
         this.texts = texts;
         for (int column = 0; column < texts.size(); column++) {
-            Optional<NameField> field = NameField.headed(texts.get(column));
+            Optional<NameField> field = NameField.ofHeading(texts.get(column));
             if (field.isPresent()) {
                 assign(field.get(), column);
             }

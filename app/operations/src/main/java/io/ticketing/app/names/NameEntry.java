@@ -79,7 +79,7 @@ final class NameEntry {
                 remarks.add(new Remark(NameField.PREFIX, AppProblem.of("names.prefix", part), true));
             } else {
                 prefixes.add(prefix);
-                PrefixText.doubt(part).ifPresent(doubt -> remarks.add(new Remark(NameField.PREFIX, doubt, false)));
+                PrefixText.warningFor(part).ifPresent(doubt -> remarks.add(new Remark(NameField.PREFIX, doubt, false)));
             }
         }
         return prefixes;

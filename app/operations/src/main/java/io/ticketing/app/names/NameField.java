@@ -46,7 +46,7 @@ public enum NameField {
      * Returns the field that a heading refers to. Only the heading's letters are compared, ignoring case and any remark
      * in parentheses.
      */
-    static Optional<NameField> headed(String heading) {
+    static Optional<NameField> ofHeading(String heading) {
         String whole = letters(heading);
         String withoutRemark = letters(REMARK.matcher(heading).replaceAll(""));
         return Stream.of(values())
@@ -78,7 +78,7 @@ public enum NameField {
     }
 
     /** Returns the value escaped for a file or an input field, so that {@link NameRow#read} restores it exactly. */
-    public String written(NameRow row) {
+    public String escapedValue(NameRow row) {
         return this == PREFIX ? PrefixText.escape(of(row)) : of(row);
     }
 }

@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * Maps key prefixes and address ranges to the services that a team has named. If two rows match equally well, the first
  * is used. The results never change, and this class is thread-safe.
  */
-public final class NameTable implements Names {
+public final class NameTable implements NameLookup {
     /** A table without any names. */
     public static final NameTable EMPTY = new NameTable(List.of());
 

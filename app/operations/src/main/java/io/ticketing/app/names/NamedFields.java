@@ -2,8 +2,8 @@ package io.ticketing.app.names;
 
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.export.Exportable;
-import io.ticketing.app.export.JsonRows;
-import io.ticketing.app.export.Rows;
+import io.ticketing.app.export.JsonLinesWriter;
+import io.ticketing.app.export.RowSource;
 import io.ticketing.app.export.Sheet;
 import io.ticketing.app.export.TableSnapshot;
 import io.ticketing.protocol.Key;
@@ -35,13 +35,13 @@ public final class NamedFields {
     }
 
     /** Returns a cell's text with the name added, unless the text already contains the name. */
-    public static String shown(String field, Cell value, String text, Names names) {
+    public static String withName(String field, Cell value, String text, NameLookup lookup) {
         if (isAddress(field)) {
-            return value instanceof Cell.Text(String address) && !text.contains(names.client(address))
-                    ? text.replace(address, names.client(address))
+            return value instanceof Cell.Text(String address) && !text.contains(lookup.client(address))
+                    ? text.replace(address, lookup.client(address))
                     : text;
         }
-        return service(field, value, names)
+        return service(field, value, lookup)
                 .map(service -> " (" + service.name() + ")")
                 .filter(name -> !text.contains(name))
                 .map(text::concat)
@@ -52,46 +52,47 @@ public final class NamedFields {
      * Returns the exports with extra name fields, such as {@code addressTeam}, appended to each table. Nothing is added
      * while no names are configured.
      */
-    public static List<Exportable> addTo(List<Exportable> exports, Names names) {
+    public static List<Exportable> addTo(List<Exportable> exports, NameLookup lookup) {
         return exports.stream()
                 .map(one -> one instanceof Exportable.Table(String id, var now)
-                        ? new Exportable.Table(id, () -> named(now.get(), names))
+                        ? new Exportable.Table(id, () -> named(now.get(), lookup))
                         : one)
                 .toList();
     }
 
-    private static TableSnapshot named(TableSnapshot table, Names names) {
-        return names.isEmpty() ? table : () -> addTo(table.sheet(), names);
+    private static TableSnapshot named(TableSnapshot table, NameLookup lookup) {
+        return lookup.isEmpty() ? table : () -> addTo(table.sheet(), lookup);
     }
 
     /**
      * Returns the columns to append to a tab-separated line: the service of its keys and the name of its client.
      * Returns an empty string if no names are configured.
      */
-    public static String behindLine(List<Key> keys, String address, Names names) {
-        return names.isEmpty()
+    public static String extraColumns(List<Key> keys, String address, NameLookup lookup) {
+        return lookup.isEmpty()
                 ? ""
                 : "\t"
-                        + service("keys", Cell.keys(keys), names)
+                        + service("keys", Cell.keys(keys), lookup)
                                 .map(Service::name)
-                                .orElse("") + "\t" + names.clientName(address).orElse("");
+                                .orElse("") + "\t" + lookup.clientName(address).orElse("");
     }
 
     /** Returns the JSON field {@code key} together with its name fields. */
-    public static Map<String, Object> json(Key key, Names names) {
-        Sheet<Key> sheet = new Sheet<>(List.of(new Sheet.Field<Key>("key", Cell.OfKey::new)), Rows.of(List.of(key)));
-        return new JsonRows(ZoneOffset.UTC).printed(addTo(sheet, names), key);
+    public static Map<String, Object> json(Key key, NameLookup lookup) {
+        Sheet<Key> sheet =
+                new Sheet<>(List.of(new Sheet.Field<Key>("key", Cell.OfKey::new)), RowSource.of(List.of(key)));
+        return new JsonLinesWriter(ZoneOffset.UTC).commandJson(addTo(sheet, lookup), key);
     }
 
     /** Returns the table with name fields appended, or the same table if no names are configured. */
-    public static <R> Sheet<R> addTo(Sheet<R> sheet, Names names) {
-        if (names.isEmpty()) {
+    public static <R> Sheet<R> addTo(Sheet<R> sheet, NameLookup lookup) {
+        if (lookup.isEmpty()) {
             return sheet;
         }
         List<Sheet.Field<R>> fields = new ArrayList<>(sheet.fields());
         for (Sheet.Field<R> field : sheet.fields()) {
             if (isNamed(field.name())) {
-                Function<Cell, Optional<Service>> service = value -> service(field.name(), value, names);
+                Function<Cell, Optional<Service>> service = value -> service(field.name(), value, lookup);
                 fields.add(
                         beside(field, "Service", value -> service.apply(value).map(Service::name)));
                 fields.add(beside(field, "Team", value -> service.apply(value).map(Service::team)));
@@ -103,11 +104,11 @@ public final class NamedFields {
             }
             if (isAddress(field.name())) {
                 fields.add(
-                        beside(field, "Host", value -> texts(value).findFirst().flatMap(names::hostName)));
+                        beside(field, "Host", value -> texts(value).findFirst().flatMap(lookup::hostName)));
             }
         }
         fields.sort(Comparator.comparing(Sheet.Field::followsNames));
-        return new Sheet<>(fields, sheet.rows());
+        return new Sheet<>(fields, sheet.source());
     }
 
     private static <R> Sheet.Field<R> beside(
@@ -117,9 +118,9 @@ public final class NamedFields {
                 field.value().andThen(value -> Cell.text(text.apply(value).orElse(""))));
     }
 
-    private static Optional<Service> service(String field, Cell value, Names names) {
+    private static Optional<Service> service(String field, Cell value, NameLookup lookup) {
         return texts(value)
-                .flatMap(text -> (isAddress(field) ? names.ofAddress(text) : names.ofKey(text)).stream())
+                .flatMap(text -> (isAddress(field) ? lookup.ofAddress(text) : lookup.ofKey(text)).stream())
                 .findFirst();
     }
 

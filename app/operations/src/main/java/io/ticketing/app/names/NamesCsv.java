@@ -1,8 +1,8 @@
 package io.ticketing.app.names;
 
 import io.ticketing.app.export.Cell;
-import io.ticketing.app.export.Csv;
-import io.ticketing.app.export.Rows;
+import io.ticketing.app.export.CsvWriter;
+import io.ticketing.app.export.RowSource;
 import io.ticketing.app.export.Sheet;
 import io.ticketing.app.names.CsvRecord.Separator;
 import io.ticketing.app.words.AppProblem;
@@ -19,23 +19,23 @@ import java.util.stream.Stream;
  */
 final class NamesCsv {
     private final String text;
-    private final NamesReading reading;
+    private final NamesCollector collector;
     private int position;
     private int line = 1;
 
-    private NamesCsv(String text, NamesReading reading) {
+    private NamesCsv(String text, NamesCollector collector) {
         this.text = text;
-        this.reading = reading;
+        this.collector = collector;
     }
 
-    static void read(String text, NamesReading reading) {
-        new NamesCsv(text, reading).readTables();
+    static void read(String text, NamesCollector collector) {
+        new NamesCsv(text, collector).readTables();
     }
 
     private void readTables() {
         CsvRecord first = findFirstHeadings();
         CsvTable table = begin(first);
-        for (NamesCsv title = new NamesCsv(text.substring(0, position), reading); title.hasMore(); ) {
+        for (NamesCsv title = new NamesCsv(text.substring(0, position), collector); title.hasMore(); ) {
             CsvRecord record = title.peek(first.separator());
             table.addTitle(title.line, record);
             title.moveTo(record.end());
@@ -63,7 +63,7 @@ final class NamesCsv {
             int lineEnd = text.indexOf('\n', position);
             moveTo(lineEnd < 0 ? text.length() : lineEnd + 1);
         }
-        throw NamesReading.mistake(1, AppProblem.of("names.header"));
+        throw NamesCollector.errorAt(1, AppProblem.of("names.header"));
     }
 
     private Optional<CsvRecord> headingsHere() {
@@ -75,9 +75,9 @@ final class NamesCsv {
 
     private CsvTable begin(CsvRecord headings) {
         if (headings.separator() != Separator.COMMA) {
-            reading.forbidRewriting();
+            collector.forbidRewriting();
         }
-        return CsvTable.begin(line, headings, reading);
+        return CsvTable.begin(line, headings, collector);
     }
 
     private boolean hasMore() {
@@ -101,10 +101,10 @@ final class NamesCsv {
     static String write(List<NameRow> rows) throws IOException {
         Sheet<NameRow> sheet = new Sheet<>(
                 Stream.of(NameField.values())
-                        .map(field -> new Sheet.Field<NameRow>(field.id(), row -> Cell.text(field.written(row))))
+                        .map(field -> new Sheet.Field<NameRow>(field.id(), row -> Cell.text(field.escapedValue(row))))
                         .toList(),
-                Rows.of(rows));
-        Csv csv = new Csv(ZoneOffset.UTC);
+                RowSource.of(rows));
+        CsvWriter csv = new CsvWriter(ZoneOffset.UTC);
         StringWriter text = new StringWriter().append('\uFEFF').append(csv.header(sheet));
         csv.writeRows(sheet, text);
         return text.toString();

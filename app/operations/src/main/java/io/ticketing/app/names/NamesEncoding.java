@@ -23,7 +23,7 @@ final class NamesEncoding {
 
     private NamesEncoding() {}
 
-    static String decode(byte[] bytes, NamesReading reading) throws UnreadableText {
+    static String decode(byte[] bytes, NamesCollector collector) throws UnreadableText {
         String raw = new String(bytes, ISO_8859_1);
         if (WORKBOOKS.stream().anyMatch(raw::startsWith)) {
             throw new InvalidValue(AppProblem.of("names.workbook"));
@@ -35,12 +35,12 @@ final class NamesEncoding {
             if (raw.indexOf(0) >= 0) {
                 throw notUnicode;
             }
-            return TextFile.decode(decodeByLine(raw, reading).getBytes(UTF_8));
+            return TextFile.decode(decodeByLine(raw, collector).getBytes(UTF_8));
         }
     }
 
     /** Detects the encoding of each line separately, because different programs may have written to the file. */
-    private static String decodeByLine(String raw, NamesReading reading) {
+    private static String decodeByLine(String raw, NamesCollector collector) {
         StringBuilder text = new StringBuilder();
         List<String> lines = raw.lines().toList();
         boolean hasWarned = false;
@@ -51,8 +51,8 @@ final class NamesEncoding {
                 line = new String(bytes, WINDOWS_1252);
                 if (!hasWarned) {
                     hasWarned = true;
-                    reading.warn(i + 1, AppProblem.of("names.encoding"));
-                    reading.forbidRewriting();
+                    collector.warn(i + 1, AppProblem.of("names.encoding"));
+                    collector.forbidRewriting();
                 }
             }
             text.append(i == 0 ? "" : "\n").append(line);

@@ -36,17 +36,17 @@ public record NamesFile(Path path) {
     /** Returns every valid row, with warnings about the rest. Throws if the file has entries but none is usable. */
     public Content read() {
         try {
-            NamesReading reading = new NamesReading();
-            String text = NamesEncoding.decode(TextFile.bytes(path, MAX_BYTES), reading);
+            NamesCollector collector = new NamesCollector();
+            String text = NamesEncoding.decode(TextFile.bytes(path, MAX_BYTES), collector);
             if (text.isBlank()) {
                 return Content.EMPTY;
             }
             if (isCsv()) {
-                NamesCsv.read(text, reading);
+                NamesCsv.read(text, collector);
             } else {
-                NamesYaml.read(text, reading);
+                NamesYaml.read(text, collector);
             }
-            return reading.content();
+            return collector.content();
         } catch (UnreadableText unreadable) {
             throw new InvalidValue(unreadable.problem(), unreadable);
         }

@@ -29,19 +29,20 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 final class NamesYaml {
     private static final int MAX_DEPTH = 8;
 
-    private final NamesReading reading;
+    private final NamesCollector collector;
     private final YamlDocument document;
 
     /** The nodes that were already visited. A YAML alias can refer to a node again, even from within that node. */
     private final Set<Node> visited = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    private NamesYaml(NamesReading reading, YamlDocument document) {
-        this.reading = reading;
+    private NamesYaml(NamesCollector collector, YamlDocument document) {
+        this.collector = collector;
         this.document = document;
     }
 
-    static void read(String text, NamesReading reading) {
-        YamlDocument.parse(text, reading, document -> new NamesYaml(reading, document).visit(document.root(), "", 0));
+    static void read(String text, NamesCollector collector) {
+        YamlDocument.parse(
+                text, collector, document -> new NamesYaml(collector, document).visit(document.root(), "", 0));
     }
 
     /**
@@ -60,18 +61,18 @@ final class NamesYaml {
         } else if (node instanceof MappingNode sections && depth < MAX_DEPTH) {
             visitSections(sections, depth);
         } else {
-            reading.leaveOutEntry(document.lineOf(node), AppProblem.of("names.yaml"));
+            collector.leaveOutEntry(document.lineOf(node), AppProblem.of("names.yaml"));
         }
     }
 
     private void visitSections(MappingNode sections, int depth) {
         if (sections.getValue().size() > 1) {
-            reading.forbidRewriting();
+            collector.forbidRewriting();
         }
         for (NodeTuple section : sections.getValue()) {
             Node content = section.getValueNode();
             if (content instanceof ScalarNode && (depth > 0 || !isEmpty(content))) {
-                reading.leaveOut(
+                collector.leaveOut(
                         document.lineOf(section.getKeyNode()), AppProblem.of("names.heading.unknown", keyOf(section)));
             } else {
                 visit(content, keyOf(section), depth + 1);
@@ -85,7 +86,7 @@ final class NamesYaml {
      */
     private static boolean isEntry(MappingNode mapping, int depth) {
         return mapping.getValue().stream()
-                .filter(field -> NameField.headed(keyOf(field)).isPresent())
+                .filter(field -> NameField.ofHeading(keyOf(field)).isPresent())
                 .map(NodeTuple::getValueNode)
                 .anyMatch(value -> isEmpty(value) ? depth > 0 : isValue(value));
     }
@@ -115,16 +116,16 @@ final class NamesYaml {
         for (NodeTuple pair : pairs) {
             int line = document.lineOf(pair.getKeyNode());
             try {
-                if (NameField.headed(keyOf(pair)).isPresent() && !keys.add(keyOf(pair))) {
+                if (NameField.ofHeading(keyOf(pair)).isPresent() && !keys.add(keyOf(pair))) {
                     throw new InvalidValue(AppProblem.of("names.twice", keyOf(pair)));
                 }
                 boolean isUsed = headings.isUsed(values.size());
                 values.add(isUsed ? valueOf(pair) : "");
                 if (!isUsed) {
-                    reading.skipHeading(line, keyOf(pair));
+                    collector.skipHeading(line, keyOf(pair));
                 }
             } catch (InvalidValue wrong) {
-                reading.leaveOutEntry(line, wrong.problem());
+                collector.leaveOutEntry(line, wrong.problem());
                 return;
             }
         }
@@ -132,7 +133,7 @@ final class NamesYaml {
         if (!headings.fields().contains(NameField.SERVICE)) {
             fields.put(NameField.SERVICE, heading);
         }
-        reading.add(
+        collector.add(
                 document.lineOf(entry),
                 fields,
                 field -> document.lineOf(
@@ -140,7 +141,7 @@ final class NamesYaml {
     }
 
     private static String valueOf(NodeTuple field) {
-        boolean isContact = NameField.headed(keyOf(field)).equals(Optional.of(NameField.CONTACT));
+        boolean isContact = NameField.ofHeading(keyOf(field)).equals(Optional.of(NameField.CONTACT));
         Node value = field.getValueNode();
         StringJoiner text = new StringJoiner(", ");
         for (Node item : value instanceof SequenceNode list ? list.getValue() : List.of(value)) {
@@ -188,7 +189,7 @@ final class NamesYaml {
 
     private static Map<String, String> entry(NameRow row) {
         Map<String, String> entry = new LinkedHashMap<>();
-        Stream.of(NameField.values()).forEach(field -> entry.put(field.id(), field.written(row)));
+        Stream.of(NameField.values()).forEach(field -> entry.put(field.id(), field.escapedValue(row)));
         entry.values().removeIf(String::isEmpty);
         return entry;
     }

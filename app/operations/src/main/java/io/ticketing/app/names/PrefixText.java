@@ -61,7 +61,7 @@ final class PrefixText {
     }
 
     /** Returns a warning if the author of this item probably meant something other than what {@link #read} returns. */
-    static Optional<Problem> doubt(String part) {
+    static Optional<Problem> warningFor(String part) {
         if (TIGHT_SEPARATOR.matcher(part).find()) {
             return Optional.of(AppProblem.of("names.prefix.joined", part));
         }

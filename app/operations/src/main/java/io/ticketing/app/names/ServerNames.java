@@ -7,8 +7,8 @@ import java.util.Optional;
  * Provides the names for the server that a window currently shows. There are none initially. One thread changes them,
  * and any thread may read them.
  */
-public final class ServerNames implements Names {
-    private final ReverseNames reverse;
+public final class ServerNames implements NameLookup {
+    private final ReverseDnsCache reverse;
     private volatile NameTable table = NameTable.EMPTY;
     private volatile boolean isLookupAllowed;
 
@@ -17,7 +17,7 @@ public final class ServerNames implements Names {
      *
      * @param reverse the reverse DNS cache, which is not used until lookups are allowed
      */
-    public ServerNames(ReverseNames reverse) {
+    public ServerNames(ReverseDnsCache reverse) {
         this.reverse = reverse;
     }
 

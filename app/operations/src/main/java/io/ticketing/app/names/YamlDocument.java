@@ -24,19 +24,19 @@ record YamlDocument(Node root, int firstLine) {
 
     /**
      * Passes the file's documents to the consumer in order, and reports the parts that cannot be parsed to
-     * {@code reading}.
+     * {@code collector}.
      */
-    static void parse(String text, NamesReading reading, Consumer<YamlDocument> documents) {
-        YamlLines file = YamlLines.of(text, reading);
+    static void parse(String text, NamesCollector collector, Consumer<YamlDocument> documents) {
+        YamlLines file = YamlLines.of(text, collector);
         Attempt whole = Attempt.on(file);
         for (Attempt part : whole.isParsed()
                 ? List.of(whole)
                 : file.entries().stream().map(Attempt::on).toList()) {
             if (part.lines().hasComments()) {
-                reading.forbidRewriting();
+                collector.forbidRewriting();
             }
             if (!part.isParsed()) {
-                reading.leaveOutEntry(part.errorLine(), AppProblem.of("names.yaml"));
+                collector.leaveOutEntry(part.errorLine(), AppProblem.of("names.yaml"));
             }
             part.roots()
                     .forEach(root ->

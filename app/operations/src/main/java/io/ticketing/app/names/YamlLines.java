@@ -53,17 +53,17 @@ record YamlLines(List<String> lines, int firstLine) {
      * Splits the text into lines, and quotes the values that YAML would silently cut off at a #, as in "contact: #desk
      * or Ida".
      */
-    static YamlLines of(String text, NamesReading reading) {
+    static YamlLines of(String text, NamesCollector collector) {
         String spaced = text.replaceAll("\\p{Zs}", " ").replace("\t", "  ");
         YamlLines written = new YamlLines(spaced.lines().toList(), 1);
         return new YamlLines(
                 IntStream.range(0, written.lines.size())
-                        .mapToObj(index -> written.withHashesKept(index, reading))
+                        .mapToObj(index -> written.withHashesKept(index, collector))
                         .toList(),
                 1);
     }
 
-    private String withHashesKept(int index, NamesReading reading) {
+    private String withHashesKept(int index, NamesCollector collector) {
         Optional<Value> found = valueAt(index);
         if (found.isEmpty()) {
             return lines.get(index);
@@ -82,7 +82,7 @@ record YamlLines(List<String> lines, int firstLine) {
         }
         if (value.is(NameField.SERVICE) || value.is(NameField.TEAM)) {
             String comment = text.substring(value.upTo(ANY_HASH).length()).strip();
-            reading.warn(firstLine + index, AppProblem.of("names.comment", comment));
+            collector.warn(firstLine + index, AppProblem.of("names.comment", comment));
         }
         return lines.get(index);
     }
@@ -124,7 +124,7 @@ record YamlLines(List<String> lines, int firstLine) {
      */
     private record Value(String before, String key, String rest) {
         boolean is(NameField field) {
-            return NameField.headed(key).equals(Optional.of(field));
+            return NameField.ofHeading(key).equals(Optional.of(field));
         }
 
         String upTo(Pattern comment) {
@@ -161,12 +161,12 @@ record YamlLines(List<String> lines, int firstLine) {
 
     private static boolean beginsEntry(String line, int previousIndent) {
         Matcher field = FIRST_FIELD.matcher(line);
-        if (field.matches() && NameField.headed(field.group("key")).isPresent()) {
+        if (field.matches() && NameField.ofHeading(field.group("key")).isPresent()) {
             return true;
         }
         Matcher heading = HEADING.matcher(line);
         boolean isHeading =
-                heading.matches() && NameField.headed(heading.group("key")).isEmpty();
+                heading.matches() && NameField.ofHeading(heading.group("key")).isEmpty();
         return STRAY_TEXT.matcher(line).matches() || (indent(line) <= previousIndent && (isItem(line) || isHeading));
     }
 

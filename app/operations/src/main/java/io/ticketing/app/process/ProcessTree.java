@@ -12,12 +12,12 @@ import java.util.Set;
  */
 public final class ProcessTree implements AutoCloseable {
     private final Process program;
-    private final Orphans orphans;
-    private final Set<ProcessHandle> told = new HashSet<>();
+    private final OrphanFinder finder;
+    private final Set<ProcessHandle> signalled = new HashSet<>();
 
-    ProcessTree(Process program, Orphans orphans) {
+    ProcessTree(Process program, OrphanFinder finder) {
         this.program = program;
-        this.orphans = orphans;
+        this.finder = finder;
     }
 
     /**
@@ -27,11 +27,11 @@ public final class ProcessTree implements AutoCloseable {
      */
     public static ProcessTree start(ProcessBuilder builder) throws IOException {
         LauncherVariables.removeFrom(builder.environment());
-        Orphans orphans = Orphans.ofThisSystem();
+        OrphanFinder finder = OrphanFinder.ofThisSystem();
         try {
-            return new ProcessTree(builder.start(), orphans);
+            return new ProcessTree(builder.start(), finder);
         } catch (IOException failed) {
-            orphans.close();
+            finder.close();
             throw failed;
         }
     }
@@ -47,7 +47,7 @@ public final class ProcessTree implements AutoCloseable {
      */
     public List<ProcessHandle> running() {
         return topmost().stream()
-                .filter(process -> process.equals(program.toHandle()) || !orphans.mayBeDaemon(process))
+                .filter(process -> process.equals(program.toHandle()) || !finder.mayBeDaemon(process))
                 .toList();
     }
 
@@ -59,9 +59,9 @@ public final class ProcessTree implements AutoCloseable {
      */
     public List<ProcessHandle> terminate() {
         List<ProcessHandle> left = topmost();
-        told.retainAll(left);
+        signalled.retainAll(left);
         for (ProcessHandle process : left) {
-            if (told.add(process)) {
+            if (signalled.add(process)) {
                 process.destroy();
             }
         }
@@ -77,13 +77,13 @@ public final class ProcessTree implements AutoCloseable {
         if (program.isAlive()) {
             found.add(program.toHandle());
         }
-        found.addAll(orphans.of(program.toHandle()));
+        found.addAll(finder.of(program.toHandle()));
         return found;
     }
 
     /** Stops tracking the processes without ending any of them. */
     @Override
     public void close() {
-        orphans.close();
+        finder.close();
     }
 }

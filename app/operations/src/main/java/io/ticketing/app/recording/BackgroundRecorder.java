@@ -21,10 +21,10 @@ import org.slf4j.LoggerFactory;
  * Records the console's observer signals on a background thread. If writing fails, it retries every second and buffers
  * new signals up to a limit.
  */
-public final class BackgroundRecorder implements Recorders, AutoCloseable {
+public final class BackgroundRecorder implements RecordingControl, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundRecorder.class);
     /** The limit on keys and events that wait to be written. This many take about 100 MB at most. */
-    private static final int MOST_WAITING = 200_000;
+    private static final int MAX_WAITING = 200_000;
 
     private static final long WRITE_EVERY_MILLIS = 200;
     private static final long RETRY_NANOS = 1_000_000_000L;
@@ -62,17 +62,17 @@ public final class BackgroundRecorder implements Recorders, AutoCloseable {
 
     /** Creates a recorder that is idle until {@link #start} is called. */
     public BackgroundRecorder(LongSupplier nanoTime, InstantSource wall) {
-        this(nanoTime, wall, Appender::onDisk, MOST_WAITING);
+        this(nanoTime, wall, Appender::onDisk, MAX_WAITING);
         var _ = thread.scheduleWithFixedDelay(
                 this::stepOrEnd, WRITE_EVERY_MILLIS, WRITE_EVERY_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Creates a recorder for tests, which writes only when {@link #step} is called. */
-    BackgroundRecorder(LongSupplier nanoTime, InstantSource wall, Appender.Opener opener, int mostWaiting) {
+    BackgroundRecorder(LongSupplier nanoTime, InstantSource wall, Appender.Opener opener, int maxWaiting) {
         this.nanoTime = nanoTime;
         this.wall = wall;
         this.opener = opener;
-        this.buffer = new SignalBuffer(nanoTime, mostWaiting);
+        this.buffer = new SignalBuffer(nanoTime, maxWaiting);
     }
 
     /** Returns the buffer to which observer sessions must copy their signals. */
@@ -87,12 +87,12 @@ public final class BackgroundRecorder implements Recorders, AutoCloseable {
 
     @Override
     public void start(Path file, long limitBytes) {
-        thread.execute(() -> orEnd(() -> begin(file, limitBytes)));
+        thread.execute(() -> runOrFail(() -> begin(file, limitBytes)));
     }
 
     @Override
     public void stop() {
-        thread.execute(() -> orEnd(() -> end(new Reason.Stopped())));
+        thread.execute(() -> runOrFail(() -> end(new Reason.Stopped())));
     }
 
     void begin(Path file, long limitBytes) {
@@ -106,7 +106,7 @@ public final class BackgroundRecorder implements Recorders, AutoCloseable {
             running = new Running(file, recorder, limitBytes, nanoTime.getAsLong());
             step();
         } catch (FileAlreadyExistsException _) {
-            refuse(new RecordingStatus.Taken(file));
+            refuse(new RecordingStatus.FileAlreadyExists(file));
         } catch (IOException failed) {
             refuse(new RecordingStatus.Failed(file, AppProblem.ofWriting(failed)));
         }
@@ -126,14 +126,14 @@ public final class BackgroundRecorder implements Recorders, AutoCloseable {
     }
 
     void stepOrEnd() {
-        orEnd(this::step);
+        runOrFail(this::step);
     }
 
     /**
      * Runs the work. An unexpected exception ends the recording and is reported, because the recording would otherwise
      * appear to continue.
      */
-    private void orEnd(Runnable work) {
+    private void runOrFail(Runnable work) {
         try {
             work.run();
         } catch (RuntimeException | Error bug) {
@@ -147,7 +147,7 @@ public final class BackgroundRecorder implements Recorders, AutoCloseable {
         running = null;
         buffer.end();
         if (open != null) {
-            closeAfterAll(open.recorder);
+            closeQuietly(open.recorder);
             status = new RecordingStatus.Ended(
                     open.file,
                     nanoTime.getAsLong() - open.sinceNanos,
@@ -157,7 +157,7 @@ public final class BackgroundRecorder implements Recorders, AutoCloseable {
         }
     }
 
-    private static void closeAfterAll(Recorder broken) {
+    private static void closeQuietly(Recorder broken) {
         try {
             broken.close();
         } catch (IOException | RuntimeException again) {

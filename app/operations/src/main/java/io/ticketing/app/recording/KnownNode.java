@@ -21,7 +21,7 @@ final class KnownNode {
     /** The newest signal of each type that describes the current state, in order of arrival. */
     private final Map<Class<? extends Signal>, Signal> newest = new LinkedHashMap<>();
 
-    private final RecentFigures figures = new RecentFigures();
+    private final RecentReports reports = new RecentReports();
 
     void accept(Signal signal) {
         keys.apply(Changes.of(signal));
@@ -32,11 +32,11 @@ final class KnownNode {
                 newest.put(Signal.Snapshot.class, new Signal.Snapshot(List.of(), now.keysInAll(), now.asOfNanos()));
             case Signal.Events _ -> {}
             case Signal.Figures now -> {
-                figures.add(now);
+                reports.add(now);
                 keep(now);
             }
             case Signal.Connected now -> {
-                figures.clear();
+                reports.clear();
                 keep(now);
             }
             case Signal.Connecting _,
@@ -49,7 +49,7 @@ final class KnownNode {
     }
 
     private void keep(Signal signal) {
-        if (tellsLink(signal)) {
+        if (supersedesLinkState(signal)) {
             newest.keySet().removeAll(LINKS);
         }
         newest.remove(signal.getClass());
@@ -60,7 +60,7 @@ final class KnownNode {
      * Returns whether the signal supersedes the earlier signals about the connection. Repeating those would make the
      * node appear lost for a moment.
      */
-    private boolean tellsLink(Signal signal) {
+    private boolean supersedesLinkState(Signal signal) {
         return LINKS.contains(signal.getClass())
                 || (isOfCluster() ? signal instanceof Signal.Figures : signal instanceof Signal.Snapshot);
     }
@@ -86,10 +86,10 @@ final class KnownNode {
 
     /** Returns a snapshot of all of the node's keys, if they are known. */
     Optional<Signal> snapshot() {
-        return newest(Signal.Snapshot.class).map(this::whole);
+        return newest(Signal.Snapshot.class).map(this::withAllKeys);
     }
 
-    private Signal whole(Signal.Snapshot head) {
+    private Signal withAllKeys(Signal.Snapshot head) {
         return new Signal.Snapshot(List.copyOf(keys.all().values()), head.keysInAll(), head.asOfNanos());
     }
 
@@ -100,12 +100,12 @@ final class KnownNode {
         List<Signal> signals = new ArrayList<>();
         for (Signal signal : newest.values()) {
             if (signal instanceof Signal.Figures) {
-                figures.beforeRates().ifPresent(signals::add);
+                reports.beforeRates().ifPresent(signals::add);
             }
             if (!(signal instanceof Signal.Snapshot head)) {
                 signals.add(signal);
             } else if (!isOfCluster()) {
-                signals.add(whole(head));
+                signals.add(withAllKeys(head));
             }
         }
         return signals;

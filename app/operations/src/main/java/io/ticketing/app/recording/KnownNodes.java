@@ -13,13 +13,13 @@ import java.util.Optional;
 /** Accumulates the signals of all nodes into their current state. This class is not thread-safe. */
 final class KnownNodes {
     private final Map<HostPort, KnownNode> nodes = new LinkedHashMap<>();
-    private LeadershipFigures past = new LeadershipFigures();
+    private LeadershipReports leadership = new LeadershipReports();
 
     void accept(HostPort node, Signal signal) {
         KnownNode known = known(node);
         known.accept(signal);
         if (known.isOfCluster()) {
-            past.accept(node, signal);
+            leadership.accept(node, signal);
         }
     }
 
@@ -37,7 +37,7 @@ final class KnownNodes {
 
     void clear() {
         nodes.clear();
-        past = new LeadershipFigures();
+        leadership = new LeadershipReports();
     }
 
     /**
@@ -47,14 +47,16 @@ final class KnownNodes {
      */
     List<SignalEntry> entries(long atNanos) {
         List<SignalEntry> entries = new ArrayList<>();
-        List<LeadershipFigures.ReportedFigures> before = past.told();
+        List<LeadershipReports.StatisticsReport> before = leadership.reports();
         if (!before.isEmpty()) {
             nodes.forEach((address, node) -> add(entries, atNanos, address, node.welcome()));
         }
         before.forEach(told -> entries.add(new SignalEntry(atNanos, told.node(), told.signal())));
-        nodes.keySet().stream().sorted(Comparator.comparing(past::wasLedBy)).forEach(address -> known(address)
-                .signals()
-                .forEach(signal -> entries.add(new SignalEntry(atNanos, address, signal))));
+        nodes.keySet().stream()
+                .sorted(Comparator.comparing(leadership::wasLedBy))
+                .forEach(address -> known(address)
+                        .signals()
+                        .forEach(signal -> entries.add(new SignalEntry(atNanos, address, signal))));
         nodes.forEach((address, node) -> {
             if (node.isOfCluster()) {
                 add(entries, atNanos, address, node.snapshot());

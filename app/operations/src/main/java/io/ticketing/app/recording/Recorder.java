@@ -24,24 +24,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Recorder implements AutoCloseable {
     private static final long BLOCK_NANOS = 1_000_000_000L;
-    private static final long WHOLE_EVERY_NANOS = 30 * BLOCK_NANOS;
+    private static final long FULL_STATE_EVERY_NANOS = 30 * BLOCK_NANOS;
     /**
      * Slows down the periodic full-state blocks of a large table, so that they add at most 1 MiB per minute while
      * little happens.
      */
-    private static final long NANOS_PER_WHOLE_BYTE = 60 * BLOCK_NANOS / (1024 * 1024);
+    private static final long NANOS_PER_FULL_STATE_BYTE = 60 * BLOCK_NANOS / (1024 * 1024);
 
     private static final int MAX_PENDING = 500;
     /**
      * The minimum number of bytes that triggers an early full-state block. This much can be read without a noticeable
      * delay.
      */
-    private static final long LEAST_BETWEEN_WHOLES = 1024 * 1024;
+    private static final long MIN_BYTES_BETWEEN_FULL_STATES = 1024 * 1024;
     /**
      * The size limit must hold this many full-state blocks. A file gets half of the limit, so at least half of each
      * file is then left for changes.
      */
-    private static final int LEAST_WHOLES_IN_LIMIT = 4;
+    private static final int MIN_FULL_STATES_IN_LIMIT = 4;
 
     private final Path path;
     private final long limitBytes;
@@ -54,14 +54,14 @@ public final class Recorder implements AutoCloseable {
     private @Nullable Appender file;
 
     /** Whether the full file has already been renamed, so that {@link #path} is free. */
-    private boolean isAside = true;
+    private boolean isPathFree = true;
 
-    private boolean isWholeOwed;
+    private boolean isFullStateOwed;
     private long written;
-    private long writtenAside;
-    private long wholeNanos;
-    private long wholeBytes;
-    private long bytesSinceWhole;
+    private long rotatedBytes;
+    private long fullStateNanos;
+    private long fullStateBytes;
+    private long bytesSinceFullState;
 
     /**
      * Starts a recording.
@@ -85,25 +85,25 @@ public final class Recorder implements AutoCloseable {
     }
 
     /** Returns the name that a recording's file gets when it is full. */
-    public static Path olderHalfOf(Path path) {
+    public static Path rotatedPathOf(Path path) {
         return path.resolveSibling(path.getFileName() + ".1");
     }
 
     private Appender file() throws IOException {
         Appender open = file;
         if (open == null) {
-            standAside();
+            renameFullFile();
             open = begin();
             file = open;
         }
         return open;
     }
 
-    private void standAside() throws IOException {
-        if (!isAside) {
-            Files.move(path, olderHalfOf(path), StandardCopyOption.REPLACE_EXISTING);
-            isAside = true;
-            writtenAside = written;
+    private void renameFullFile() throws IOException {
+        if (!isPathFree) {
+            Files.move(path, rotatedPathOf(path), StandardCopyOption.REPLACE_EXISTING);
+            isPathFree = true;
+            rotatedBytes = written;
             written = 0;
         }
     }
@@ -123,8 +123,8 @@ public final class Recorder implements AutoCloseable {
             throw full;
         }
         written = header.length;
-        wholeNanos = beginNanos;
-        isAside = false;
+        fullStateNanos = beginNanos;
+        isPathFree = false;
         return next;
     }
 
@@ -159,8 +159,8 @@ public final class Recorder implements AutoCloseable {
         }
         if (written > limitBytes / 2) {
             rotate();
-        } else if (isWholeDue()) {
-            appendWhole();
+        } else if (isFullStateDue()) {
+            appendFullState();
         }
     }
 
@@ -168,27 +168,28 @@ public final class Recorder implements AutoCloseable {
      * Returns whether to write a full-state block. These blocks must be frequent enough to keep seeking fast, but must
      * not fill the file by themselves.
      */
-    private boolean isWholeDue() {
-        return isWholeOwed
-                || nanoTime.getAsLong() - wholeNanos >= Math.max(WHOLE_EVERY_NANOS, wholeBytes * NANOS_PER_WHOLE_BYTE)
-                || bytesSinceWhole >= Math.max(LEAST_BETWEEN_WHOLES, wholeBytes);
+    private boolean isFullStateDue() {
+        return isFullStateOwed
+                || nanoTime.getAsLong() - fullStateNanos
+                        >= Math.max(FULL_STATE_EVERY_NANOS, fullStateBytes * NANOS_PER_FULL_STATE_BYTE)
+                || bytesSinceFullState >= Math.max(MIN_BYTES_BETWEEN_FULL_STATES, fullStateBytes);
     }
 
     private void rotate() throws IOException {
         Appender full = file();
         file = null;
-        isWholeOwed = true;
+        isFullStateOwed = true;
         full.close();
-        appendWhole();
+        appendFullState();
     }
 
-    private void appendWhole() throws IOException {
+    private void appendFullState() throws IOException {
         long now = nanoTime.getAsLong();
         List<SignalEntry> all = nodes.entries(now);
-        wholeBytes = all.isEmpty() ? 0 : append(SignalBlock.of(true, wall.millis(), all));
-        wholeNanos = now;
-        bytesSinceWhole = 0;
-        isWholeOwed = false;
+        fullStateBytes = all.isEmpty() ? 0 : append(SignalBlock.of(true, wall.millis(), all));
+        fullStateNanos = now;
+        bytesSinceFullState = 0;
+        isFullStateOwed = false;
     }
 
     /**
@@ -205,7 +206,7 @@ public final class Recorder implements AutoCloseable {
         byte[] bytes = RecordingFormat.CURRENT.encode(block);
         file().append(bytes);
         written += bytes.length;
-        bytesSinceWhole += bytes.length;
+        bytesSinceFullState += bytes.length;
         return bytes.length;
     }
 
@@ -215,14 +216,14 @@ public final class Recorder implements AutoCloseable {
      * one. The recorder stops rotating files in that case.
      */
     public OptionalLong neededBytes() {
-        return wholeBytes > limitBytes / LEAST_WHOLES_IN_LIMIT
-                ? OptionalLong.of(2 * LEAST_WHOLES_IN_LIMIT * wholeBytes)
+        return fullStateBytes > limitBytes / MIN_FULL_STATES_IN_LIMIT
+                ? OptionalLong.of(2 * MIN_FULL_STATES_IN_LIMIT * fullStateBytes)
                 : OptionalLong.empty();
     }
 
     /** Returns the size of both files together. */
     public long bytes() {
-        return written + writtenAside;
+        return written + rotatedBytes;
     }
 
     /** Writes the pending entries and closes the file. */

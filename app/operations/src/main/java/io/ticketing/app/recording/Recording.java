@@ -34,26 +34,26 @@ public final class Recording implements AutoCloseable {
 
     private final Path path;
     private final FileChannel file;
-    private final Scan scan;
+    private final RecordingIndex index;
     /** Loaded lazily, because the first blocks may also contain many keys. */
     private volatile @Nullable List<HostPort> nodes;
 
-    private Recording(Path path, FileChannel file, Scan scan) {
+    private Recording(Path path, FileChannel file, RecordingIndex index) {
         this.path = path;
         this.file = file;
-        this.scan = scan;
+        this.index = index;
     }
 
     /**
      * Opens a file and verifies all of its blocks.
      *
-     * @throws NoRecording if the file is not a readable recording
+     * @throws InvalidRecordingException if the file is not a readable recording
      * @throws IOException if the file cannot be read
      */
     public static Recording open(Path path) throws IOException {
         FileChannel file = FileChannel.open(path, StandardOpenOption.READ);
         try {
-            return new Recording(path, file, Scan.of(file, path));
+            return new Recording(path, file, RecordingIndex.of(file, path));
         } catch (IOException | RuntimeException unreadable) {
             file.close();
             throw unreadable;
@@ -65,25 +65,25 @@ public final class Recording implements AutoCloseable {
     }
 
     /** Returns the defects of the file, or an empty list if it is intact. */
-    public List<Flaw> flaws() {
-        return scan.flaws();
+    public List<RecordingDefect> defects() {
+        return index.defects();
     }
 
     /** Returns the start of the recording by the recorder's wall clock. */
     public long startWallMillis() {
-        return scan.header().startWallMillis();
+        return index.header().startWallMillis();
     }
 
     /** Returns the start of the recording by the monotonic clock of its entries. */
     public long startNanos() {
-        return scan.header().startNanos();
+        return index.header().startNanos();
     }
 
     /** Returns the end of the recording by the monotonic clock of its entries. */
     public long endNanos() {
-        return scan.blocks().isEmpty()
+        return index.blocks().isEmpty()
                 ? startNanos()
-                : Math.max(startNanos(), scan.blocks().getLast().lastNanos());
+                : Math.max(startNanos(), index.blocks().getLast().lastNanos());
     }
 
     /** Converts a monotonic instant to wall-clock time, ignoring any jumps of the wall clock during the recording. */
@@ -111,7 +111,7 @@ public final class Recording implements AutoCloseable {
      */
     public void newestFirst(Predicate<SignalEntry> reader) {
         var _ = IntStream.iterate(blocks() - 1, block -> block >= 0, block -> block - 1)
-                .filter(block -> block == 0 || !isWhole(block))
+                .filter(block -> block == 0 || !isFullState(block))
                 .allMatch(block -> read(block).reversed().stream().allMatch(reader));
     }
 
@@ -119,27 +119,27 @@ public final class Recording implements AutoCloseable {
      * Returns a cursor that starts at a full-state block at or before this instant.
      *
      * @param historyNanos how long before the instant the cursor should start, if possible
-     * @param mostBytes the approximate limit on the bytes between the cursor's start and the instant
+     * @param maxBytes the approximate limit on the bytes between the cursor's start and the instant
      */
-    public RecordingCursor cursorAt(long nanos, long historyNanos, long mostBytes) {
-        int begin = lastWhole(nanos);
+    public RecordingCursor cursorAt(long nanos, long historyNanos, long maxBytes) {
+        int begin = lastFullState(nanos);
         long bytes = IntStream.range(begin, blocks())
                 .takeWhile(block -> firstNanos(block) <= nanos)
                 .mapToLong(this::newBytes)
                 .sum();
-        for (int i = begin - 1; i >= 0 && bytes <= mostBytes && firstNanos(begin) > nanos - historyNanos; i--) {
-            begin = i == 0 || isWhole(i) ? i : begin;
+        for (int i = begin - 1; i >= 0 && bytes <= maxBytes && firstNanos(begin) > nanos - historyNanos; i--) {
+            begin = i == 0 || isFullState(i) ? i : begin;
             bytes += newBytes(i);
         }
         return new RecordingCursor(this, begin);
     }
 
     long firstNanos(int block) {
-        return scan.blocks().get(block).firstNanos();
+        return index.blocks().get(block).firstNanos();
     }
 
     private long newBytes(int block) {
-        return isWhole(block) ? 0 : scan.blocks().get(block).bodyBytes();
+        return isFullState(block) ? 0 : index.blocks().get(block).bodyBytes();
     }
 
     /**
@@ -162,7 +162,7 @@ public final class Recording implements AutoCloseable {
      */
     public void requireNodes() {
         if (nodes().isEmpty()) {
-            throw new UncheckedIOException(new NoRecording(AppProblem.of("recording.damaged", path)));
+            throw new UncheckedIOException(new InvalidRecordingException(AppProblem.of("recording.damaged", path)));
         }
     }
 
@@ -188,7 +188,8 @@ public final class Recording implements AutoCloseable {
     /** Returns the instant of the first entry with events after the given instant. */
     public OptionalLong eventAfter(long nanos) {
         return IntStream.range(0, blocks())
-                .filter(block -> !isWhole(block) && scan.blocks().get(block).lastNanos() > nanos)
+                .filter(block ->
+                        !isFullState(block) && index.blocks().get(block).lastNanos() > nanos)
                 .mapToObj(block -> events(block).filter(at -> at > nanos).min())
                 .flatMapToLong(OptionalLong::stream)
                 .findFirst();
@@ -197,7 +198,8 @@ public final class Recording implements AutoCloseable {
     /** Returns the instant of the last entry with events before the given instant. */
     public OptionalLong eventBefore(long nanos) {
         return IntStream.iterate(blocks() - 1, block -> block >= 0, block -> block - 1)
-                .filter(block -> !isWhole(block) && scan.blocks().get(block).firstNanos() < nanos)
+                .filter(block ->
+                        !isFullState(block) && index.blocks().get(block).firstNanos() < nanos)
                 .mapToObj(block -> events(block).filter(at -> at < nanos).max())
                 .flatMapToLong(OptionalLong::stream)
                 .findFirst();
@@ -207,9 +209,9 @@ public final class Recording implements AutoCloseable {
         return read(block).stream().filter(SignalEntry::hasEvents).mapToLong(SignalEntry::atNanos);
     }
 
-    private int lastWhole(long nanos) {
-        for (int i = scan.blocks().size() - 1; i > 0; i--) {
-            if (isWhole(i) && scan.blocks().get(i).firstNanos() <= nanos) {
+    private int lastFullState(long nanos) {
+        for (int i = index.blocks().size() - 1; i > 0; i--) {
+            if (isFullState(i) && index.blocks().get(i).firstNanos() <= nanos) {
                 return i;
             }
         }
@@ -217,16 +219,17 @@ public final class Recording implements AutoCloseable {
     }
 
     int blocks() {
-        return scan.blocks().size();
+        return index.blocks().size();
     }
 
-    boolean isWhole(int block) {
-        return scan.blocks().get(block).isWhole();
+    boolean isFullState(int block) {
+        return index.blocks().get(block).isFullState();
     }
 
     /** Returns whether damaged bytes were skipped between this block and the previous one. */
-    boolean isTornBefore(int block) {
-        return scan.blocks().get(block).begin() != scan.blocks().get(block - 1).end();
+    boolean hasDamageBefore(int block) {
+        return index.blocks().get(block).begin()
+                != index.blocks().get(block - 1).end();
     }
 
     List<SignalEntry> read(int block) {
@@ -235,14 +238,14 @@ public final class Recording implements AutoCloseable {
 
     /** Reads a block, and adds {@code shiftNanos} to all of its instants. */
     List<SignalEntry> read(int block, long shiftNanos) {
-        Scan.Place place = scan.blocks().get(block);
+        RecordingIndex.BlockLocation location = index.blocks().get(block);
         try {
-            ByteBuffer body = ByteBuffer.allocate(place.bodyBytes());
-            Scan.readFully(file, body, place.bodyOffset());
-            if (Block.checksum(body.duplicate()) != place.checksum()) {
+            ByteBuffer body = ByteBuffer.allocate(location.bodyBytes());
+            RecordingIndex.readFully(file, body, location.bodyOffset());
+            if (Block.checksum(body.duplicate()) != location.checksum()) {
                 throw new ProblemException(AppProblem.of("recording.changed"));
             }
-            return entries(body.array(), place, shiftNanos);
+            return entries(body.array(), location, shiftNanos);
         } catch (IOException changed) {
             throw new UncheckedIOException(changed);
         }
@@ -251,15 +254,16 @@ public final class Recording implements AutoCloseable {
     /**
      * Decodes a block. This can fail despite a correct checksum, which does not prove that a recorder wrote the block.
      */
-    private List<SignalEntry> entries(byte[] body, Scan.Place place, long shiftNanos) throws ProblemException {
+    private List<SignalEntry> entries(byte[] body, RecordingIndex.BlockLocation location, long shiftNanos)
+            throws ProblemException {
         try {
-            return scan.format()
+            return index.format()
                     .decode(body, shiftNanos, StoredProblems.DECODER)
                     .entries();
         } catch (ProblemException tooLarge) {
             throw tooLarge;
         } catch (IOException unreadable) {
-            throw new ProblemException(AppProblem.of("recording.block", place.begin()), unreadable);
+            throw new ProblemException(AppProblem.of("recording.block", location.begin()), unreadable);
         }
     }
 

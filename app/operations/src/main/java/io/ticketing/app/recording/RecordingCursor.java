@@ -12,7 +12,7 @@ public final class RecordingCursor {
     private final Recording recording;
     private final int firstBlock;
     private int nextBlock;
-    private boolean isTorn;
+    private boolean isAfterDamage;
     private List<SignalEntry> read = List.of();
     private int at;
 
@@ -37,10 +37,10 @@ public final class RecordingCursor {
 
     private void readOn() {
         boolean isFirst = nextBlock == firstBlock;
-        boolean repeats = recording.isWhole(nextBlock);
-        isTorn = !isFirst && (isTorn || recording.isTornBefore(nextBlock));
-        read = isFirst || isTorn || !repeats ? recording.read(nextBlock) : List.of();
-        isTorn = isTorn && !repeats;
+        boolean repeats = recording.isFullState(nextBlock);
+        isAfterDamage = !isFirst && (isAfterDamage || recording.hasDamageBefore(nextBlock));
+        read = isFirst || isAfterDamage || !repeats ? recording.read(nextBlock) : List.of();
+        isAfterDamage = isAfterDamage && !repeats;
         at = 0;
         nextBlock++;
     }

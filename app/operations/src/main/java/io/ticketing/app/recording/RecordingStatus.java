@@ -47,7 +47,7 @@ public sealed interface RecordingStatus {
     }
 
     /** The recording could not start because the file already exists. */
-    record Taken(Path file) implements RecordingStatus {}
+    record FileAlreadyExists(Path file) implements RecordingStatus {}
 
     /** The recording could not start because the console is not connected. */
     record NotConnected() implements RecordingStatus {}

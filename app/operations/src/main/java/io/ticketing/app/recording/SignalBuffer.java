@@ -52,7 +52,7 @@ public final class SignalBuffer {
     }
 
     /** Called with each signal of a node's session. */
-    public synchronized void heard(Target from, HostPort node, Signal signal) {
+    public synchronized void onSignal(Target from, HostPort node, Signal signal) {
         if (isTo(from)) {
             known.accept(node, signal);
             hold(new SignalEntry(nanoTime.getAsLong(), node, signal));
@@ -68,7 +68,7 @@ public final class SignalBuffer {
 
     /** Records a closed session as lost, so that a replay does not mistake it for an open session with no activity. */
     public synchronized void closed(Target from, HostPort node) {
-        heard(from, node, new Signal.Lost(node, AppProblem.of("recording.left"), nanoTime.getAsLong()));
+        onSignal(from, node, new Signal.Lost(node, AppProblem.of("recording.left"), nanoTime.getAsLong()));
     }
 
     private void hold(SignalEntry entry) {

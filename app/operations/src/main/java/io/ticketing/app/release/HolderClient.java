@@ -12,10 +12,10 @@ import io.ticketing.protocol.WireVersion;
  * owners up from a random base. On wire 0.4, a client is one connection. A holder without an address could be on any
  * host, so it matches only its own grant.
  *
- * @param place the host on wire 0.3, {@code host:port} on wire 0.4, or empty if the server does not know the address
- * @param number distinguishes clients that have the same {@code place}
+ * @param location the host on wire 0.3, {@code host:port} on wire 0.4, or empty if the server does not know the address
+ * @param number distinguishes clients that have the same {@code location}
  */
-public record HolderClient(String place, long number) {
+public record HolderClient(String location, long number) {
     /** Returns the client of this holder. */
     public static HolderClient of(ObservedHolder holder) {
         return at(holder.address(), holder);

@@ -6,7 +6,7 @@ import io.ticketing.app.words.AppProblem;
 import io.ticketing.client.ReleaseOutcome;
 import io.ticketing.problem.Problem;
 
-/** The result for one lock of a {@link ReleaseOrder}. */
+/** The result for one lock of a {@link ForceReleaseRequest}. */
 public sealed interface ReleaseResult {
     /** The release was written to the audit file and passed to the client for sending. */
     record Attempted(ReleaseOutcome outcome) implements ReleaseResult {}

@@ -1,8 +1,8 @@
 package io.ticketing.app.replay;
 
 import io.ticketing.app.diagnosis.Diagnosis;
-import io.ticketing.app.export.Instants;
-import io.ticketing.app.insight.pattern.PatternFigures;
+import io.ticketing.app.export.ClockMapping;
+import io.ticketing.app.insight.pattern.PatternSummary;
 import java.util.List;
 
 /**
@@ -12,4 +12,4 @@ import java.util.List;
  * @param patterns the statistics of the key patterns, in no particular order
  * @param at the moment, which is needed to convert the instants of the findings to times of day
  */
-public record Assessment(Diagnosis diagnosis, List<PatternFigures> patterns, Instants at) {}
+public record Assessment(Diagnosis diagnosis, List<PatternSummary> patterns, ClockMapping at) {}

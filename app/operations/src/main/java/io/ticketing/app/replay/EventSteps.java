@@ -13,18 +13,18 @@ record EventSteps(Recording recording) {
     /** Returns where to pause for the first event after this instant, or empty if there is none. */
     OptionalLong after(long nanos) {
         OptionalLong next = recording.eventAfter(nanos);
-        return next.isEmpty() ? next : OptionalLong.of(placeOf(next.getAsLong()));
+        return next.isEmpty() ? next : OptionalLong.of(pauseInstantFor(next.getAsLong()));
     }
 
     /** Returns where to pause for the event before the one that is shown at this instant, or empty if there is none. */
     OptionalLong before(long nanos) {
         OptionalLong last = recording.eventBefore(nanos);
-        boolean isSeen = last.isPresent() && placeOf(last.getAsLong()) >= nanos;
+        boolean isSeen = last.isPresent() && pauseInstantFor(last.getAsLong()) >= nanos;
         OptionalLong wanted = isSeen ? recording.eventBefore(last.getAsLong()) : last;
-        return wanted.isEmpty() ? wanted : OptionalLong.of(placeOf(wanted.getAsLong()));
+        return wanted.isEmpty() ? wanted : OptionalLong.of(pauseInstantFor(wanted.getAsLong()));
     }
 
-    private long placeOf(long event) {
+    private long pauseInstantFor(long event) {
         long settled = Math.min(event + SETTLED_NANOS, recording.endNanos());
         OptionalLong next = recording.eventAfter(event);
         return next.isEmpty() ? settled : Math.min(settled, next.getAsLong() - 1);

@@ -19,12 +19,12 @@ final class InsightCatchUp implements AutoCloseable {
     /** The time windows over which statistics are computed. */
     private static final List<Long> REACHES = List.of(MINUTE_NANOS, 5 * MINUTE_NANOS, 60 * MINUTE_NANOS);
     /** The number of events between two checks for cancellation. */
-    private static final int EVENTS_A_TURN = 10_000;
+    private static final int EVENTS_PER_TURN = 10_000;
 
     private final ExecutorService thread = new SerialExecutor("replay-catch-up");
     private final Recording recording;
     private final Supplier<ReplayInsights> fresh;
-    private @Nullable CompletableFuture<Found> search;
+    private @Nullable CompletableFuture<CatchUpResult> search;
     private volatile long shownNanos;
 
     /**
@@ -38,7 +38,7 @@ final class InsightCatchUp implements AutoCloseable {
     }
 
     /** The insights that were computed from an earlier instant on, and the seeker that feeds them. */
-    record Found(StoreSeeker seeker, ReplayInsights insights) {
+    record CatchUpResult(StoreSeeker seeker, ReplayInsights insights) {
         long sinceNanos() {
             return seeker.beganNanos();
         }
@@ -51,15 +51,15 @@ final class InsightCatchUp implements AutoCloseable {
     }
 
     /** Reads the given period before the shown instant. It stops early if {@code result} is cancelled. */
-    private Found readHistory(long reachNanos, CompletableFuture<Found> result) {
+    private CatchUpResult readHistory(long reachNanos, CompletableFuture<CatchUpResult> result) {
         StoreSeeker seeker = new StoreSeeker(recording, reachNanos);
         ReplayInsights insights = fresh.get();
         var _ = seeker.store().listen((state, changes) -> insights.accept(state, changes, seeker.nowNanos()));
         boolean hasArrived = false;
         while (!result.isCancelled() && !hasArrived) {
-            hasArrived = seeker.goTowards(shownNanos, EVENTS_A_TURN);
+            hasArrived = seeker.goTowards(shownNanos, EVENTS_PER_TURN);
         }
-        return new Found(seeker, insights);
+        return new CatchUpResult(seeker, insights);
     }
 
     /** Updates the shown instant, which must not be earlier than the previous one. */
@@ -73,18 +73,18 @@ final class InsightCatchUp implements AutoCloseable {
      */
     void readBefore(long sinceNanos, long nowNanos) {
         follow(nowNanos);
-        forget();
+        cancelReading();
         REACHES.stream()
                 .filter(reach -> nowNanos - reach < sinceNanos && sinceNanos > recording.startNanos())
                 .findFirst()
                 .ifPresent(reach -> {
-                    CompletableFuture<Found> result = new CompletableFuture<>();
+                    CompletableFuture<CatchUpResult> result = new CompletableFuture<>();
                     search = result.completeAsync(() -> readHistory(reach, result), thread);
                 });
     }
 
     /** Cancels the current reading, for example because the replay has jumped to another instant. */
-    void forget() {
+    void cancelReading() {
         if (search != null) {
             search.cancel(false);
             search = null;
@@ -101,12 +101,12 @@ final class InsightCatchUp implements AutoCloseable {
      *
      * @throws UncheckedIOException once, if the file can no longer be read
      */
-    Optional<Found> take() {
-        CompletableFuture<Found> result = search;
+    Optional<CatchUpResult> take() {
+        CompletableFuture<CatchUpResult> result = search;
         if (result == null || !result.isDone()) {
             return Optional.empty();
         }
-        forget();
+        cancelReading();
         if (result.isCompletedExceptionally() && result.exceptionNow() instanceof UncheckedIOException changed) {
             throw changed;
         }
@@ -115,7 +115,7 @@ final class InsightCatchUp implements AutoCloseable {
 
     @Override
     public void close() {
-        forget();
+        cancelReading();
         thread.shutdown();
     }
 }

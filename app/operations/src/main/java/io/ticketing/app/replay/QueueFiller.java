@@ -47,7 +47,8 @@ final class QueueFiller {
         if (!queue.isEmpty()) {
             ReportedKey filled = state.withWaiters(state.waiters(), state.oldestWaiterSinceNanos(), queue);
             var facts = seeker.store().state().facts();
-            seeker.tellSource(new Signal.Delta(List.of(filled), List.of(), facts.keysInAll(), 0, facts.asOfNanos()));
+            seeker.dispatchFromSource(
+                    new Signal.Delta(List.of(filled), List.of(), facts.keysInAll(), 0, facts.asOfNanos()));
         }
     }
 }

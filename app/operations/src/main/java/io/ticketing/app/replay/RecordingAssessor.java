@@ -35,7 +35,7 @@ public final class RecordingAssessor {
 
     private RecordingAssessor(Recording recording, List<String> prefixes, List<Threshold> thresholds) {
         seeker = new StoreSeeker(recording, TimeWindow.HOUR.nanos());
-        insights = ReplayInsights.of(InsightQuery.FIRST.withPrefixes(prefixes), thresholds, recording::wallMillis);
+        insights = ReplayInsights.of(InsightQuery.DEFAULT.withPrefixes(prefixes), thresholds, recording::wallMillis);
         var _ = seeker.store().listen((state, changes) -> insights.accept(state, changes, seeker.nowNanos()));
     }
 
@@ -62,7 +62,7 @@ public final class RecordingAssessor {
         seeker.goTo(recording.startNanos());
         var _ = seeker.store()
                 .listen((_, _) ->
-                        scope.see(insights.diagnosis(seeker.nowNanos()).scope()));
+                        scope.add(insights.diagnosis(seeker.nowNanos()).scope()));
         while (true) {
             long nanos = Math.min(recording.endNanos(), seeker.nowNanos() + MINUTE_NANOS / 2);
             var _ = seeker.playTowards(nanos, Integer.MAX_VALUE);
@@ -70,9 +70,9 @@ public final class RecordingAssessor {
             Diagnosis last = now.diagnosis();
             if (nanos == recording.endNanos()) {
                 collect(last, Long.MAX_VALUE);
-                scope.see(last.scope());
+                scope.add(last.scope());
                 return new Assessment(
-                        new Diagnosis(last.standing(), newestFirst(), last.leftOut() + leftOut.size(), scope.whole()),
+                        new Diagnosis(last.active(), newestFirst(), last.leftOut() + leftOut.size(), scope.whole()),
                         now.patterns(),
                         now.at());
             }
@@ -93,7 +93,7 @@ public final class RecordingAssessor {
         }
         collectedNanos = untilNanos;
         ended.values().stream()
-                .sorted(Finding.MOST_IMPORTANT_FIRST)
+                .sorted(Finding.MAX_IMPORTANT_FIRST)
                 .skip(MAX_ENDED)
                 .forEach(finding -> leftOut.add(finding.number()));
         ended.keySet().removeIf(leftOut::contains);

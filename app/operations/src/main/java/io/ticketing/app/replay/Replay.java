@@ -2,11 +2,11 @@ package io.ticketing.app.replay;
 
 import io.ticketing.app.insight.InsightQuery;
 import io.ticketing.app.insight.InsightSnapshot;
-import io.ticketing.app.insight.Insights;
+import io.ticketing.app.insight.InsightSource;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.Store;
-import io.ticketing.app.threshold.Alarms;
+import io.ticketing.app.threshold.AlarmSource;
 import io.ticketing.app.threshold.AlarmsSnapshot;
 import io.ticketing.app.threshold.Threshold;
 import io.ticketing.problem.Problem;
@@ -40,18 +40,18 @@ public final class Replay implements Player, AutoCloseable {
      * The interval between updates while the replay is paused. Updates continue because views may ask for other
      * statistics.
      */
-    private static final long REST_MILLIS = 250;
+    private static final long IDLE_MILLIS = 250;
     /** The maximum number of events per update while the recording plays, which keeps playback smooth. */
-    private static final int EVENTS_A_STEP = 10_000;
+    private static final int EVENTS_PER_STEP = 10_000;
     /**
      * The maximum number of events per update during a jump. Most jumps need fewer, so views show only the destination.
      */
-    private static final int EVENTS_A_JUMP = 150_000;
+    private static final int EVENTS_PER_JUMP = 150_000;
     /** The maximum number of bytes to read before an instant is shown, which is about 50,000 events. */
     private static final long BYTES_AT_ONCE = 1_500_000;
 
     private final Recording recording;
-    private final RecordingFacts recorded;
+    private final RecordingMetadata metadata;
     private final StoreSeeker seeker;
     private final ReplayQueries queries = new ReplayQueries();
     private final InsightCatchUp catchUp;
@@ -73,7 +73,7 @@ public final class Replay implements Player, AutoCloseable {
     private long begunNanos;
 
     private long sinceNanos;
-    private boolean needsPast;
+    private boolean needsHistory;
     private @Nullable Thread thread;
 
     /**
@@ -95,7 +95,7 @@ public final class Replay implements Player, AutoCloseable {
     Replay(Recording recording, LongSupplier real, long bytesAtOnce) {
         this.recording = recording;
         this.real = real;
-        this.recorded = RecordingFacts.of(recording);
+        this.metadata = RecordingMetadata.of(recording);
         this.seeker = new StoreSeeker(recording, HISTORY_NANOS, bytesAtOnce);
         this.steps = new EventSteps(recording);
         this.clock = new ReplayClock(real, recording.startNanos(), recording.endNanos());
@@ -120,12 +120,12 @@ public final class Replay implements Player, AutoCloseable {
     }
 
     private ReplayInsights fresh() {
-        return new ReplayInsights(queries, recorded::wallMillis);
+        return new ReplayInsights(queries, metadata::wallMillis);
     }
 
     /** Returns the recording's metadata. */
-    public RecordingFacts recorded() {
-        return recorded;
+    public RecordingMetadata metadata() {
+        return metadata;
     }
 
     /** Returns the store that the recording feeds. Add listeners before calling {@link #start}. */
@@ -134,8 +134,8 @@ public final class Replay implements Player, AutoCloseable {
     }
 
     /** Returns the insights at the instant that is shown. */
-    public Insights insights() {
-        return new Insights() {
+    public InsightSource insights() {
+        return new InsightSource() {
             @Override
             public InsightSnapshot newest() {
                 return insights.insight();
@@ -154,8 +154,8 @@ public final class Replay implements Player, AutoCloseable {
     }
 
     /** Returns the threshold alarms at the instant that is shown. */
-    public Alarms alarms() {
-        return new Alarms() {
+    public AlarmSource alarms() {
+        return new AlarmSource() {
             @Override
             public AlarmsSnapshot newest() {
                 return insights.alarms();
@@ -216,7 +216,7 @@ public final class Replay implements Player, AutoCloseable {
 
     private ReplayStatus status(long shownNanos, boolean isReading) {
         OptionalLong partlySince =
-                needsPast || catchUp.isReading() ? OptionalLong.of(sinceNanos) : OptionalLong.empty();
+                needsHistory || catchUp.isReading() ? OptionalLong.of(sinceNanos) : OptionalLong.empty();
         return new ReplayStatus(shownNanos, clock.isPlaying(), isReading, partlySince, problem);
     }
 
@@ -234,10 +234,10 @@ public final class Replay implements Player, AutoCloseable {
         try {
             while (!Thread.currentThread().isInterrupted()) {
                 boolean hasArrived = turn(listener);
-                long restMillis = clock.isPlaying() ? TURN_MILLIS : REST_MILLIS;
+                long restMillis = clock.isPlaying() ? TURN_MILLIS : IDLE_MILLIS;
                 Runnable task = tasks.poll(hasArrived ? restMillis : 0, TimeUnit.MILLISECONDS);
                 while (task != null) {
-                    carryOut(task);
+                    runTask(task);
                     task = tasks.poll();
                 }
             }
@@ -257,12 +257,12 @@ public final class Replay implements Player, AutoCloseable {
         }
     }
 
-    private void carryOut(Runnable task) {
+    private void runTask(Runnable task) {
         problem = Optional.empty();
         try {
             task.run();
         } catch (UncheckedIOException changed) {
-            stay(changed);
+            pauseOnFailure(changed);
         }
     }
 
@@ -274,7 +274,7 @@ public final class Replay implements Player, AutoCloseable {
             status = status(seeker.nowNanos(), !hasArrived);
             return hasArrived;
         } catch (UncheckedIOException changed) {
-            stay(changed);
+            pauseOnFailure(changed);
             return true;
         }
     }
@@ -285,8 +285,8 @@ public final class Replay implements Player, AutoCloseable {
             status = status(status.shownNanos(), true);
         }
         boolean hasArrived = clock.isMoving()
-                ? seeker.playTowards(wantedNanos, EVENTS_A_STEP)
-                : seeker.goTowards(wantedNanos, EVENTS_A_JUMP);
+                ? seeker.playTowards(wantedNanos, EVENTS_PER_STEP)
+                : seeker.goTowards(wantedNanos, EVENTS_PER_JUMP);
         readHistory(hasArrived);
         queues.fill();
         refresh(hasArrived && !clock.isPlaying());
@@ -304,38 +304,38 @@ public final class Replay implements Player, AutoCloseable {
      */
     private void readHistory(boolean hasArrived) {
         if (seeker.beganNanos() != begunNanos) {
-            catchUp.forget();
+            catchUp.cancelReading();
             begunNanos = seeker.beganNanos();
             sinceNanos = begunNanos;
-            needsPast = true;
+            needsHistory = true;
         }
         catchUp.follow(seeker.nowNanos());
         catchUp.take().ifPresent(this::learn);
-        if (hasArrived && needsPast) {
-            needsPast = false;
+        if (hasArrived && needsHistory) {
+            needsHistory = false;
             catchUp.readBefore(sinceNanos, seeker.nowNanos());
         }
     }
 
-    private void learn(InsightCatchUp.Found found) {
-        ReplayInsights next = found.at(seeker.nowNanos());
+    private void learn(InsightCatchUp.CatchUpResult result) {
+        ReplayInsights next = result.at(seeker.nowNanos());
         next.refresh(seeker.nowNanos());
         insights = next;
-        sinceNanos = found.sinceNanos();
-        needsPast = true;
+        sinceNanos = result.sinceNanos();
+        needsHistory = true;
     }
 
     /** Recomputes the statistics. While the replay is not paused, it does so no more often than the views read them. */
     private void refresh(boolean stands) {
         long now = real.getAsLong();
-        if (stands || now - refreshedNanos >= REST_MILLIS * NANOS_PER_MILLI) {
+        if (stands || now - refreshedNanos >= IDLE_MILLIS * NANOS_PER_MILLI) {
             refreshedNanos = now;
             insights.refresh(seeker.nowNanos());
         }
     }
 
     /** Pauses at the instant that is shown and reports that the file can no longer be read. */
-    private void stay(UncheckedIOException changed) {
+    private void pauseOnFailure(UncheckedIOException changed) {
         IOException cause = Objects.requireNonNull(changed.getCause());
         clock.pause();
         clock.moveTo(status.shownNanos());

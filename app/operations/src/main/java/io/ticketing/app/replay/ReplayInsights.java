@@ -1,7 +1,7 @@
 package io.ticketing.app.replay;
 
 import io.ticketing.app.diagnosis.Diagnosis;
-import io.ticketing.app.export.Instants;
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.insight.Insight;
 import io.ticketing.app.insight.InsightFeed;
 import io.ticketing.app.insight.InsightQuery;
@@ -10,7 +10,7 @@ import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.threshold.AlarmFeed;
 import io.ticketing.app.threshold.AlarmsSnapshot;
-import io.ticketing.app.threshold.Moment;
+import io.ticketing.app.threshold.ClockReading;
 import io.ticketing.app.threshold.Threshold;
 import io.ticketing.app.threshold.ThresholdMonitor;
 import io.ticketing.observer.ObservedWaiter;
@@ -24,13 +24,13 @@ import java.util.function.LongUnaryOperator;
  * this work using the recording's clock, so no step is skipped at any speed. Any thread may read the snapshots.
  */
 public final class ReplayInsights {
-    private static final long JUDGE_EVERY_NANOS = 1_000_000_000L;
+    private static final long EVALUATE_EVERY_NANOS = 1_000_000_000L;
 
     private final Insight insight = new Insight();
     private final ReplayQueries queries;
     private final LongUnaryOperator wallMillis;
     private ThresholdMonitor monitor = new ThresholdMonitor(_ -> true);
-    private long judgedNanos;
+    private long evaluatedNanos;
     private volatile InsightSnapshot snapshot = InsightSnapshot.NONE;
     private volatile AlarmsSnapshot alarms = AlarmsSnapshot.NONE;
 
@@ -69,15 +69,15 @@ public final class ReplayInsights {
     /** Processes one step at this instant. A step that discards all known state also resets the alarms. */
     public void accept(ConsoleState state, Changes changes, long nowNanos) {
         if (changes.newServer() && changes.replaceAll()) {
-            judgedNanos = nowNanos;
+            evaluatedNanos = nowNanos;
             monitor = new ThresholdMonitor(_ -> true);
             monitor.watch(queries.thresholds(), moment(nowNanos));
         }
         insight.usePrefixes(queries.query().prefixes());
         insight.accept(state, changes, nowNanos);
         monitor.accept(state, changes, nowNanos);
-        if (nowNanos - judgedNanos >= JUDGE_EVERY_NANOS) {
-            judge(nowNanos);
+        if (nowNanos - evaluatedNanos >= EVALUATE_EVERY_NANOS) {
+            evaluateAlarms(nowNanos);
         }
     }
 
@@ -95,24 +95,24 @@ public final class ReplayInsights {
         return new Assessment(
                 snapshot.diagnosisWith(alarms),
                 snapshot.patterns(),
-                new Instants(nowNanos, wallMillis.applyAsLong(nowNanos)));
+                new ClockMapping(nowNanos, wallMillis.applyAsLong(nowNanos)));
     }
 
     /** Recomputes the snapshots for the current query and thresholds. */
     void refresh(long nowNanos) {
         snapshot = insight.snapshot(queries.query(), nowNanos);
-        monitor.watch(queries.thresholds(), moment(judgedNanos));
-        judge(nowNanos);
+        monitor.watch(queries.thresholds(), moment(evaluatedNanos));
+        evaluateAlarms(nowNanos);
     }
 
-    private void judge(long nowNanos) {
-        judgedNanos = nowNanos;
+    private void evaluateAlarms(long nowNanos) {
+        evaluatedNanos = nowNanos;
         monitor.evaluate(moment(nowNanos));
         alarms = monitor.snapshot();
     }
 
-    private Moment moment(long nanos) {
-        return new Moment(nanos, wallMillis.applyAsLong(nanos));
+    private ClockReading moment(long nanos) {
+        return new ClockReading(nanos, wallMillis.applyAsLong(nanos));
     }
 
     InsightSnapshot insight() {

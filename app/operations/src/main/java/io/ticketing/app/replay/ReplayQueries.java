@@ -10,7 +10,7 @@ import java.util.function.UnaryOperator;
  * thread-safe.
  */
 final class ReplayQueries {
-    private volatile InsightQuery query = InsightQuery.FIRST;
+    private volatile InsightQuery query = InsightQuery.DEFAULT;
     private volatile List<Threshold> thresholds = List.of();
 
     InsightQuery query() {

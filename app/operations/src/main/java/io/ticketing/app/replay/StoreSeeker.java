@@ -22,9 +22,9 @@ import java.util.Optional;
 public final class StoreSeeker {
     private final Recording recording;
     private final long historyNanos;
-    private final long mostBytes;
+    private final long maxBytes;
     private final Target target;
-    private final Store store = Store.ofCaller(this::nowNanos);
+    private final Store store = Store.onCallingThread(this::nowNanos);
     private RecordingCursor cursor;
     private long nowNanos;
     private long beganNanos;
@@ -42,13 +42,13 @@ public final class StoreSeeker {
     /**
      * Creates a seeker that limits how much it reads, and so seeks faster.
      *
-     * @param mostBytes the approximate maximum number of bytes to replay when seeking to an instant
+     * @param maxBytes the approximate maximum number of bytes to replay when seeking to an instant
      */
-    StoreSeeker(Recording recording, long historyNanos, long mostBytes) {
+    StoreSeeker(Recording recording, long historyNanos, long maxBytes) {
         recording.requireNodes();
         this.recording = recording;
         this.historyNanos = historyNanos;
-        this.mostBytes = mostBytes;
+        this.maxBytes = maxBytes;
         this.target = targetOf(recording);
         this.nowNanos = recording.startNanos();
         this.cursor = recording.cursorAt(nowNanos, 0, 0);
@@ -80,16 +80,16 @@ public final class StoreSeeker {
     }
 
     /**
-     * Seeks to this instant, but stops early after about {@code mostEvents} events.
+     * Seeks to this instant, but stops early after about {@code maxEvents} events.
      *
      * @return whether the instant was reached
      * @throws java.io.UncheckedIOException if the file can no longer be read
      */
-    public boolean goTowards(long wantedNanos, int mostEvents) {
+    public boolean goTowards(long wantedNanos, int maxEvents) {
         if (isFar(wantedNanos)) {
             beginFor(wantedNanos);
         }
-        return playTowards(wantedNanos, mostEvents);
+        return playTowards(wantedNanos, maxEvents);
     }
 
     /** Seeks to this instant, and returns the keys at that time. It throws like {@link #goTowards}. */
@@ -125,16 +125,16 @@ public final class StoreSeeker {
     }
 
     private RecordingCursor cursorAt(long wantedNanos) {
-        return recording.cursorAt(wantedNanos, historyNanos, mostBytes);
+        return recording.cursorAt(wantedNanos, historyNanos, maxBytes);
     }
 
     /** Plays forward like {@link #goTowards}, but never skips any signals. */
-    boolean playTowards(long wantedNanos, int mostEvents) {
+    boolean playTowards(long wantedNanos, int maxEvents) {
         int events = 0;
         Optional<SignalEntry> next = cursor.peek();
-        while (events < mostEvents && next.isPresent() && next.get().atNanos() <= wantedNanos) {
+        while (events < maxEvents && next.isPresent() && next.get().atNanos() <= wantedNanos) {
             events += eventsIn(next.get());
-            tell(next.get());
+            dispatchEntry(next.get());
             cursor.skip();
             next = cursor.peek();
         }
@@ -152,13 +152,13 @@ public final class StoreSeeker {
         store.dispatch(new Action.ClientChanged(target, new ConnectionState.Closed()));
     }
 
-    private void tell(SignalEntry entry) {
+    private void dispatchEntry(SignalEntry entry) {
         nowNanos = Math.max(nowNanos, entry.atNanos());
         store.dispatch(new Action.Observed(target, entry.node(), entry.signal()));
     }
 
     /** Dispatches a signal as if the node that supplies the keys had just sent it. */
-    void tellSource(Signal signal) {
+    void dispatchFromSource(Signal signal) {
         store.state().nodes().source().ifPresent(node -> store.dispatch(new Action.Observed(target, node, signal)));
     }
 

@@ -1,6 +1,6 @@
 package io.ticketing.app.replay;
 
-import io.ticketing.app.diagnosis.Scope;
+import io.ticketing.app.diagnosis.DiagnosisScope;
 import io.ticketing.app.insight.series.TimeWindow;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -10,17 +10,17 @@ import org.jspecify.annotations.Nullable;
  * recording. This class is not thread-safe.
  */
 final class WholeScope {
-    private @Nullable Scope first;
-    private @Nullable Scope last;
+    private @Nullable DiagnosisScope first;
+    private @Nullable DiagnosisScope last;
     private long unobservedNanos;
 
     /** Adds the scope after the next step. */
-    void see(Scope next) {
+    void add(DiagnosisScope next) {
         if (last != null && first != null) {
             // The unobserved time falls when a gap leaves the one-hour window, and rises when a new gap ends. Count
             // only the rises.
             unobservedNanos += Math.max(0, next.unobservedNanos() - last.unobservedNanos());
-        } else if (next.sight() == Scope.Sight.LIVE) {
+        } else if (next.observationState() == DiagnosisScope.ObservationState.LIVE) {
             first = next;
             unobservedNanos = next.unobservedNanos();
         }
@@ -31,15 +31,15 @@ final class WholeScope {
      * Returns the scope from the first moment at which the server was observed. At least one scope must have been
      * added.
      */
-    Scope whole() {
-        Scope end = Objects.requireNonNull(last);
-        if (first == null || end.heardNanos() - first.fromNanos() < TimeWindow.HOUR.nanos()) {
+    DiagnosisScope whole() {
+        DiagnosisScope end = Objects.requireNonNull(last);
+        if (first == null || end.toNanos() - first.fromNanos() < TimeWindow.HOUR.nanos()) {
             return end;
         }
-        return new Scope(
-                end.sight(),
+        return new DiagnosisScope(
+                end.observationState(),
                 first.fromNanos(),
-                end.heardNanos(),
+                end.toNanos(),
                 unobservedNanos,
                 end.events(),
                 false,

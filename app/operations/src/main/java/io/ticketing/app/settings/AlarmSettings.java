@@ -13,12 +13,12 @@ import java.util.stream.Stream;
  * @param own the thresholds of individual servers, most recently changed first
  * @param quiet whether notifications about alarms are turned off
  */
-public record AlarmSettings(List<String> everywhere, List<Own> own, boolean quiet) {
+public record AlarmSettings(List<String> everywhere, List<ServerThresholds> own, boolean quiet) {
     /**
      * The default thresholds, which suit any application that holds locks for seconds. There is none for T (timeout)
      * replies, because many clients ask without waiting and expect them.
      */
-    public static final AlarmSettings FIRST = new AlarmSettings(
+    public static final AlarmSettings DEFAULT = new AlarmSettings(
             List.of("waiters>50", "wait>30s", "busy-rate>1%", "expiries>10/min", "leader-changes>1/10min", "node-down"),
             List.of(),
             false);
@@ -31,10 +31,10 @@ public record AlarmSettings(List<String> everywhere, List<Own> own, boolean quie
      * @param client the server's client addresses, as written in its profile
      * @param inUse whether these thresholds apply; if not, they are kept but the global ones apply
      */
-    public record Own(String client, List<String> thresholds, boolean inUse) {
+    public record ServerThresholds(String client, List<String> thresholds, boolean inUse) {
         /** Treats the values that are missing in a hand-edited file as empty. */
         @SuppressWarnings("ConstantValue")
-        public Own {
+        public ServerThresholds {
             client = client == null ? "" : client;
             thresholds = texts(thresholds);
         }
@@ -43,7 +43,7 @@ public record AlarmSettings(List<String> everywhere, List<Own> own, boolean quie
     /** Applies defaults for the values that are missing in a hand-edited file. */
     @SuppressWarnings("ConstantValue")
     public AlarmSettings {
-        everywhere = everywhere == null ? FIRST.everywhere() : texts(everywhere);
+        everywhere = everywhere == null ? DEFAULT.everywhere() : texts(everywhere);
         own = own == null ? List.of() : own.stream().filter(Objects::nonNull).toList();
     }
 
@@ -55,7 +55,7 @@ public record AlarmSettings(List<String> everywhere, List<Own> own, boolean quie
     }
 
     /** Returns this server's own thresholds, whether or not they are in use. */
-    public Optional<Own> of(String client) {
+    public Optional<ServerThresholds> of(String client) {
         return own.stream().filter(each -> each.client().equals(client)).findFirst();
     }
 
@@ -65,8 +65,9 @@ public record AlarmSettings(List<String> everywhere, List<Own> own, boolean quie
     }
 
     /** Returns a copy with these thresholds for one server. */
-    public AlarmSettings with(Own one) {
-        Stream<Own> others = own.stream().filter(each -> !each.client().equals(one.client()));
+    public AlarmSettings with(ServerThresholds one) {
+        Stream<ServerThresholds> others =
+                own.stream().filter(each -> !each.client().equals(one.client()));
         return new AlarmSettings(
                 everywhere,
                 Stream.concat(Stream.of(one), others).limit(MAX_SERVERS).toList(),

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Layout(Map<String, Column> columns, @Nullable Window window, Filter filter, Map<String, Double> splits) {
     /** The default layout. */
-    public static final Layout FIRST = new Layout(Map.of(), null, Filter.NONE, Map.of());
+    public static final Layout DEFAULT = new Layout(Map.of(), null, Filter.NONE, Map.of());
 
     /** A column of the keys table. */
     public record Column(boolean visible, double width) {}

@@ -16,7 +16,7 @@ public final class LinkTarget {
     public static Optional<Target> of(ProfileLink link, Profiles saved) {
         return saved.named(link.address())
                 .flatMap(Profile::target)
-                .or(() -> typed(link).map(saved::leadingTo))
+                .or(() -> typed(link).map(saved::resolve))
                 .map(target -> link.readOnly()
                         ? target.with(new Safeguards(target.safeguards().production(), true))
                         : target);

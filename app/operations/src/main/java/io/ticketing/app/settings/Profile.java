@@ -23,25 +23,25 @@ import org.jspecify.annotations.Nullable;
 public record Profile(
         String name,
         String folder,
-        Access access,
+        ConnectionSettings settings,
         ProfileMarks marks,
-        TokenPlace tokens,
+        TokenStorage tokens,
         @Nullable Instant used,
         @Nullable Layout layout) {
     /** Applies the defaults of a new profile for the values that are missing in the file. */
     @SuppressWarnings("ConstantValue")
     public Profile {
-        if ((name == null || name.isBlank()) && access != null) {
-            name = access.client();
+        if ((name == null || name.isBlank()) && settings != null) {
+            name = settings.client();
         }
         folder = folder == null ? "" : folder;
         marks = marks == null ? ProfileMarks.NONE : marks;
-        tokens = tokens == null ? TokenPlace.NONE : tokens;
+        tokens = tokens == null ? TokenStorage.NONE : tokens;
     }
 
     /** Creates a profile for this target that has never been used. */
-    public static Profile of(Target target, String folder, ProfileMarks marks, TokenPlace tokens) {
-        return new Profile(target.name(), folder, Access.of(target), marks, tokens, null, null);
+    public static Profile of(Target target, String folder, ProfileMarks marks, TokenStorage tokens) {
+        return new Profile(target.name(), folder, ConnectionSettings.of(target), marks, tokens, null, null);
     }
 
     /**
@@ -49,15 +49,15 @@ public record Profile(
      * addresses are replaced by the defaults.
      */
     public Optional<Target> target() {
-        ConnectForm form = new ConnectForm(client(), access.observer(), name);
-        return form.target().or(form.byConvention()::target).map(target -> target.with(TlsText.parse(access.tls()))
-                .with(access.wireVersion())
+        ConnectForm form = new ConnectForm(client(), settings.observer(), name);
+        return form.target().or(form.byConvention()::target).map(target -> target.with(TlsText.parse(settings.tls()))
+                .with(settings.wireVersion())
                 .with(marks.safeguards()));
     }
 
     /** Returns the client addresses as text. */
     public String client() {
-        return access.client();
+        return settings.client();
     }
 
     /** Returns the parsed client addresses, or an empty list if they were edited to be invalid. */
@@ -67,15 +67,15 @@ public record Profile(
 
     /** Returns whether any of this profile's client addresses is in the list. */
     public boolean hasAnyOf(List<HostPort> addresses) {
-        return !Collections.disjoint(plain(clients()), plain(addresses));
+        return !Collections.disjoint(normalized(clients()), normalized(addresses));
     }
 
     boolean hasAllOf(List<HostPort> addresses) {
-        return plain(clients()).containsAll(plain(addresses));
+        return normalized(clients()).containsAll(normalized(addresses));
     }
 
     /** Normalizes addresses for comparison, because host names are case-insensitive. */
-    private static Set<String> plain(List<HostPort> addresses) {
+    private static Set<String> normalized(List<HostPort> addresses) {
         return addresses.stream()
                 .map(address -> address.toString().toLowerCase(Locale.ROOT))
                 .collect(Collectors.toSet());
@@ -86,11 +86,12 @@ public record Profile(
      * this profile's connection settings and marks.
      */
     Profile at(List<HostPort> named) {
-        if (plain(clients()).equals(plain(named))) {
+        if (normalized(clients()).equals(normalized(named))) {
             return this;
         }
         String addresses = named.stream().map(HostPort::toString).collect(Collectors.joining(", "));
-        Access reached = new Access(addresses, observersOf(addresses), access.tls(), access.wire());
+        ConnectionSettings reached =
+                new ConnectionSettings(addresses, observersOf(addresses), settings.tls(), settings.wire());
         return new Profile(addresses, folder, reached, marks, tokens, null, null);
     }
 
@@ -104,22 +105,22 @@ public record Profile(
 
     /** Returns whether the file that this profile came from contained all required fields. */
     @SuppressWarnings("ConstantValue")
-    boolean isWhole() {
-        return access != null && access.client() != null;
+    boolean isComplete() {
+        return settings != null && settings.client() != null;
     }
 
     /**
      * Returns a copy for export, without the personal parts: where the tokens are stored, when it was used, and the
      * layout.
      */
-    Profile toHandOn() {
+    Profile forExport() {
         return new Profile(
-                name, folder, access, marks, tokens == TokenPlace.NONE ? tokens : TokenPlace.ASKED, null, null);
+                name, folder, settings, marks, tokens == TokenStorage.NONE ? tokens : TokenStorage.ASKED, null, null);
     }
 
     /** Returns a copy that is safe to import: it has no personal parts and does not use insecure TLS. */
     Profile asImported() {
-        return new Profile(name, folder, access.trustingNobodyBlindly(), marks, tokens, null, null).toHandOn();
+        return new Profile(name, folder, settings.withTlsVerification(), marks, tokens, null, null).forExport();
     }
 
     /**
@@ -130,8 +131,8 @@ public record Profile(
         return new Profile(
                 ours.name,
                 folder,
-                access.importedOver(ours.access),
-                marks.asCarefulAs(ours.marks),
+                settings.importedOver(ours.settings),
+                marks.withSafeguardsOf(ours.marks),
                 ours.tokens,
                 ours.used,
                 ours.layout);
@@ -142,18 +143,18 @@ public record Profile(
      * needed because either profile may be chosen when a user names those addresses.
      */
     Profile importedBeside(Profile ours) {
-        return new Profile(name, folder, access.importedOver(ours.access), marks, tokens, used, layout);
+        return new Profile(name, folder, settings.importedOver(ours.settings), marks, tokens, used, layout);
     }
 
     /**
      * Returns a copy that inherits the time of last use and the layout from an earlier version, if this profile has
      * none.
      */
-    Profile after(Profile earlier) {
+    Profile inheritingFrom(Profile earlier) {
         return new Profile(
                 name,
                 folder,
-                access,
+                settings,
                 marks,
                 tokens,
                 used == null ? earlier.used : used,
@@ -161,25 +162,25 @@ public record Profile(
     }
 
     /** Returns a copy that also has the safeguards of all these profiles. */
-    Profile asCarefulAs(List<Profile> others) {
-        return with(others.stream().map(Profile::marks).reduce(marks, ProfileMarks::asCarefulAs));
+    Profile withSafeguardsOf(List<Profile> others) {
+        return with(others.stream().map(Profile::marks).reduce(marks, ProfileMarks::withSafeguardsOf));
     }
 
     Profile with(ProfileMarks other) {
-        return new Profile(name, folder, access, other, tokens, used, layout);
+        return new Profile(name, folder, settings, other, tokens, used, layout);
     }
 
     /** Returns a copy with another storage for its tokens. */
-    public Profile with(TokenPlace place) {
-        return new Profile(name, folder, access, marks, place, used, layout);
+    public Profile with(TokenStorage storage) {
+        return new Profile(name, folder, settings, marks, storage, used, layout);
     }
 
     /** Returns a copy that was last connected to at this time. */
     public Profile usedAt(Instant now) {
-        return new Profile(name, folder, access, marks, tokens, now, layout);
+        return new Profile(name, folder, settings, marks, tokens, now, layout);
     }
 
     Profile with(Layout next) {
-        return new Profile(name, folder, access, marks, tokens, used, next);
+        return new Profile(name, folder, settings, marks, tokens, used, next);
     }
 }

@@ -27,7 +27,7 @@ public final class ProfileExchange {
 
     /** Returns the content of an export file with these profiles. */
     public static byte[] write(List<Profile> profiles) {
-        List<Profile> toHandOn = profiles.stream().map(Profile::toHandOn).toList();
+        List<Profile> toHandOn = profiles.stream().map(Profile::forExport).toList();
         return SettingsJson.write(new Bundle(Settings.VERSION, toHandOn));
     }
 
@@ -61,7 +61,7 @@ public final class ProfileExchange {
             throw new SettingsJson.Malformed(AppProblem.of("profiles.many", Profiles.MAX));
         }
         for (int i = 0; i < listed.size(); i++) {
-            if (!Profiles.isWhole(listed.get(i))) {
+            if (!Profiles.isComplete(listed.get(i))) {
                 throw new SettingsJson.Malformed(AppProblem.of("profiles.address", (i + 1)));
             }
         }

@@ -36,7 +36,7 @@ public record ProfileMarks(Colour colour, boolean production, @JsonAlias({"read-
     }
 
     /** Returns a copy that has the safeguards of both sets of marks. */
-    ProfileMarks asCarefulAs(ProfileMarks other) {
+    ProfileMarks withSafeguardsOf(ProfileMarks other) {
         return new ProfileMarks(colour, production || other.production, readOnly || other.readOnly);
     }
 }

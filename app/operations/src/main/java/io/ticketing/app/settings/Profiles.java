@@ -32,12 +32,12 @@ public record Profiles(@JsonValue List<Profile> all) {
     /** Drops incomplete profiles and those beyond the limit. */
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public Profiles {
-        all = bounded(all.stream().filter(Profiles::isWhole).toList());
+        all = bounded(all.stream().filter(Profiles::isComplete).toList());
     }
 
     @SuppressWarnings("ConstantValue")
-    static boolean isWhole(Profile profile) {
-        return profile != null && profile.isWhole();
+    static boolean isComplete(Profile profile) {
+        return profile != null && profile.isComplete();
     }
 
     private static List<Profile> bounded(List<Profile> whole) {
@@ -70,23 +70,23 @@ public record Profiles(@JsonValue List<Profile> all) {
      * profile with exactly these addresses, or else a new profile with the connection settings of one that shares some
      * of them. The result has the safeguards of every profile that shares an address. Returns empty if none does.
      */
-    public Optional<Profile> known(List<HostPort> named) {
+    public Optional<Profile> settingsFor(List<HostPort> named) {
         List<Profile> sharing = sharing(named);
         return smallestWith(named, sharing)
                 .or(() -> sharing.stream().findFirst())
-                .map(profile -> profile.at(named).asCarefulAs(sharing));
+                .map(profile -> profile.at(named).withSafeguardsOf(sharing));
     }
 
     /** Returns the combined safeguards of all profiles that have any of these client addresses. */
     public Safeguards safeguardsOf(List<HostPort> addresses) {
         return sharing(addresses).stream()
                 .map(profile -> profile.marks().safeguards())
-                .reduce(Safeguards.USUAL, Safeguards::and);
+                .reduce(Safeguards.NONE, Safeguards::and);
     }
 
     /** Returns the profile with the safeguards of all profiles that share an address with it. */
     public Profile withAllMarks(Profile profile) {
-        return profile.asCarefulAs(sharing(profile.clients()));
+        return profile.withSafeguardsOf(sharing(profile.clients()));
     }
 
     private List<Profile> sharing(List<HostPort> addresses) {
@@ -94,11 +94,11 @@ public record Profiles(@JsonValue List<Profile> all) {
     }
 
     /**
-     * Returns the target with the {@linkplain #known saved settings} and the saved name for its addresses, or unchanged
+     * Returns the target with the {@linkplain #settingsFor saved settings} and the saved name for its addresses, or unchanged
      * if none are saved.
      */
-    public Target leadingTo(Target named) {
-        Target target = known(named.clients()).flatMap(Profile::target).orElse(named);
+    public Target resolve(Target named) {
+        Target target = settingsFor(named.clients()).flatMap(Profile::target).orElse(named);
         return of(target).map(saved -> target.named(saved.name())).orElse(target);
     }
 
@@ -110,17 +110,17 @@ public record Profiles(@JsonValue List<Profile> all) {
     }
 
     /** Returns the most recently used profiles, newest first. */
-    public List<Profile> recent(int most) {
+    public List<Profile> recent(int max) {
         return all.stream()
                 .filter(profile -> profile.used() != null)
                 .sorted(LAST_USED_FIRST)
-                .limit(most)
+                .limit(max)
                 .toList();
     }
 
     /** Returns a copy with this profile, which replaces any profile with the same addresses. */
     public Profiles with(Profile profile) {
-        Profile next = at(profile.client()).map(profile::after).orElse(profile);
+        Profile next = at(profile.client()).map(profile::inheritingFrom).orElse(profile);
         List<Profile> others = new ArrayList<>(without(profile.client()).all);
         others.addFirst(next);
         return new Profiles(others);
@@ -135,8 +135,8 @@ public record Profiles(@JsonValue List<Profile> all) {
     public Profile updated(Profile form, @Nullable Profile filled) {
         return at(form.client())
                 .map(saved -> filled != null && filled.client().equals(form.client())
-                        ? Merge.of(filled, form, saved, Profile.class)
-                        : form.asCarefulAs(List.of(saved)))
+                        ? SettingsMerge.of(filled, form, saved, Profile.class)
+                        : form.withSafeguardsOf(List.of(saved)))
                 .orElse(form);
     }
 
@@ -145,7 +145,7 @@ public record Profiles(@JsonValue List<Profile> all) {
      * from its own. If {@code earlier} is empty, the profile is just added.
      */
     public Profiles replacing(String earlier, Profile profile) {
-        Profile next = at(earlier).map(profile::after).orElse(profile);
+        Profile next = at(earlier).map(profile::inheritingFrom).orElse(profile);
         return without(earlier).with(next);
     }
 
@@ -167,7 +167,7 @@ public record Profiles(@JsonValue List<Profile> all) {
         all.forEach(ours -> next.put(ours.client(), ours));
         for (Profile theirs : more) {
             Profile careful =
-                    known(theirs.clients()).map(theirs::importedBeside).orElse(theirs);
+                    settingsFor(theirs.clients()).map(theirs::importedBeside).orElse(theirs);
             next.merge(theirs.client(), careful, (ours, _) -> theirs.importedOver(ours));
         }
         return new Profiles(List.copyOf(next.values()));

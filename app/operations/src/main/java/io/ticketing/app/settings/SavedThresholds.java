@@ -2,8 +2,8 @@ package io.ticketing.app.settings;
 
 import io.ticketing.app.state.Target;
 import io.ticketing.app.threshold.Threshold;
-import io.ticketing.app.threshold.ThresholdReader;
-import io.ticketing.app.threshold.ThresholdReader.Reading;
+import io.ticketing.app.threshold.ThresholdParser;
+import io.ticketing.app.threshold.ThresholdParser.Reading;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
@@ -19,22 +19,22 @@ public final class SavedThresholds {
      */
     public static Optional<List<Threshold>> of(Target target, SettingsFile file) {
         return Files.exists(file.path())
-                ? file.look().map(settings -> of(target, settings.alarms()))
-                : Optional.of(of(target, AlarmSettings.FIRST));
+                ? file.tryRead().map(settings -> of(target, settings.alarms()))
+                : Optional.of(of(target, AlarmSettings.DEFAULT));
     }
 
     /** Returns the server's own thresholds if they are in use, and otherwise the global ones. */
     public static List<Threshold> of(Target target, AlarmSettings alarms) {
         return read(alarms.of(target.clientText())
-                .filter(AlarmSettings.Own::inUse)
-                .map(AlarmSettings.Own::thresholds)
+                .filter(AlarmSettings.ServerThresholds::inUse)
+                .map(AlarmSettings.ServerThresholds::thresholds)
                 .orElse(alarms.everywhere()));
     }
 
     /** Parses thresholds and skips those that are invalid. */
     public static List<Threshold> read(List<String> written) {
         return written.stream()
-                .flatMap(text -> ThresholdReader.read(text) instanceof Reading.Valid(Threshold threshold)
+                .flatMap(text -> ThresholdParser.read(text) instanceof Reading.Valid(Threshold threshold)
                         ? Stream.of(threshold)
                         : Stream.empty())
                 .toList();

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * @param profiles the saved servers
  * @param theme the light, dark or system theme
  * @param layout the layout for servers whose profile has none of its own
- * @param comfort the language, the zoom level and the animation setting
+ * @param settings the language, the zoom level and the animation setting
  * @param history how many events are kept in memory and on disk
  * @param alarms the thresholds that raise alarms
  * @param names the sources of the names for each server
@@ -22,21 +22,21 @@ public record Settings(
         Profiles profiles,
         Theme theme,
         Layout layout,
-        Comfort comfort,
+        DisplaySettings settings,
         EventLimits history,
         AlarmSettings alarms,
         List<NameSource> names) {
     /** The file version that this program writes. {@link Migrations} describes what each version changed. */
     public static final int VERSION = 3;
     /** The default settings. */
-    public static final Settings FIRST = new Settings(
+    public static final Settings DEFAULT = new Settings(
             VERSION,
             Profiles.NONE,
             Theme.SYSTEM,
-            Layout.FIRST,
-            Comfort.FIRST,
-            EventLimits.FIRST,
-            AlarmSettings.FIRST,
+            Layout.DEFAULT,
+            DisplaySettings.DEFAULT,
+            EventLimits.DEFAULT,
+            AlarmSettings.DEFAULT,
             List.of());
 
     /** The language of the console. */
@@ -62,33 +62,34 @@ public record Settings(
      * @param percent the zoom level, which is one of {@link #PERCENTS}
      * @param motion whether animations are shown
      */
-    public record Comfort(Language language, int percent, Motion motion) {
+    public record DisplaySettings(Language language, int percent, Motion motion) {
         /** The zoom level that the interface was designed for. */
-        public static final int USUAL_PERCENT = 100;
+        public static final int DEFAULT_PERCENT = 100;
         /** The available zoom levels. */
-        public static final List<Integer> PERCENTS = List.of(USUAL_PERCENT, 110, 125, 150, 175, 200);
+        public static final List<Integer> PERCENTS = List.of(DEFAULT_PERCENT, 110, 125, 150, 175, 200);
         /** The default settings. */
-        public static final Comfort FIRST = new Comfort(Language.SYSTEM, USUAL_PERCENT, Motion.SYSTEM);
+        public static final DisplaySettings DEFAULT =
+                new DisplaySettings(Language.SYSTEM, DEFAULT_PERCENT, Motion.SYSTEM);
 
         /** Applies defaults for the values that are missing or invalid in the file. */
         @SuppressWarnings("ConstantValue")
-        public Comfort {
+        public DisplaySettings {
             language = language == null ? Language.SYSTEM : language;
-            percent = PERCENTS.contains(percent) ? percent : USUAL_PERCENT;
+            percent = PERCENTS.contains(percent) ? percent : DEFAULT_PERCENT;
             motion = motion == null ? Motion.SYSTEM : motion;
         }
 
-        public Comfort with(Language next) {
-            return new Comfort(next, percent, motion);
+        public DisplaySettings with(Language next) {
+            return new DisplaySettings(next, percent, motion);
         }
 
         /** Returns a copy with another zoom level. */
-        public Comfort with(int nextPercent) {
-            return new Comfort(language, nextPercent, motion);
+        public DisplaySettings with(int nextPercent) {
+            return new DisplaySettings(language, nextPercent, motion);
         }
 
-        public Comfort with(Motion next) {
-            return new Comfort(language, percent, next);
+        public DisplaySettings with(Motion next) {
+            return new DisplaySettings(language, percent, next);
         }
     }
 
@@ -104,14 +105,14 @@ public record Settings(
         /** The available sizes of the archive on disk. */
         public static final List<Integer> MEBIBYTES = List.of(0, 100, 1_000, 10_000);
 
-        private static final int USUAL_EVENTS = 100_000;
+        private static final int DEFAULT_EVENTS = 100_000;
         private static final long BYTES_PER_MEBIBYTE = 1024L * 1024;
         /** The default limits. */
-        public static final EventLimits FIRST = new EventLimits(USUAL_EVENTS, 0);
+        public static final EventLimits DEFAULT = new EventLimits(DEFAULT_EVENTS, 0);
 
         /** Applies defaults for the values that are missing or invalid in the file. */
         public EventLimits {
-            events = EVENTS.contains(events) ? events : USUAL_EVENTS;
+            events = EVENTS.contains(events) ? events : DEFAULT_EVENTS;
             mebibytes = MEBIBYTES.contains(mebibytes) ? mebibytes : 0;
         }
 
@@ -142,17 +143,17 @@ public record Settings(
     public Settings {
         profiles = profiles == null ? Profiles.NONE : profiles;
         theme = theme == null ? Theme.SYSTEM : theme;
-        layout = layout == null ? Layout.FIRST : layout;
-        comfort = comfort == null ? Comfort.FIRST : comfort;
-        history = history == null ? EventLimits.FIRST : history;
-        alarms = alarms == null ? AlarmSettings.FIRST : alarms;
+        layout = layout == null ? Layout.DEFAULT : layout;
+        settings = settings == null ? DisplaySettings.DEFAULT : settings;
+        history = history == null ? EventLimits.DEFAULT : history;
+        alarms = alarms == null ? AlarmSettings.DEFAULT : alarms;
         names = names == null
                 ? List.of()
                 : names.stream().filter(Objects::nonNull).toList();
     }
 
     public Settings with(Profiles next) {
-        return new Settings(version, next, theme, layout, comfort, history, alarms, names);
+        return new Settings(version, next, theme, layout, settings, history, alarms, names);
     }
 
     /** Returns this server's own layout, or the global layout if it has none. */
@@ -162,32 +163,32 @@ public record Settings(
     }
 
     /** Returns a copy with this change to the global layout. */
-    public Settings arranged(UnaryOperator<Layout> change) {
-        return new Settings(version, profiles, theme, change.apply(layout), comfort, history, alarms, names);
+    public Settings withLayoutChange(UnaryOperator<Layout> change) {
+        return new Settings(version, profiles, theme, change.apply(layout), settings, history, alarms, names);
     }
 
     /** Returns a copy with this change to the server's layout, or to the global layout if the server is not saved. */
-    public Settings arranged(Target target, UnaryOperator<Layout> change) {
+    public Settings withLayoutChange(Target target, UnaryOperator<Layout> change) {
         return profiles.of(target)
                 .map(saved -> profiles.changed(saved.client(), profile -> profile.with(change.apply(layoutOf(target)))))
                 .map(this::with)
-                .orElseGet(() -> arranged(change));
+                .orElseGet(() -> withLayoutChange(change));
     }
 
     public Settings withTheme(Theme next) {
-        return new Settings(version, profiles, next, layout, comfort, history, alarms, names);
+        return new Settings(version, profiles, next, layout, settings, history, alarms, names);
     }
 
-    public Settings withComfort(Comfort next) {
+    public Settings withComfort(DisplaySettings next) {
         return new Settings(version, profiles, theme, layout, next, history, alarms, names);
     }
 
     public Settings withHistory(EventLimits next) {
-        return new Settings(version, profiles, theme, layout, comfort, next, alarms, names);
+        return new Settings(version, profiles, theme, layout, settings, next, alarms, names);
     }
 
     public Settings withAlarms(AlarmSettings next) {
-        return new Settings(version, profiles, theme, layout, comfort, history, next, names);
+        return new Settings(version, profiles, theme, layout, settings, history, next, names);
     }
 
     /** Returns the sources of this server's names. By default there is no file and no reverse lookup. */
@@ -204,6 +205,6 @@ public record Settings(
         List<NameSource> next = Stream.concat(
                         Stream.of(change.apply(was)), names.stream().filter(other -> !other.equals(was)))
                 .toList();
-        return new Settings(version, profiles, theme, layout, comfort, history, alarms, next);
+        return new Settings(version, profiles, theme, layout, settings, history, alarms, next);
     }
 }

@@ -31,7 +31,7 @@ public final class SettingsFile {
     }
 
     /** Returns the current user's settings file, or empty if the user has no home directory. */
-    public static Optional<SettingsFile> standard() {
+    public static Optional<SettingsFile> ofCurrentUser() {
         return UserFolders.ofThisProcess().settings().map(folder -> new SettingsFile(folder.resolve("console.json")));
     }
 
@@ -67,7 +67,7 @@ public final class SettingsFile {
     /** Loads the settings. A damaged file is renamed, and its backup is used if there is one. */
     public Loaded load() {
         if (!Files.exists(path)) {
-            return new Loaded.Read(Settings.FIRST);
+            return new Loaded.Read(Settings.DEFAULT);
         }
         try {
             ObjectNode file = parse(path);
@@ -75,10 +75,10 @@ public final class SettingsFile {
                     ? ofNewerVersion(file)
                     : new Loaded.Read(SettingsJson.read(file, Settings.class));
         } catch (SettingsJson.Malformed malformed) {
-            return setAside(freeAside(), Problem.from(malformed));
+            return setAside(unusedAsidePath(), Problem.from(malformed));
         } catch (IOException unreadable) {
             return new Loaded.Unreadable(
-                    Settings.FIRST, AppProblem.of("settings.unreadable", path, Problem.from(unreadable)));
+                    Settings.DEFAULT, AppProblem.of("settings.unreadable", path, Problem.from(unreadable)));
         }
     }
 
@@ -88,9 +88,9 @@ public final class SettingsFile {
      */
     private Loaded ofNewerVersion(ObjectNode file) {
         try {
-            return new Loaded.Unreadable(Settings.FIRST.with(profiles(file)), AppProblem.of("settings.newer", path));
+            return new Loaded.Unreadable(Settings.DEFAULT.with(profiles(file)), AppProblem.of("settings.newer", path));
         } catch (SettingsJson.Malformed _) {
-            return new Loaded.Unreadable(Settings.FIRST, AppProblem.of("settings.newer.unknown", path));
+            return new Loaded.Unreadable(Settings.DEFAULT, AppProblem.of("settings.newer.unknown", path));
         }
     }
 
@@ -144,7 +144,7 @@ public final class SettingsFile {
      * Reads the settings, or returns empty if the file is missing, damaged or from a newer version. A damaged file is
      * not moved.
      */
-    Optional<Settings> look() {
+    Optional<Settings> tryRead() {
         try {
             return Optional.of(read(path));
         } catch (IOException unreadable) {
@@ -165,7 +165,7 @@ public final class SettingsFile {
     }
 
     /** Returns an unused path for a damaged file, so that files that were moved earlier are not overwritten. */
-    private Path freeAside() {
+    private Path unusedAsidePath() {
         Path first = path.resolveSibling(path.getFileName() + ".aside");
         return Stream.iterate(1, number -> number + 1)
                 .map(number -> number == 1 ? first : first.resolveSibling(first.getFileName() + "-" + number))
@@ -178,17 +178,17 @@ public final class SettingsFile {
         try {
             Files.move(path, aside);
         } catch (IOException stuck) {
-            return new Loaded.Unreadable(Settings.FIRST, AppProblem.of("settings.stuck", path, stuck));
+            return new Loaded.Unreadable(Settings.DEFAULT, AppProblem.of("settings.stuck", path, stuck));
         }
 
-        Optional<Settings> backup = new SettingsFile(WholeFile.backupOf(path)).look();
+        Optional<Settings> backup = new SettingsFile(WholeFile.backupOf(path)).tryRead();
         // Restore the backup at once, so that the command line sees the marks. A failure is reported at the next
         // change.
         backup.ifPresent(this::save);
         return backup.map(
                         settings -> new Loaded.Unreadable(settings, AppProblem.of("settings.aside.backup", why, aside)))
                 .orElseGet(
-                        () -> new Loaded.Unreadable(Settings.FIRST, AppProblem.of("settings.aside.new", why, aside)));
+                        () -> new Loaded.Unreadable(Settings.DEFAULT, AppProblem.of("settings.aside.new", why, aside)));
     }
 
     /** Overwrites the file with these settings. Returns the problem if that fails; the old file is then intact. */
@@ -201,7 +201,7 @@ public final class SettingsFile {
      * consoles have saved are kept.
      */
     Optional<Problem> saveChanges(Settings before, Settings after) {
-        return write(() -> Files.exists(path) ? Merge.of(before, after, read(path), Settings.class) : after);
+        return write(() -> Files.exists(path) ? SettingsMerge.of(before, after, read(path), Settings.class) : after);
     }
 
     private Optional<Problem> write(UpdateLock.Update<Settings> next) {

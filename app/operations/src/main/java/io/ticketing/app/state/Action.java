@@ -40,7 +40,7 @@ public sealed interface Action {
      * @param isWanted called on the state thread; returns false if the console has since connected to another server
      * @param leaderChanges the leader changes in the history, newest first
      */
-    record PastRead(BooleanSupplier isWanted, EarlierEvents events, List<LeaderChange> leaderChanges)
+    record HistoryRead(BooleanSupplier isWanted, HistoryEvents events, List<LeaderChange> leaderChanges)
             implements Action {}
 
     /** The target's observer port and client port turned out to belong to different servers. */

@@ -27,11 +27,11 @@ final class ClientAddresses {
         return nodes.all().stream()
                 .filter(node -> node.isOfCluster() && !node.isRefused())
                 .findFirst()
-                .flatMap(node -> told(target, node.facts().welcome(), client, before))
+                .flatMap(node -> advertised(target, node.facts().welcome(), client, before))
                 .orElseGet(target::clients);
     }
 
-    private static Optional<List<HostPort>> told(
+    private static Optional<List<HostPort>> advertised(
             Target target, Welcome welcome, ConnectionState client, List<HostPort> before) {
         List<HostPort> named = target.clients();
         List<List<HostPort>> each = wires(welcome)
@@ -48,7 +48,7 @@ final class ClientAddresses {
         // alternate forever.
         return each.contains(before) && !(client instanceof ConnectionState.Connected)
                 ? Optional.of(before)
-                : ofWireSpoken(target.client(), welcome, client, each);
+                : forClientWire(target.client(), welcome, client, each);
     }
 
     /**
@@ -56,7 +56,7 @@ final class ClientAddresses {
      * name for an IP address. It picks the listeners of the wire that the client speaks or, until the client has
      * connected, the listeners with the same port.
      */
-    private static Optional<List<HostPort>> ofWireSpoken(
+    private static Optional<List<HostPort>> forClientWire(
             HostPort named, Welcome welcome, ConnectionState client, List<List<HostPort>> each) {
         if (client instanceof ConnectionState.Connected connected) {
             return Optional.of(addresses(welcome, connected.wire().label()))

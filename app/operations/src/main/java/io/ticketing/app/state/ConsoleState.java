@@ -33,7 +33,7 @@ public record ConsoleState(
         ConnectionState client,
         List<HostPort> clientAddresses,
         List<RequestEntry> requests,
-        EarlierEvents earlier,
+        HistoryEvents earlier,
         OutageLog outages,
         InheritedHolders inherited) {
     /** The state before any target is chosen. */
@@ -46,7 +46,7 @@ public record ConsoleState(
             new ConnectionState.Closed(),
             List.of(),
             List.of(),
-            EarlierEvents.NONE,
+            HistoryEvents.NONE,
             OutageLog.NONE,
             InheritedHolders.NONE);
 
@@ -130,7 +130,7 @@ public record ConsoleState(
                 inherited);
     }
 
-    ConsoleState withEarlier(EarlierEvents next) {
+    ConsoleState withEarlier(HistoryEvents next) {
         return new ConsoleState(
                 target, sandbox, problem, nodes, replica, client, clientAddresses, requests, next, outages, inherited);
     }
@@ -168,7 +168,7 @@ public record ConsoleState(
     }
 
     /** Returns this state with its client addresses updated from the addresses that the nodes advertise. */
-    ConsoleState addressed() {
+    ConsoleState withUpdatedAddresses() {
         List<HostPort> next = target.map(chosen -> ClientAddresses.of(chosen, nodes, client, clientAddresses))
                 .orElse(List.of());
         return next.equals(clientAddresses)

@@ -12,7 +12,7 @@ public record Divergences(List<Divergence> all) {
     static final Divergences NONE = new Divergences(List.of());
 
     /** Returns a divergence that the operator has not acknowledged yet, if there is one. */
-    public Optional<Divergence> unseen() {
+    public Optional<Divergence> firstUnacknowledged() {
         return all.stream().filter(found -> !found.acknowledged()).findFirst();
     }
 

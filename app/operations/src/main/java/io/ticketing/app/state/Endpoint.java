@@ -20,7 +20,7 @@ public record Endpoint(HostPort client, HostPort observer) {
     }
 
     /** Returns whether the observer port is on the same host and has the default offset from the client port. */
-    public boolean isByConvention() {
+    public boolean hasDefaultObserverPort() {
         return isOnOneHost() && observer.port() == client.port() + HostPort.OBSERVER_PORT_OFFSET;
     }
 }

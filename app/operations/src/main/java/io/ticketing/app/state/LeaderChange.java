@@ -8,10 +8,10 @@ package io.ticketing.app.state;
  * @param from the previous leader's slot, or {@link NodeState#NO_SLOT} if no earlier leader was observed
  * @param to the new leader's slot
  * @param term the new leader's term
- * @param withoutNanos the time from the old leader's last report until the takeover that the new leader reports; 0 if
+ * @param leaderlessNanos the time from the old leader's last report until the takeover that the new leader reports; 0 if
  *     no earlier leader was observed
  */
-public record LeaderChange(long atNanos, long wallMillis, int from, int to, long term, long withoutNanos) {
+public record LeaderChange(long atNanos, long wallMillis, int from, int to, long term, long leaderlessNanos) {
     /**
      * Returns whether both changes have the same new leader and term. This matches a change seen live with its copy in
      * the history.

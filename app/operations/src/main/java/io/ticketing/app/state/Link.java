@@ -9,7 +9,7 @@ public sealed interface Link {
      * The reason with which a node is {@link Lost} during a gap in its history. The node may have been healthy at that
      * time.
      */
-    Problem NO_PAST = AppProblem.of("past.gap");
+    Problem NO_HISTORY = AppProblem.of("past.gap");
 
     /** The console has no target. */
     record None() implements Link {}
@@ -37,7 +37,7 @@ public sealed interface Link {
     record Lost(Problem reason, long nextTryNanos) implements Link {
         /** Returns whether the history merely has a gap here. The node may have been healthy at that time. */
         public boolean isHistoryGap() {
-            return reason.code().equals(NO_PAST.code());
+            return reason.code().equals(NO_HISTORY.code());
         }
     }
 

@@ -26,7 +26,7 @@ public final class NodeDiscovery {
      * otherwise the nodes that it lists are added.
      */
     static List<NodeState> after(List<NodeState> nodes, NodeState welcomed) {
-        Optional<Problem> mismatch = whyNoMember(nodes, welcomed);
+        Optional<Problem> mismatch = membershipProblem(nodes, welcomed);
         if (mismatch.isPresent()) {
             return replaced(nodes, welcomed.withLink(new Link.Refused(mismatch.get())));
         }
@@ -34,7 +34,7 @@ public final class NodeDiscovery {
             return replaced(nodes, welcomed);
         }
         NodeState placed = welcomed.withSlot(welcomed.facts().welcome().getSlot());
-        return inOrder(withOthers(withoutDoubles(replaced(nodes, placed), placed), placed));
+        return inOrder(withOthers(withoutSlotConflicts(replaced(nodes, placed), placed), placed));
     }
 
     static List<NodeState> replaced(List<NodeState> nodes, NodeState next) {
@@ -43,7 +43,7 @@ public final class NodeDiscovery {
                 .toList();
     }
 
-    private static Optional<Problem> whyNoMember(List<NodeState> nodes, NodeState welcomed) {
+    private static Optional<Problem> membershipProblem(List<NodeState> nodes, NodeState welcomed) {
         Welcome welcome = welcomed.facts().welcome();
         if (welcome.getMode() != Mode.MODE_CLUSTER) {
             return nodes.size() == 1 ? Optional.empty() : Optional.of(AppProblem.of("single", welcomed.id()));
@@ -84,7 +84,7 @@ public final class NodeDiscovery {
 
     private static Optional<Problem> sameProcess(List<NodeState> nodes, NodeState welcomed) {
         return members(nodes, welcomed)
-                .filter(member -> !member.told() || welcomed.told())
+                .filter(member -> !member.isDiscovered() || welcomed.isDiscovered())
                 .filter(member -> !(member.link() instanceof Link.Lost) && isSameProcess(member, welcomed))
                 .findFirst()
                 .map(member -> AppProblem.of("same.node", welcomed.id(), member.id()));
@@ -101,14 +101,14 @@ public final class NodeDiscovery {
      * Resolves conflicts over a slot in favour of the node that has just reported the slot itself. A discovered node
      * with that slot is removed, and a node whose slot was only guessed loses the slot.
      */
-    private static List<NodeState> withoutDoubles(List<NodeState> nodes, NodeState placed) {
+    private static List<NodeState> withoutSlotConflicts(List<NodeState> nodes, NodeState placed) {
         return nodes.stream()
-                .filter(node -> !isDouble(node, placed) || !node.told())
-                .map(node -> isDouble(node, placed) && !node.isOfCluster() ? node.withSlot(NodeState.NO_SLOT) : node)
+                .filter(node -> !hasSameSlot(node, placed) || !node.isDiscovered())
+                .map(node -> hasSameSlot(node, placed) && !node.isOfCluster() ? node.withSlot(NodeState.NO_SLOT) : node)
                 .toList();
     }
 
-    private static boolean isDouble(NodeState node, NodeState placed) {
+    private static boolean hasSameSlot(NodeState node, NodeState placed) {
         return !node.id().equals(placed.id()) && node.slot() == placed.slot();
     }
 
@@ -117,7 +117,7 @@ public final class NodeDiscovery {
         List<NodeAddress> addresses = told.facts().welcome().getNodesList();
         int slots = Math.min(addresses.size(), MAX_NODES);
         for (int slot = 0; slot < slots; slot++) {
-            place(next, slot, addresses.get(slot));
+            assignSlotByAddress(next, slot, addresses.get(slot));
         }
         for (int slot = 0; slot < slots; slot++) {
             fill(next, slot, addresses.get(slot), slots);
@@ -130,7 +130,7 @@ public final class NodeDiscovery {
     }
 
     /** Assigns a free slot to the known node whose observer address matches the advertised one. */
-    private static void place(List<NodeState> nodes, int slot, NodeAddress address) {
+    private static void assignSlotByAddress(List<NodeState> nodes, int slot, NodeAddress address) {
         Optional<HostPort> observer = read(address.getObserverAddress(), 0);
         if (!isTaken(nodes, slot)) {
             nodes.replaceAll(node -> observer.filter(node.id()::equals).isPresent() ? node.withSlot(slot) : node);
@@ -147,13 +147,13 @@ public final class NodeDiscovery {
             return;
         }
         if (nodes.stream().filter(node -> !node.isRefused()).count() >= slots) {
-            placeNextNamed(nodes, slot);
+            assignSlotInOrder(nodes, slot);
         } else if (observer.isPresent()) {
-            nodes.add(NodeState.toldOf(new Endpoint(clientOf(address, observer.get()), observer.get()), slot));
+            nodes.add(NodeState.discovered(new Endpoint(clientOf(address, observer.get()), observer.get()), slot));
         }
     }
 
-    private static void placeNextNamed(List<NodeState> nodes, int slot) {
+    private static void assignSlotInOrder(List<NodeState> nodes, int slot) {
         for (int i = 0; i < nodes.size(); i++) {
             NodeState node = nodes.get(i);
             if (node.slot() == NodeState.NO_SLOT && !node.isRefused()) {

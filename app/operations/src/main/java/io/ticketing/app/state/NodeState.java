@@ -11,11 +11,11 @@ import java.util.Set;
  *
  * @param endpoint the node's addresses; the observer address identifies the node
  * @param slot the node's index in the cluster, or {@link #NO_SLOT} until some node has reported it
- * @param told whether the node was discovered through another node, and not entered by the operator
+ * @param isDiscovered whether the node was discovered through another node, and not entered by the operator
  * @param link the state of the observer connection
  * @param facts what the node has reported about itself
  */
-public record NodeState(Endpoint endpoint, int slot, boolean told, Link link, ServerFacts facts) {
+public record NodeState(Endpoint endpoint, int slot, boolean isDiscovered, Link link, ServerFacts facts) {
     /** Means that the slot is unknown. */
     public static final int NO_SLOT = -1;
 
@@ -25,7 +25,7 @@ public record NodeState(Endpoint endpoint, int slot, boolean told, Link link, Se
         return new NodeState(endpoint, NO_SLOT, false, new Link.Connecting(1), ServerFacts.NONE);
     }
 
-    static NodeState toldOf(Endpoint endpoint, int slot) {
+    static NodeState discovered(Endpoint endpoint, int slot) {
         return new NodeState(endpoint, slot, true, new Link.Connecting(1), ServerFacts.NONE);
     }
 
@@ -55,7 +55,7 @@ public record NodeState(Endpoint endpoint, int slot, boolean told, Link link, Se
     }
 
     /** Returns whether the node's history can be downloaded now. */
-    public boolean offersPast() {
+    public boolean offersHistory() {
         return isLive() && facts.welcome().getKeepsHistory();
     }
 
@@ -75,7 +75,7 @@ public record NodeState(Endpoint endpoint, int slot, boolean told, Link link, Se
      */
     boolean isBeingReached() {
         return link instanceof Link.Connecting connecting
-                && (connecting.isWelcomed() || (connecting.attempt() == 1 && !hasFigures()));
+                && (connecting.isWelcomed() || (connecting.attempt() == 1 && !hasStatistics()));
     }
 
     /**
@@ -90,12 +90,12 @@ public record NodeState(Endpoint endpoint, int slot, boolean told, Link link, Se
 
     /** Returns whether the node is live and reports that it is the leader. */
     public boolean leads() {
-        return isLive() && hasFigures() && facts.figures().getRole() == Role.ROLE_LEADER;
+        return isLive() && hasStatistics() && facts.figures().getRole() == Role.ROLE_LEADER;
     }
 
     /** Returns whether the node has sent at least one statistics report. */
-    public boolean hasFigures() {
-        return facts.figuresNanos() != 0;
+    public boolean hasStatistics() {
+        return facts.statisticsNanos() != 0;
     }
 
     /** Returns the term in the node's newest report. */
@@ -107,23 +107,23 @@ public record NodeState(Endpoint endpoint, int slot, boolean told, Link link, Se
      * Returns the slot of the leader according to this node, or -1 if the node knows no leader or has not reported yet.
      */
     public int claimedLeader() {
-        return hasFigures() ? facts.figures().getLeaderSlot() : NO_SLOT;
+        return hasStatistics() ? facts.figures().getLeaderSlot() : NO_SLOT;
     }
 
     /** Returns the local monotonic instant since which this node has known its current leader. */
     public long claimedSinceNanos() {
-        return facts.figuresNanos() - facts.figures().getLeaderClaimMillis() * NANOS_PER_MILLI;
+        return facts.statisticsNanos() - facts.figures().getLeaderClaimMillis() * NANOS_PER_MILLI;
     }
 
     NodeState withLink(Link next) {
-        return new NodeState(endpoint, slot, told, next, facts);
+        return new NodeState(endpoint, slot, isDiscovered, next, facts);
     }
 
     NodeState withFacts(ServerFacts next) {
-        return new NodeState(endpoint, slot, told, link, next);
+        return new NodeState(endpoint, slot, isDiscovered, link, next);
     }
 
     NodeState withSlot(int next) {
-        return new NodeState(endpoint, next, told, link, facts);
+        return new NodeState(endpoint, next, isDiscovered, link, facts);
     }
 }

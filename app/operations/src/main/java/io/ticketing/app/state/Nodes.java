@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param all the nodes in slot order, followed by the nodes whose slot is unknown
  * @param source the node whose keys and events are shown: the single server, or the most recent leader
  * @param isRead whether the source's keys have been read since it became the source or lost its connection
- * @param reading a counter that is incremented whenever the source's keys must be read again
+ * @param snapshotGeneration a counter that is incremented whenever the source's keys must be read again
  * @param leadership the current leader and the recent leader changes
  * @param divergences the pairs of nodes whose states differ
  */
@@ -19,7 +19,7 @@ public record Nodes(
         List<NodeState> all,
         Optional<HostPort> source,
         boolean isRead,
-        int reading,
+        int snapshotGeneration,
         ObservedLeadership leadership,
         Divergences divergences) {
     public static final Nodes NONE =
@@ -75,14 +75,14 @@ public record Nodes(
         }
         boolean anyLive = all.stream().anyMatch(NodeState::isLive);
         if (!anyLive) {
-            return linkToNobody();
+            return bestLinkWithoutLiveNode();
         }
         String claimed = claimedLeader();
         return all.stream()
                 .filter(node -> node.name().equals(claimed) && node.isRefusedForMemory())
                 .map(NodeState::link)
                 .findFirst()
-                .orElseGet(() -> new Link.NoLeader(leadership.withoutSinceNanos(), claimed));
+                .orElseGet(() -> new Link.NoLeader(leadership.leaderlessSinceNanos(), claimed));
     }
 
     /** Returns the reason why no leader is seen. It is present exactly while {@link #link} is {@link Link.NoLeader}. */
@@ -110,7 +110,7 @@ public record Nodes(
      * have been running, so both count as answering.
      */
     private MissingLeader withoutClaim() {
-        if (all.stream().anyMatch(node -> node.isBeingReached() && !node.hasFigures())) {
+        if (all.stream().anyMatch(node -> node.isBeingReached() && !node.hasStatistics())) {
             return new MissingLeader.Undecided();
         }
         int members =
@@ -143,7 +143,7 @@ public record Nodes(
     }
 
     /** Returns the most promising connection state among the nodes, for the case that none of them is live. */
-    private Link linkToNobody() {
+    private Link bestLinkWithoutLiveNode() {
         return first(Link.Silent.class)
                 .or(() -> first(Link.Connecting.class))
                 .or(() -> first(Link.Lost.class))
@@ -155,7 +155,7 @@ public record Nodes(
     }
 
     Nodes withAll(List<NodeState> next) {
-        return new Nodes(next, source, isRead, reading, leadership, divergences);
+        return new Nodes(next, source, isRead, snapshotGeneration, leadership, divergences);
     }
 
     Nodes with(NodeState next) {
@@ -163,11 +163,11 @@ public record Nodes(
     }
 
     Nodes withEarlier(List<LeaderChange> earlier) {
-        return new Nodes(all, source, isRead, reading, leadership.withEarlier(earlier), divergences);
+        return new Nodes(all, source, isRead, snapshotGeneration, leadership.withEarlier(earlier), divergences);
     }
 
     Nodes withDivergences(Divergences next) {
-        return new Nodes(all, source, isRead, reading, leadership, next);
+        return new Nodes(all, source, isRead, snapshotGeneration, leadership, next);
     }
 
     /** Returns whether the node with this observer address supplies the keys and events. */
@@ -177,12 +177,14 @@ public record Nodes(
 
     /** Marks the node's keys as complete or incomplete. This has no effect unless the node is the source. */
     Nodes read(NodeState node, boolean complete) {
-        return isSource(node.id()) ? new Nodes(all, source, complete, reading, leadership, divergences) : this;
+        return isSource(node.id())
+                ? new Nodes(all, source, complete, snapshotGeneration, leadership, divergences)
+                : this;
     }
 
     /** Requests a new snapshot from the source. The current keys stay visible in the meantime. */
     Nodes readAgain() {
-        return new Nodes(all, source, isRead, reading + 1, leadership, divergences);
+        return new Nodes(all, source, isRead, snapshotGeneration + 1, leadership, divergences);
     }
 
     /** Updates the leadership after a step, and makes a new leader the source. */
@@ -194,8 +196,8 @@ public record Nodes(
         Optional<HostPort> leader = leader().map(NodeState::id);
         boolean stays = leader.isEmpty() || leader.equals(source);
         return stays
-                ? new Nodes(all, source, isRead, reading, next, divergences)
-                : new Nodes(all, leader, false, reading + 1, next, divergences);
+                ? new Nodes(all, source, isRead, snapshotGeneration, next, divergences)
+                : new Nodes(all, leader, false, snapshotGeneration + 1, next, divergences);
     }
 
     /**
@@ -203,6 +205,6 @@ public record Nodes(
      * leader is known.
      */
     Nodes withoutSource() {
-        return new Nodes(all, Optional.empty(), false, reading, leadership, divergences);
+        return new Nodes(all, Optional.empty(), false, snapshotGeneration, leadership, divergences);
     }
 }

@@ -13,14 +13,14 @@ import java.util.stream.Stream;
  * @param slot the slot of the most recent leader, or {@link NodeState#NO_SLOT}
  * @param term that leader's term
  * @param seenNanos when that leader last reported that it leads
- * @param withoutSinceNanos when the console noticed that there is no leader; meaningless while there is a leader
+ * @param leaderlessSinceNanos when the console noticed that there is no leader; meaningless while there is a leader
  * @param hasLeader whether there is a leader now
  * @param changes a bounded list of leader changes, newest first
  */
 public record ObservedLeadership(
-        int slot, long term, long seenNanos, long withoutSinceNanos, boolean hasLeader, List<LeaderChange> changes) {
+        int slot, long term, long seenNanos, long leaderlessSinceNanos, boolean hasLeader, List<LeaderChange> changes) {
     /** The maximum number of leader changes that are kept. */
-    public static final int KEPT = 200;
+    public static final int MAX_CHANGES = 200;
 
     static final ObservedLeadership NONE = new ObservedLeadership(NodeState.NO_SLOT, 0, 0, 0, false, List.of());
 
@@ -49,13 +49,13 @@ public record ObservedLeadership(
                 slot,
                 term,
                 seenNanos,
-                withoutSinceNanos,
+                leaderlessSinceNanos,
                 hasLeader,
-                Stream.concat(later, earlier.stream()).limit(KEPT).toList());
+                Stream.concat(later, earlier.stream()).limit(MAX_CHANGES).toList());
     }
 
     private ObservedLeadership without(long nowNanos) {
-        boolean noticedNow = hasLeader || withoutSinceNanos == 0;
+        boolean noticedNow = hasLeader || leaderlessSinceNanos == 0;
         return noticedNow ? new ObservedLeadership(slot, term, seenNanos, nowNanos, false, changes) : this;
     }
 
@@ -64,7 +64,7 @@ public record ObservedLeadership(
         return new ObservedLeadership(
                 leader.slot(),
                 leader.term(),
-                leader.facts().figuresNanos(),
+                leader.facts().statisticsNanos(),
                 0,
                 true,
                 same ? changes : withChange(leader));
@@ -82,7 +82,7 @@ public record ObservedLeadership(
                 slot == NodeState.NO_SLOT ? 0 : Math.max(0, beganNanos - seenNanos));
         List<LeaderChange> next = new ArrayList<>();
         next.add(change);
-        changes.stream().limit(KEPT - 1).forEach(next::add);
+        changes.stream().limit(MAX_CHANGES - 1).forEach(next::add);
         return List.copyOf(next);
     }
 }

@@ -140,9 +140,9 @@ final class OutageDetector {
         return nodes.all().stream()
                 .map(NodeState::facts)
                 .filter(facts -> facts.figures().getClock().getWallMillis() != 0)
-                .max(Comparator.comparingLong(ServerFacts::figuresNanos))
+                .max(Comparator.comparingLong(ServerFacts::statisticsNanos))
                 .map(facts -> facts.figures().getClock().getWallMillis()
-                        + TimeUnit.NANOSECONDS.toMillis(nowNanos - facts.figuresNanos()))
+                        + TimeUnit.NANOSECONDS.toMillis(nowNanos - facts.statisticsNanos()))
                 .orElse(0L);
     }
 }

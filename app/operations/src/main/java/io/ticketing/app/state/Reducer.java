@@ -44,8 +44,8 @@ final class Reducer {
                     case Action.SandboxStarting _ -> unchanged(state.starting());
                     case Action.SandboxFailed failed -> unchanged(state.withProblem(failed.problem()));
                     case Action.Observed observed -> observed(state, observed);
-                    case Action.PastRead read ->
-                        unchanged(read.isWanted().getAsBoolean() ? withPast(state, read) : state);
+                    case Action.HistoryRead read ->
+                        unchanged(read.isWanted().getAsBoolean() ? withHistory(state, read) : state);
                     case Action.PortsDiffer differ -> portsDiffer(state, differ);
                     case Action.ClientChanged changed -> clientChanged(state, changed);
                     case Action.RequestStarted started ->
@@ -77,7 +77,7 @@ final class Reducer {
         }
     }
 
-    private ConsoleState withPast(ConsoleState state, Action.PastRead read) {
+    private ConsoleState withHistory(ConsoleState state, Action.HistoryRead read) {
         read.events().batches().forEach(batch -> inherited.learn(batch.events(), keys));
         return state.withEarlier(read.events()).withNodes(state.nodes().withEarlier(read.leaderChanges()));
     }
@@ -96,9 +96,9 @@ final class Reducer {
                 .toList());
         return new Step(
                 state.withNodes(refused)
-                        .withEarlier(EarlierEvents.NONE)
+                        .withEarlier(HistoryEvents.NONE)
                         .withReplica(replica.choose(Optional.empty()))
-                        .addressed(),
+                        .withUpdatedAddresses(),
                 Changes.allGone());
     }
 
@@ -144,7 +144,7 @@ final class Reducer {
                         new ConnectionState.Connecting(chosen.target().client(), 1),
                         chosen.target().clients(),
                         RequestReducer.left(ended),
-                        EarlierEvents.NONE,
+                        HistoryEvents.NONE,
                         OutageLog.NONE,
                         inherited),
                 Changes.allGone());
@@ -172,7 +172,7 @@ final class Reducer {
 
     private static Step clientChanged(ConsoleState state, Action.ClientChanged changed) {
         boolean current = state.target().filter(changed.target()::equals).isPresent();
-        return unchanged(current ? state.withClient(changed.connection()).addressed() : state);
+        return unchanged(current ? state.withClient(changed.connection()).withUpdatedAddresses() : state);
     }
 
     private Step observed(ConsoleState state, Action.Observed observed) {
@@ -193,7 +193,7 @@ final class Reducer {
         ConsoleState after = state.withNodes(settled)
                 .withOutages(outages.find(state.nodes(), settled, node, signal, nanoTime.getAsLong()));
         return new Step(
-                signal instanceof Signal.Connected ? after.addressed() : after,
+                signal instanceof Signal.Connected ? after.withUpdatedAddresses() : after,
                 changes.from(newSource(state.nodes(), settled)));
     }
 

@@ -29,7 +29,7 @@ final class ReplicaComparison {
 
     private final KeyMirror leader;
     private final Map<Key, Long> here = new HashMap<>();
-    private final Map<Key, Seen> differing = new TreeMap<>();
+    private final Map<Key, TokenMismatch> differing = new TreeMap<>();
     private Optional<HostPort> node = Optional.empty();
     private boolean isRead;
 
@@ -39,14 +39,14 @@ final class ReplicaComparison {
      * @param leaderIndex the leader's applied index soon after the difference appeared, or -1 until that is known
      * @param reachedNanos when the follower was found to have applied that index, or 0 until then
      */
-    private record Seen(long here, long leader, long leaderIndex, long reachedNanos) {
-        Seen leaderAt(long index) {
-            return leaderIndex < 0 ? new Seen(here, leader, index, 0) : this;
+    private record TokenMismatch(long here, long leader, long leaderIndex, long reachedNanos) {
+        TokenMismatch leaderAt(long index) {
+            return leaderIndex < 0 ? new TokenMismatch(here, leader, index, 0) : this;
         }
 
-        Seen followerAt(long index, long nowNanos) {
+        TokenMismatch followerAt(long index, long nowNanos) {
             boolean reached = leaderIndex >= 0 && reachedNanos == 0 && index >= leaderIndex;
-            return reached ? new Seen(here, leader, leaderIndex, nowNanos) : this;
+            return reached ? new TokenMismatch(here, leader, leaderIndex, nowNanos) : this;
         }
 
         boolean isReal(long nowNanos) {
@@ -86,7 +86,8 @@ final class ReplicaComparison {
         if (node.get().equals(observed.node())) {
             take(signal, now);
         } else if (nodes.isSource(observed.node()) && signal instanceof Signal.Figures figures) {
-            differing.replaceAll((_, seen) -> seen.leaderAt(figures.figures().getAppliedIndex()));
+            differing.replaceAll(
+                    (_, mismatch) -> mismatch.leaderAt(figures.figures().getAppliedIndex()));
         }
         boolean news = signal instanceof Signal.Figures || signal instanceof Signal.Snapshot;
         return news && isRead && nodes.isRead() ? Optional.of(report(node.get(), now)) : state.replica();
@@ -114,7 +115,7 @@ final class ReplicaComparison {
         changes.gone().forEach(here::remove);
         compareChanged(changes);
         if (signal instanceof Signal.Figures(NodeFigures figures, long _)) {
-            differing.replaceAll((_, seen) -> seen.followerAt(figures.getAppliedIndex(), now));
+            differing.replaceAll((_, mismatch) -> mismatch.followerAt(figures.getAppliedIndex(), now));
         }
     }
 
@@ -139,11 +140,11 @@ final class ReplicaComparison {
     private void compare(Key key) {
         long mine = tokenHere(key);
         long leaders = leader.token(key);
-        Seen known = differing.get(key);
+        TokenMismatch known = differing.get(key);
         if (mine == leaders) {
             differing.remove(key);
         } else if (known == null || known.here() != mine || known.leader() != leaders) {
-            differing.put(key, new Seen(mine, leaders, -1, 0));
+            differing.put(key, new TokenMismatch(mine, leaders, -1, 0));
         }
     }
 
@@ -152,8 +153,9 @@ final class ReplicaComparison {
     }
 
     private ReplicaState report(HostPort of, long now) {
-        int real = (int)
-                differing.values().stream().filter(seen -> seen.isReal(now)).count();
+        int real = (int) differing.values().stream()
+                .filter(mismatch -> mismatch.isReal(now))
+                .count();
         int alike = here.size()
                 - (int) differing.values().stream()
                         .filter(seen -> seen.here() != 0)
@@ -177,7 +179,7 @@ final class ReplicaComparison {
     private List<Key> someAlike() {
         return here.keySet().stream()
                 .filter(key -> !differing.containsKey(key))
-                .limit(ReplicaState.SHOWN)
+                .limit(ReplicaState.MAX_ROWS)
                 .sorted()
                 .toList();
     }
@@ -185,15 +187,15 @@ final class ReplicaComparison {
     private void addRows(List<ReplicaRow> rows, Collection<Key> keys, ReplicaRow.Difference kind, long now) {
         keys.stream()
                 .filter(key -> difference(key, now) == kind)
-                .limit(ReplicaState.SHOWN - rows.size())
+                .limit(ReplicaState.MAX_ROWS - rows.size())
                 .forEach(key -> rows.add(new ReplicaRow(key, tokenHere(key), leader.token(key), kind)));
     }
 
     private ReplicaRow.Difference difference(Key key, long now) {
-        Seen seen = differing.get(key);
-        if (seen == null) {
+        TokenMismatch mismatch = differing.get(key);
+        if (mismatch == null) {
             return ReplicaRow.Difference.NONE;
         }
-        return seen.isReal(now) ? ReplicaRow.Difference.REAL : ReplicaRow.Difference.LAG;
+        return mismatch.isReal(now) ? ReplicaRow.Difference.REAL : ReplicaRow.Difference.LAG;
     }
 }

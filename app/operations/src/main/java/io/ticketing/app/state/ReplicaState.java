@@ -9,7 +9,7 @@ import java.util.List;
  * @param node the follower's observer address
  * @param isRead whether the follower's keys have been read
  * @param keys the number of keys that are held on the follower
- * @param alike the number of those keys that have the same token on the leader
+ * @param matching the number of those keys that have the same token on the leader
  * @param lagging the number of differences that may be due to replication lag
  * @param differing the number of differences that lag cannot explain
  * @param rows a bounded list with the differing keys first and then a sample of the matching keys, each group sorted by
@@ -20,13 +20,13 @@ public record ReplicaState(
         HostPort node,
         boolean isRead,
         int keys,
-        int alike,
+        int matching,
         int lagging,
         int differing,
         List<ReplicaRow> rows,
         int leftOut) {
     /** The maximum number of rows in a report. */
-    public static final int SHOWN = 1_000;
+    public static final int MAX_ROWS = 1_000;
 
     /** Returns the state before the follower's keys have been read. */
     static ReplicaState unread(HostPort node) {

@@ -15,7 +15,7 @@ import java.util.List;
  * @param endedNanos the instant at which the request ended, or 0 while it runs
  * @param reason the reason that the operator gave for a force release
  * @param status the request's current status
- * @param shown the status according to the observed keys and events, which may arrive before the reply
+ * @param observedStatus the status according to the observed keys and events, which may arrive before the reply
  * @param frames the exact bytes that were sent and received, in order
  */
 public record RequestEntry(
@@ -30,7 +30,7 @@ public record RequestEntry(
         long endedNanos,
         String reason,
         RequestStatus status,
-        RequestStatus shown,
+        RequestStatus observedStatus,
         List<Frame> frames) {
     private static final RequestStatus RUNNING = new RequestStatus.Running();
 
@@ -99,7 +99,7 @@ public record RequestEntry(
      */
     public boolean forces(long token) {
         if (status instanceof RequestStatus.Batch batch) {
-            Integer place = batch.placeByToken().get(token);
+            Integer place = batch.indexByToken().get(token);
             return place != null && batch.releases().get(place).forces(token);
         }
         return kind == Kind.FORCE_RELEASE
@@ -116,23 +116,23 @@ public record RequestEntry(
      * outcomes until all its releases have ended.
      */
     public RequestEntry ended(RequestStatus end, long nowNanos) {
-        return isRunning() ? with(end.given(shown), shown, nowNanos, frames) : this;
+        return isRunning() ? with(end.combinedWith(observedStatus), observedStatus, nowNanos, frames) : this;
     }
 
     /** Returns this entry updated with the status that the observed keys and events imply. */
-    RequestEntry withShown(RequestStatus next) {
-        return next.equals(shown) ? this : with(status.given(next), next, endedNanos, frames);
+    RequestEntry withObservedStatus(RequestStatus next) {
+        return next.equals(observedStatus) ? this : with(status.combinedWith(next), next, endedNanos, frames);
     }
 
     /** Returns this entry with another status, regardless of what was observed. */
     RequestEntry withStatus(RequestStatus next) {
-        return with(next, shown, endedNanos, frames);
+        return with(next, observedStatus, endedNanos, frames);
     }
 
     RequestEntry withFrame(Frame frame) {
         List<Frame> more = new ArrayList<>(frames);
         more.add(frame);
-        return with(status, shown, endedNanos, List.copyOf(more));
+        return with(status, observedStatus, endedNanos, List.copyOf(more));
     }
 
     private RequestEntry with(

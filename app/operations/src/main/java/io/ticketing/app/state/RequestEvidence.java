@@ -1,6 +1,6 @@
 package io.ticketing.app.state;
 
-import io.ticketing.app.state.RequestStatus.After;
+import io.ticketing.app.state.RequestStatus.NextHolder;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.Key;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * intermediate steps. The key state may also be older than a reply, because the two arrive over separate connections.
  */
 final class RequestEvidence {
-    private static final After NOT_YET_KNOWN = new After.NotYetKnown();
+    private static final NextHolder NOT_YET_KNOWN = new NextHolder.NotYetKnown();
 
     private RequestEvidence() {}
 
@@ -38,7 +38,7 @@ final class RequestEvidence {
     }
 
     private static RequestEntry granted(RequestEntry entry, long fencingToken, boolean held) {
-        return entry.withShown(new RequestStatus.Granted(fencingToken, held));
+        return entry.withObservedStatus(new RequestStatus.Granted(fencingToken, held));
     }
 
     private static RequestEntry released(RequestEntry entry, @Nullable ObservedHolder holder, boolean certain) {
@@ -46,7 +46,7 @@ final class RequestEvidence {
             return entry;
         }
         if (holder == null) {
-            return certain ? gone(entry, new After.Nobody()) : entry;
+            return certain ? gone(entry, new NextHolder.Nobody()) : entry;
         }
         boolean before = entry.status() instanceof RequestStatus.Released
                 && Long.compareUnsigned(holder.fencingToken(), entry.fencingToken()) < 0;
@@ -54,22 +54,23 @@ final class RequestEvidence {
     }
 
     private static boolean isKnown(RequestEntry entry) {
-        return entry.shown() instanceof RequestStatus.NoLongerHeld gone && !(gone.now() instanceof After.NotYetKnown);
+        return entry.observedStatus() instanceof RequestStatus.NoLongerHeld gone
+                && !(gone.now() instanceof NextHolder.NotYetKnown);
     }
 
-    private static RequestEntry gone(RequestEntry entry, After now) {
-        return entry.withShown(new RequestStatus.NoLongerHeld(now));
+    private static RequestEntry gone(RequestEntry entry, NextHolder now) {
+        return entry.withObservedStatus(new RequestStatus.NoLongerHeld(now));
     }
 
-    private static After heldBy(ObservedHolder holder) {
-        return new After.HeldBy(holder.owner(), holder.fencingToken(), holder.address());
+    private static NextHolder heldBy(ObservedHolder holder) {
+        return new NextHolder.HeldBy(holder.owner(), holder.fencingToken(), holder.address());
     }
 
     /**
      * Updates an entry whose reply was lost, after a new snapshot has been read. If the snapshot does not show the
      * request's effect, the request had none.
      */
-    static RequestEntry byReading(RequestEntry entry, @Nullable ObservedHolder holder) {
+    static RequestEntry bySnapshot(RequestEntry entry, @Nullable ObservedHolder holder) {
         if (!(entry.status() instanceof RequestStatus.Unknown)) {
             return entry;
         }
@@ -93,8 +94,8 @@ final class RequestEvidence {
         boolean answer = event.owner() == entry.owner() && event.atNanos() - entry.startedNanos() >= 0;
         return switch (event.kind()) {
             case GRANTED -> answer ? granted(entry, event.fencingToken(), true) : entry;
-            case TIMED_OUT -> answer ? entry.withShown(new RequestStatus.TimedOut()) : entry;
-            case BUSY -> answer ? entry.withShown(new RequestStatus.Busy()) : entry;
+            case TIMED_OUT -> answer ? entry.withObservedStatus(new RequestStatus.TimedOut()) : entry;
+            case BUSY -> answer ? entry.withObservedStatus(new RequestStatus.Busy()) : entry;
             case RELEASED, EXPIRED, GRANT_RETURNED -> noLongerOurs(entry, entry.key(), event.fencingToken());
             case ACQUIRE_REQUESTED, RELEASE_REQUESTED, QUEUED, NOT_CURRENT, WAITER_DROPPED -> entry;
         };
@@ -105,7 +106,7 @@ final class RequestEvidence {
         boolean ours = entry.isAcquire()
                 && entry.key().equals(key)
                 && (entry.fencingToken() == fencingToken
-                        || (entry.shown() instanceof RequestStatus.Granted shown
+                        || (entry.observedStatus() instanceof RequestStatus.Granted shown
                                 && shown.fencingToken() == fencingToken));
         return ours ? granted(entry, fencingToken, false) : entry;
     }
@@ -116,7 +117,7 @@ final class RequestEvidence {
             case RELEASED -> event.fencingToken() == token ? releasedBy(entry, event) : entry;
             case GRANTED ->
                 event.previousToken() == token
-                        ? gone(entry, new After.HeldBy(event.owner(), event.fencingToken(), event.address()))
+                        ? gone(entry, new NextHolder.HeldBy(event.owner(), event.fencingToken(), event.address()))
                         : entry;
             case NOT_CURRENT ->
                 event.fencingToken() == token && !(entry.status() instanceof RequestStatus.Released)
@@ -133,14 +134,14 @@ final class RequestEvidence {
      */
     private static RequestEntry releasedBy(RequestEntry entry, ReportedEvent event) {
         if (event.row() == MatrixRow.R2) {
-            return gone(entry, new After.Nobody());
+            return gone(entry, new NextHolder.Nobody());
         }
         return isKnown(entry) ? entry : gone(entry, NOT_YET_KNOWN);
     }
 
-    private static After current(ReportedEvent event, @Nullable ObservedHolder holder) {
+    private static NextHolder current(ReportedEvent event, @Nullable ObservedHolder holder) {
         if (event.currentToken() == 0) {
-            return new After.Nobody();
+            return new NextHolder.Nobody();
         }
         return holder != null && holder.fencingToken() == event.currentToken() ? heldBy(holder) : NOT_YET_KNOWN;
     }

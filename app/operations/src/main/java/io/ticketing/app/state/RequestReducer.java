@@ -14,12 +14,12 @@ import java.util.stream.Collectors;
  * observed keys and events, and is "not yet known" until they arrive.
  */
 final class RequestReducer {
-    private static final int KEPT = 200;
+    private static final int MAX_ENTRIES = 200;
 
     /**
      * The limit on single requests in the whole list. It is needed because one batch entry can contain many requests.
      */
-    private static final int KEPT_PARTS = 100_000;
+    private static final int MAX_PARTS = 100_000;
 
     private RequestReducer() {}
 
@@ -29,7 +29,7 @@ final class RequestReducer {
         int parts = 0;
         for (RequestEntry earlier : requests) {
             parts += earlier.parts().size();
-            if (next.size() < KEPT && parts <= KEPT_PARTS) {
+            if (next.size() < MAX_ENTRIES && parts <= MAX_PARTS) {
                 next.add(earlier);
             }
         }
@@ -96,7 +96,7 @@ final class RequestReducer {
             RequestEntry seen = told.contains(entry.key())
                     ? RequestEvidence.byHolder(entry, keys.holder(entry.key()), true)
                     : entry;
-            seen = changes.replaceAll() ? RequestEvidence.byReading(seen, keys.holder(entry.key())) : seen;
+            seen = changes.replaceAll() ? RequestEvidence.bySnapshot(seen, keys.holder(entry.key())) : seen;
             for (ReportedEvent event : events) {
                 seen = RequestEvidence.byEvent(seen, event, keys);
             }

@@ -26,20 +26,20 @@ public sealed interface RequestStatus {
     /** The server rejected the request because one of its limits was reached. */
     record Busy() implements RequestStatus {}
 
-    /** The lock was released. {@code after} is the key's next holder, as far as it is known. */
-    record Released(After after) implements RequestStatus {}
+    /** The lock was released. {@code holder} is the key's next holder, as far as it is known. */
+    record Released(NextHolder holder) implements RequestStatus {}
 
     /**
      * Nothing was released, because the token is not the current one. {@code now} is the key's holder, as far as it is
      * known.
      */
-    record NotCurrent(After now) implements RequestStatus {}
+    record NotCurrent(NextHolder now) implements RequestStatus {}
 
     /**
      * A release got no reply, but the server has reported that the token is no longer current. The cause may or may not
      * have been this request.
      */
-    record NoLongerHeld(After now) implements RequestStatus {}
+    record NoLongerHeld(NextHolder now) implements RequestStatus {}
 
     /** The request was not sent, or the server refused it, so it had no effect. */
     record Refused(Problem problem) implements RequestStatus {}
@@ -60,9 +60,9 @@ public sealed interface RequestStatus {
      * The status of a force release of several locks.
      *
      * @param releases one release for each lock, in the order in which they end
-     * @param placeByToken the index in {@code releases} for each fencing token
+     * @param indexByToken the index in {@code releases} for each fencing token
      */
-    record Batch(List<RequestEntry> releases, Map<Long, Integer> placeByToken) implements RequestStatus {
+    record Batch(List<RequestEntry> releases, Map<Long, Integer> indexByToken) implements RequestStatus {
         /** Returns the number of releases whose status has this type. */
         public long count(Class<? extends RequestStatus> type) {
             return releases.stream()
@@ -73,22 +73,22 @@ public sealed interface RequestStatus {
     }
 
     /** The holder of a key after a release. */
-    sealed interface After {
+    sealed interface NextHolder {
         /** The server has not reported the next holder yet. */
-        record NotYetKnown() implements After {}
+        record NotYetKnown() implements NextHolder {}
 
         /** The key is free. */
-        record Nobody() implements After {}
+        record Nobody() implements NextHolder {}
 
         /** Another client holds the key. The owner and the token are unsigned. */
-        record HeldBy(long owner, long fencingToken, String address) implements After {}
+        record HeldBy(long owner, long fencingToken, String address) implements NextHolder {}
     }
 
     /**
      * Combines this status with the status that was observed. An observation adds details to a reply but never
      * contradicts it. If there was no reply, the observed status is used.
      */
-    default RequestStatus given(RequestStatus shown) {
+    default RequestStatus combinedWith(RequestStatus shown) {
         return switch (this) {
             case Granted mine when shown instanceof Granted same && same.fencingToken() == mine.fencingToken() -> same;
             case Released _ when shown instanceof NoLongerHeld known -> new Released(known.now());
@@ -104,7 +104,7 @@ public sealed interface RequestStatus {
     default RequestStatus afterRestart(boolean isAcquire) {
         return switch (this) {
             case Granted granted -> new Granted(granted.fencingToken(), false);
-            case Unknown _ -> isAcquire ? this : new NoLongerHeld(new After.NotYetKnown());
+            case Unknown _ -> isAcquire ? this : new NoLongerHeld(new NextHolder.NotYetKnown());
             case Released _, NotCurrent _, NoLongerHeld _, NotHeld _, StillHeld _ -> this;
             case Running _, TimedOut _, Busy _, Refused _, Left _, Batch _ -> this;
         };
@@ -113,9 +113,9 @@ public sealed interface RequestStatus {
     /** Returns whether this is a finished release whose next holder is not yet known. */
     default boolean isIncomplete() {
         return switch (this) {
-            case Released released -> released.after() instanceof After.NotYetKnown;
-            case NotCurrent notCurrent -> notCurrent.now() instanceof After.NotYetKnown;
-            case NoLongerHeld gone -> gone.now() instanceof After.NotYetKnown;
+            case Released released -> released.holder() instanceof NextHolder.NotYetKnown;
+            case NotCurrent notCurrent -> notCurrent.now() instanceof NextHolder.NotYetKnown;
+            case NoLongerHeld gone -> gone.now() instanceof NextHolder.NotYetKnown;
             case Running _,
                     Granted _,
                     TimedOut _,

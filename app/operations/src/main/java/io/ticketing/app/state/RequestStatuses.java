@@ -1,6 +1,6 @@
 package io.ticketing.app.state;
 
-import io.ticketing.app.state.RequestStatus.After;
+import io.ticketing.app.state.RequestStatus.NextHolder;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.client.AcquireOutcome;
 import io.ticketing.client.ReleaseOutcome;
@@ -23,8 +23,8 @@ public final class RequestStatuses {
 
     public static RequestStatus release(ReleaseOutcome outcome) {
         return switch (outcome) {
-            case ReleaseOutcome.Released _ -> new RequestStatus.Released(new After.NotYetKnown());
-            case ReleaseOutcome.NotCurrent _ -> new RequestStatus.NotCurrent(new After.NotYetKnown());
+            case ReleaseOutcome.Released _ -> new RequestStatus.Released(new NextHolder.NotYetKnown());
+            case ReleaseOutcome.NotCurrent _ -> new RequestStatus.NotCurrent(new NextHolder.NotYetKnown());
             case ReleaseOutcome.OtherKeySet _ -> new RequestStatus.Refused(AppProblem.of("release.set"));
             case ReleaseOutcome.Moved moved -> moved(moved.leader().toString());
             case ReleaseOutcome.Refused refused ->

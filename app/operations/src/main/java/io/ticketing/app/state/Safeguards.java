@@ -8,7 +8,7 @@ package io.ticketing.app.state;
  */
 public record Safeguards(boolean production, boolean readOnly) {
     /** No restrictions. */
-    public static final Safeguards USUAL = new Safeguards(false, false);
+    public static final Safeguards NONE = new Safeguards(false, false);
 
     /** Returns the restrictions of both combined. */
     public Safeguards and(Safeguards other) {

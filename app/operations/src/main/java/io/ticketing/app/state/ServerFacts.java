@@ -9,7 +9,7 @@ import io.ticketing.observer.proto.Welcome;
  * @param roundTripNanos the round-trip time, or 0 until it has been measured
  * @param wallOffsetMillis the server's wall clock minus the local wall clock
  * @param keysInAll the number of keys on the server, before any filter
- * @param figuresNanos when the newest statistics arrived, or 0 before the first report
+ * @param statisticsNanos when the newest statistics arrived, or 0 before the first report
  * @param asOfNanos when the newest frame arrived, or 0 before the first frame
  */
 public record ServerFacts(
@@ -19,7 +19,7 @@ public record ServerFacts(
         long wallOffsetMillis,
         int keysInAll,
         Rates rates,
-        long figuresNanos,
+        long statisticsNanos,
         long asOfNanos) {
     /** The facts before the server has reported anything. */
     public static final ServerFacts NONE =
@@ -46,7 +46,7 @@ public record ServerFacts(
      */
     ServerFacts withWelcome(Welcome said) {
         return new ServerFacts(
-                said, figures, roundTripNanos, wallOffsetMillis, keysInAll, Rates.NONE, figuresNanos, asOfNanos);
+                said, figures, roundTripNanos, wallOffsetMillis, keysInAll, Rates.NONE, statisticsNanos, asOfNanos);
     }
 
     ServerFacts withFigures(NodeFigures said, long nowNanos) {
@@ -55,11 +55,11 @@ public record ServerFacts(
     }
 
     ServerFacts withRoundTrip(long tripNanos, long offsetMillis, long nowNanos) {
-        return new ServerFacts(welcome, figures, tripNanos, offsetMillis, keysInAll, rates, figuresNanos, nowNanos);
+        return new ServerFacts(welcome, figures, tripNanos, offsetMillis, keysInAll, rates, statisticsNanos, nowNanos);
     }
 
     ServerFacts withKeys(int inAll, long nowNanos) {
         return new ServerFacts(
-                welcome, figures, roundTripNanos, wallOffsetMillis, inAll, rates, figuresNanos, nowNanos);
+                welcome, figures, roundTripNanos, wallOffsetMillis, inAll, rates, statisticsNanos, nowNanos);
     }
 }

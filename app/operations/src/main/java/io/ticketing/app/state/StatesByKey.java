@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StatesByKey extends AbstractMap<Key, ReportedKey> {
     private static final int NONE = -1;
-    private static final int LEAST_BUCKETS = 16;
+    private static final int MIN_BUCKETS = 16;
 
     private final List<ReportedKey> states;
 
@@ -34,7 +34,7 @@ final class StatesByKey extends AbstractMap<Key, ReportedKey> {
 
     StatesByKey(int expected) {
         states = new ArrayList<>(expected);
-        index(expected + expected / 4 + LEAST_BUCKETS);
+        index(expected + expected / 4 + MIN_BUCKETS);
     }
 
     private void index(int buckets) {
@@ -48,7 +48,7 @@ final class StatesByKey extends AbstractMap<Key, ReportedKey> {
 
     /** Adds the state, or replaces the earlier state of the same key. */
     void set(ReportedKey state) {
-        int place = placeOf(state.key());
+        int place = indexOf(state.key());
         if (place != NONE) {
             states.set(place, state);
             return;
@@ -62,7 +62,7 @@ final class StatesByKey extends AbstractMap<Key, ReportedKey> {
 
     /** Removes the key, and moves the last state into the gap. */
     void delete(Key key) {
-        int place = placeOf(key);
+        int place = indexOf(key);
         if (place == NONE) {
             return;
         }
@@ -95,7 +95,7 @@ final class StatesByKey extends AbstractMap<Key, ReportedKey> {
         next[before] = next[place];
     }
 
-    private int placeOf(Key key) {
+    private int indexOf(Key key) {
         int place = first[bucketOf(key)];
         while (place != NONE && !states.get(place).key().equals(key)) {
             place = next[place];
@@ -109,7 +109,7 @@ final class StatesByKey extends AbstractMap<Key, ReportedKey> {
 
     @Override
     public @Nullable ReportedKey get(Object wanted) {
-        int place = wanted instanceof Key key ? placeOf(key) : NONE;
+        int place = wanted instanceof Key key ? indexOf(key) : NONE;
         return place == NONE ? null : states.get(place);
     }
 

@@ -36,7 +36,7 @@ public final class Store implements AutoCloseable {
      * Creates an empty store without a thread. {@link #dispatch} then applies each action before it returns, and must
      * be called from one thread only.
      */
-    public static Store ofCaller(LongSupplier nanoTime) {
+    public static Store onCallingThread(LongSupplier nanoTime) {
         return new Store(nanoTime, Runnable::run, () -> {});
     }
 

@@ -42,7 +42,7 @@ public record Target(
 
     /** Creates a target without safeguards, whose wire version is detected. */
     public Target(String name, List<Endpoint> endpoints, Tokens tokens, ClientTls tls) {
-        this(name, endpoints, tokens, tls, Optional.empty(), Safeguards.USUAL);
+        this(name, endpoints, tokens, tls, Optional.empty(), Safeguards.NONE);
     }
 
     /** Creates a target without TLS. */

@@ -27,14 +27,14 @@ import java.util.zip.ZipOutputStream;
  * every text in it.
  */
 public final class SupportBundle {
-    private static final int MOST_LOGS = 8;
-    private static final int LONGEST_LOG_BYTES = 2 * 1024 * 1024;
+    private static final int MAX_LOGS = 8;
+    private static final int MAX_LOG_BYTES = 2 * 1024 * 1024;
 
     private final String version;
     private final Map<String, String> environment;
     private final Optional<Path> settings;
     private final Optional<Path> logs;
-    private final InstantSource wall;
+    private final InstantSource clock;
 
     /**
      * Creates a bundle.
@@ -48,12 +48,12 @@ public final class SupportBundle {
             Map<String, String> environment,
             Optional<Path> settings,
             Optional<Path> logs,
-            InstantSource wall) {
+            InstantSource clock) {
         this.version = version;
         this.environment = environment;
         this.settings = settings;
         this.logs = logs;
-        this.wall = wall;
+        this.clock = clock;
     }
 
     /** Creates a bundle for the running program, with the console's default settings file and log directory. */
@@ -62,8 +62,8 @@ public final class SupportBundle {
         return new SupportBundle(
                 packaged == null ? "development" : packaged,
                 System.getenv(),
-                SettingsFile.standard().map(SettingsFile::path),
-                LogFile.folder(),
+                SettingsFile.ofCurrentUser().map(SettingsFile::path),
+                LogFile.directory(),
                 InstantSource.system());
     }
 
@@ -86,7 +86,7 @@ public final class SupportBundle {
      */
     public List<String> replace(Path file) throws IOException {
         Map<String, String> texts = new LinkedHashMap<>();
-        Instant now = wall.instant();
+        Instant now = clock.instant();
         texts.put("about.txt", SystemFacts.about(version, now));
         texts.put("jvm.txt", SystemFacts.jvm());
         texts.put("libraries.txt", SystemFacts.libraries());
@@ -106,19 +106,19 @@ public final class SupportBundle {
             return List.of();
         }
         try (Stream<Path> files = Files.list(logs.get())) {
-            return files.filter(Files::isRegularFile).sorted().limit(MOST_LOGS).toList();
+            return files.filter(Files::isRegularFile).sorted().limit(MAX_LOGS).toList();
         }
     }
 
     /** Reads a file, or only its end if it is too large. The end of a log is the most useful part. */
     private static String tail(Path file) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
-        int start = Math.max(0, bytes.length - LONGEST_LOG_BYTES);
+        int start = Math.max(0, bytes.length - MAX_LOG_BYTES);
         return new String(bytes, start, bytes.length - start, StandardCharsets.UTF_8);
     }
 
     private void zip(Map<String, String> texts, OutputStream out, Instant now) throws IOException {
-        Scrubber scrubber = Scrubber.of(environment);
+        SecretScrubber scrubber = SecretScrubber.of(environment);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
             for (Map.Entry<String, String> text : texts.entrySet()) {

@@ -65,7 +65,7 @@ final class SystemFacts {
                 .entrySet().stream()
                         .filter(entry -> isOurs(entry.getKey()))
                         .map(entry -> entry.getKey() + "="
-                                + (Scrubber.isSecret(entry.getKey()) ? Scrubber.REMOVED : entry.getValue()))
+                                + (SecretScrubber.isSecret(entry.getKey()) ? SecretScrubber.REMOVED : entry.getValue()))
                         .collect(Collectors.joining("\n", "", "\n"));
     }
 

@@ -1,9 +1,9 @@
 package io.ticketing.app.table;
 
 import io.ticketing.app.export.Cell;
-import io.ticketing.app.export.Instants;
+import io.ticketing.app.export.ClockMapping;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.names.NamedFields;
-import io.ticketing.app.names.Names;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Column<R> {
     private final String name;
-    private final BiFunction<R, Instants, Cell> value;
+    private final BiFunction<R, ClockMapping, Cell> value;
     private String id = "";
     private double width;
     private String group = "";
@@ -39,7 +39,7 @@ public final class Column<R> {
         String of(R row, long nowNanos);
     }
 
-    Column(String name, BiFunction<R, Instants, Cell> value) {
+    Column(String name, BiFunction<R, ClockMapping, Cell> value) {
         this.name = name;
         this.value = value;
         this.text = (row, nowNanos) -> Cells.shown(valueAt(row, nowNanos));
@@ -70,7 +70,7 @@ public final class Column<R> {
     }
 
     /** Aligns the cells to the right, as is usual for numbers. */
-    public Column<R> figure() {
+    public Column<R> alignedRight() {
         return styled("figure");
     }
 
@@ -102,7 +102,7 @@ public final class Column<R> {
     }
 
     /** Sets the cells' tooltip. An empty string shows no tooltip. */
-    public Column<R> hinted(Function<R, String> hint) {
+    public Column<R> withTooltip(Function<R, String> hint) {
         this.hint = Optional.of(hint);
         return this;
     }
@@ -128,7 +128,7 @@ public final class Column<R> {
         return name;
     }
 
-    Cell value(R row, Instants now) {
+    Cell value(R row, ClockMapping now) {
         return value.apply(row, now);
     }
 
@@ -136,7 +136,7 @@ public final class Column<R> {
      * Returns the value with a dummy wall clock, on which neither the default sort order nor the default text depends.
      */
     private Cell valueAt(R row, long nowNanos) {
-        return value(row, new Instants(nowNanos, 0));
+        return value(row, new ClockMapping(nowNanos, 0));
     }
 
     /** Returns the column's id on the screen, or an empty string if it is not shown there. */
@@ -169,11 +169,11 @@ public final class Column<R> {
      * Returns the cell's text for the screen, with the user-defined name added if the column contains keys or
      * addresses.
      */
-    public String text(R row, long nowNanos, Names names) {
+    public String text(R row, long nowNanos, NameLookup lookup) {
         String plain = text(row, nowNanos);
-        return names.isEmpty() || !NamedFields.isNamed(name)
+        return lookup.isEmpty() || !NamedFields.isNamed(name)
                 ? plain
-                : NamedFields.shown(name, valueAt(row, nowNanos), plain, names);
+                : NamedFields.withName(name, valueAt(row, nowNanos), plain, lookup);
     }
 
     public Optional<Function<R, String>> hint() {

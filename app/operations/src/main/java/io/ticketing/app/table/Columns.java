@@ -1,12 +1,12 @@
 package io.ticketing.app.table;
 
 import io.ticketing.app.export.Cell;
-import io.ticketing.app.export.Instants;
-import io.ticketing.app.export.JsonRows;
-import io.ticketing.app.export.Rows;
+import io.ticketing.app.export.ClockMapping;
+import io.ticketing.app.export.JsonLinesWriter;
+import io.ticketing.app.export.RowSource;
 import io.ticketing.app.export.Sheet;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.names.NamedFields;
-import io.ticketing.app.names.Names;
 import io.ticketing.app.words.Texts;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ public abstract class Columns<R> {
     }
 
     /** Adds an exported column whose value depends on the current time. */
-    protected final Column<R> field(String name, BiFunction<R, Instants, Cell> value) {
+    protected final Column<R> field(String name, BiFunction<R, ClockMapping, Cell> value) {
         all.add(new Column<>(name, value));
         return all.getLast();
     }
@@ -52,7 +52,7 @@ public abstract class Columns<R> {
 
     /** Returns the strings of the subclass's package. */
     public final Texts texts() {
-        return Texts.beside(getClass());
+        return Texts.forPackageOf(getClass());
     }
 
     /** Returns the title of a column or group in the user's language. */
@@ -85,27 +85,27 @@ public abstract class Columns<R> {
     }
 
     /** Returns a sheet for exporting these rows with their values at this instant. */
-    public final Sheet<R> sheet(List<R> rows, Instants now) {
-        return sheet(Rows.of(rows), now);
+    public final Sheet<R> sheet(List<R> rows, ClockMapping now) {
+        return sheet(RowSource.of(rows), now);
     }
 
     /** Returns a sheet for exporting these rows. Use it only if no column depends on the current time. */
-    public final Sheet<R> sheet(Rows<R> rows) {
-        return sheet(rows, new Instants(0, 0));
+    public final Sheet<R> sheet(RowSource<R> source) {
+        return sheet(source, new ClockMapping(0, 0));
     }
 
-    private Sheet<R> sheet(Rows<R> rows, Instants now) {
+    private Sheet<R> sheet(RowSource<R> source, ClockMapping now) {
         List<Sheet.Field<R>> fields = all.stream()
                 .filter(column -> !column.name().isEmpty())
                 .map(column -> new Sheet.Field<R>(column.name(), row -> column.value(row, now), column.followsNames()))
                 .toList();
-        return new Sheet<>(fields, rows);
+        return new Sheet<>(fields, source);
     }
 
     /** Returns a function that converts a row to the JSON object that commands print, with times in UTC. */
-    public final Function<R, Map<String, Object>> json(Instants now, Names names) {
-        Sheet<R> sheet = NamedFields.addTo(sheet(List.of(), now), names);
-        JsonRows rows = new JsonRows(ZoneOffset.UTC);
-        return row -> rows.printed(sheet, row);
+    public final Function<R, Map<String, Object>> json(ClockMapping now, NameLookup lookup) {
+        Sheet<R> sheet = NamedFields.addTo(sheet(List.of(), now), lookup);
+        JsonLinesWriter writer = new JsonLinesWriter(ZoneOffset.UTC);
+        return row -> writer.commandJson(sheet, row);
     }
 }

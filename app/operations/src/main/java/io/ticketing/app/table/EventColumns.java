@@ -1,12 +1,12 @@
 package io.ticketing.app.table;
 
+import io.ticketing.app.archive.EventFormatter;
 import io.ticketing.app.archive.EventLine;
-import io.ticketing.app.archive.EventWords;
 import io.ticketing.app.export.Cell;
-import io.ticketing.app.export.Instants;
-import io.ticketing.app.insight.client.Subjects;
+import io.ticketing.app.export.ClockMapping;
+import io.ticketing.app.insight.client.SubjectNames;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.names.NameTable;
-import io.ticketing.app.names.Names;
 import io.ticketing.app.state.Outage;
 import io.ticketing.app.words.Formats;
 import io.ticketing.observer.ReportedEvent;
@@ -28,7 +28,7 @@ public final class EventColumns extends Columns<EventLine> {
     public static final EventColumns ARCHIVED = new EventColumns(true);
 
     private EventColumns(boolean isArchived) {
-        EventWords words = new EventWords();
+        EventFormatter formatter = new EventFormatter();
         LongFunction<String> time = isArchived ? Formats::dayAndTime : Formats::timeOfDay;
         field("time", line -> isUndated(line) ? Cell.NOTHING : new Cell.Time(line.wallMillis()))
                 .shown(
@@ -37,19 +37,19 @@ public final class EventColumns extends Columns<EventLine> {
                         (line, _) -> hasOwnTime(line) ? time.apply(line.wallMillis()) : "")
                 .styled("mono");
         field("event", line -> new Cell.Text(name(line)))
-                .shown("what", 300, (line, _) -> what(line, words))
+                .shown("what", 300, (line, _) -> what(line, formatter))
                 .neverCut();
         field("row", event(event -> row(event.row())))
-                .shown("row", 48, text(words::row))
+                .shown("row", 48, text(formatter::row))
                 .styled("row-cell");
         field("cause", event(event -> row(event.cause())));
-        field("keys", event(event -> Cell.keys(event.keys()))).shown("key", 170, text(words::keys));
+        field("keys", event(event -> Cell.keys(event.keys()))).shown("key", 170, text(formatter::keys));
         field("owner", event(event -> Cell.unsigned(event.owner())))
                 .shown("owner", 72, (line, _) -> owner(line, Formats::shortOwner))
                 .styled("mono")
-                .hinted(line -> owner(line, Subjects::exactOwner));
+                .withTooltip(line -> owner(line, SubjectNames::exactOwner));
         field("fencingToken", event(event -> Cell.unsigned(event.fencingToken())))
-                .shown("token", 90, text(words::token))
+                .shown("token", 90, text(formatter::token))
                 .styled("mono")
                 .neverCut();
         field("previousToken", event(event -> Cell.unsigned(event.previousToken())));
@@ -65,35 +65,35 @@ public final class EventColumns extends Columns<EventLine> {
         field("missed", line -> line instanceof EventLine.Gap gap ? new Cell.Whole(gap.missed()) : Cell.NOTHING);
         field("requestId", event(event -> Cell.unsigned(event.requestId()))).afterNames();
         if (isArchived) {
-            shown("node", 110, (line, _) -> line instanceof EventLine.Happened happened ? happened.node() : "");
+            shown("node", 110, (line, _) -> line instanceof EventLine.OfEvent happened ? happened.node() : "");
         }
         screenOrder("time", "row", "key", "token", "what");
     }
 
     /** Returns the JSON object that commands print for an event from this node. */
-    public static Map<String, Object> json(ReportedEvent event, String node, Names names) {
-        return LIVE.json(new Instants(0, 0), names).apply(new EventLine.Happened(event, node));
+    public static Map<String, Object> json(ReportedEvent event, String node, NameLookup lookup) {
+        return LIVE.json(new ClockMapping(0, 0), lookup).apply(new EventLine.OfEvent(event, node));
     }
 
     private static Column.Text<EventLine> text(Function<ReportedEvent, String> text) {
-        return (line, _) -> line instanceof EventLine.Happened happened ? text.apply(happened.event()) : "";
+        return (line, _) -> line instanceof EventLine.OfEvent event ? text.apply(event.event()) : "";
     }
 
-    private static String what(EventLine line, EventWords words) {
-        return line instanceof EventLine.Happened happened
-                ? words.what(happened.event())
-                : words.line(line, NameTable.EMPTY);
+    private static String what(EventLine line, EventFormatter formatter) {
+        return line instanceof EventLine.OfEvent event
+                ? formatter.describe(event.event())
+                : formatter.line(line, NameTable.EMPTY);
     }
 
     private static String owner(EventLine line, LongFunction<String> words) {
-        return line instanceof EventLine.Happened(ReportedEvent event, var _) && event.owner() != 0
+        return line instanceof EventLine.OfEvent(ReportedEvent event, var _) && event.owner() != 0
                 ? words.apply(event.owner())
                 : "";
     }
 
     private static Function<EventLine, Cell> event(Function<ReportedEvent, Cell> value) {
         return line ->
-                line instanceof EventLine.Happened(ReportedEvent event, var _) ? value.apply(event) : Cell.NOTHING;
+                line instanceof EventLine.OfEvent(ReportedEvent event, var _) ? value.apply(event) : Cell.NOTHING;
     }
 
     private static Cell row(@Nullable MatrixRow row) {
@@ -102,27 +102,27 @@ public final class EventColumns extends Columns<EventLine> {
 
     private static String name(EventLine line) {
         return switch (line) {
-            case EventLine.Happened(ReportedEvent event, var _) -> event.kind().name();
+            case EventLine.OfEvent(ReportedEvent event, var _) -> event.kind().name();
             case EventLine.OfOutage(Outage outage) -> outage.kind().name();
             case EventLine.Gap _ -> "NOT_SEEN";
             case EventLine.Source _ -> "ANOTHER_NODE";
-            case EventLine.Began _ -> "WATCH_BEGAN";
+            case EventLine.ObservationStart _ -> "WATCH_BEGAN";
         };
     }
 
     private static Cell node(EventLine line) {
         return switch (line) {
-            case EventLine.Happened(var _, String node) -> Cell.text(node);
+            case EventLine.OfEvent(var _, String node) -> Cell.text(node);
             case EventLine.Source source -> Cell.text(source.node());
-            case EventLine.Gap _, EventLine.Began _, EventLine.OfOutage _ -> Cell.NOTHING;
+            case EventLine.Gap _, EventLine.ObservationStart _, EventLine.OfOutage _ -> Cell.NOTHING;
         };
     }
 
     private static boolean hasOwnTime(EventLine line) {
-        return line instanceof EventLine.Happened || (line instanceof EventLine.OfOutage && !isUndated(line));
+        return line instanceof EventLine.OfEvent || (line instanceof EventLine.OfOutage && !isUndated(line));
     }
 
     private static boolean isUndated(EventLine line) {
-        return line.wallMillis() == 0 && !(line instanceof EventLine.Happened);
+        return line.wallMillis() == 0 && !(line instanceof EventLine.OfEvent);
     }
 }

@@ -1,9 +1,9 @@
 package io.ticketing.app.table;
 
 import io.ticketing.app.export.Cell;
-import io.ticketing.app.export.Instants;
-import io.ticketing.app.insight.client.Subjects;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.export.ClockMapping;
+import io.ticketing.app.insight.client.SubjectNames;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.words.Formats;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
@@ -25,7 +25,7 @@ public final class KeyColumns extends Columns<ReportedKey> {
         field(
                         "state",
                         (key, now) ->
-                                new Cell.Text(KeyStatus.of(key, now.nowNanos()).word()))
+                                new Cell.Text(KeyStatus.of(key, now.nowNanos()).label()))
                 .shown("STATE", 96)
                 .printed("STATE", -9)
                 .sorted(Comparator.comparing(ReportedKey::holding));
@@ -38,14 +38,15 @@ public final class KeyColumns extends Columns<ReportedKey> {
         held("owner", (holder, _) -> new Cell.Unsigned(holder.owner()))
                 .shown("OWNER", 76, (key, _) -> ofHolder(key, holder -> Formats.shortOwner(holder.owner())))
                 .styled("mono")
-                .hinted(key -> ofHolder(key, holder -> texts().text("owner.hint", Subjects.exactOwner(holder.owner()))))
+                .withTooltip(key ->
+                        ofHolder(key, holder -> texts().text("owner.hint", SubjectNames.exactOwner(holder.owner()))))
                 .sorted(byUnsigned(ObservedHolder::owner));
         held(
                         "connection",
                         (holder, _) ->
                                 holder.connection() == 0 ? new Cell.Blank("0") : Cell.unsigned(holder.connection()))
                 .shown("CONNECTION", 56, (key, _) -> ofHolder(key, this::connection))
-                .figure()
+                .alignedRight()
                 .sorted(by(ObservedHolder::connection));
         held("address", (holder, _) -> Cell.textOrBlank(holder.address()))
                 .shown("ADDRESS", 190, (key, _) -> ofHolder(key, this::address))
@@ -55,7 +56,7 @@ public final class KeyColumns extends Columns<ReportedKey> {
                 .sorted(by(ObservedHolder::grantedNanos));
         held("leaseMillis", (holder, _) -> new Cell.Whole(holder.leaseMillis()))
                 .shown("LEASE", 60, (key, _) -> ofHolder(key, holder -> Formats.leaseSeconds(holder.leaseMillis())))
-                .figure()
+                .alignedRight()
                 .sorted(by(ObservedHolder::leaseMillis));
         held("leaseRemainingMillis", (holder, now) -> now.millisUntil(holder.leaseEndsNanos()))
                 .shown("REMAINING", 144)
@@ -65,15 +66,15 @@ public final class KeyColumns extends Columns<ReportedKey> {
         held("wire", (holder, _) -> new Cell.Text(holder.wire().label()));
         field("waiters", key -> new Cell.Whole(key.waiters()))
                 .shown("WAITERS", 72)
-                .figure()
+                .alignedRight()
                 .printed("WAITERS", 8);
         field("longestWaitMillis", KeyColumns::longestWait)
                 .shown("LONGEST_WAIT", 104)
-                .figure()
+                .alignedRight()
                 .printed("WAITING", 9);
         field("lastRow", key -> new Cell.Text(key.lastRow().name()))
                 .shown("CHANGED", 92, (key, now) -> key.lastRow() + "  " + Formats.seconds(now - key.changedNanos()))
-                .figure()
+                .alignedRight()
                 .printed("ROW", -3)
                 .sorted(Comparator.comparingLong(ReportedKey::changedNanos).reversed());
         field("setKeys", key -> key.setKeys().isEmpty() ? Cell.NOTHING : Cell.keys(key.setKeys()));
@@ -82,7 +83,7 @@ public final class KeyColumns extends Columns<ReportedKey> {
     }
 
     /** Adds a column that has a value only for keys with a holder. */
-    private Column<ReportedKey> held(String name, BiFunction<ObservedHolder, Instants, Cell> value) {
+    private Column<ReportedKey> held(String name, BiFunction<ObservedHolder, ClockMapping, Cell> value) {
         return field(name, (key, now) -> key.holder() == null ? Cell.NOTHING : value.apply(key.holder(), now));
     }
 
@@ -118,11 +119,11 @@ public final class KeyColumns extends Columns<ReportedKey> {
      * Formats an address that the server no longer knows, with a note in the user's language that it is the last known
      * address.
      */
-    public String lastKnown(String address, Names names) {
-        return texts().text("address.last", names.client(address));
+    public String lastKnown(String address, NameLookup lookup) {
+        return texts().text("address.last", lookup.client(address));
     }
 
-    private static Cell longestWait(ReportedKey key, Instants now) {
+    private static Cell longestWait(ReportedKey key, ClockMapping now) {
         return key.waiters() == 0 ? Cell.NOTHING : now.millisSince(key.oldestWaiterSinceNanos());
     }
 }

@@ -26,7 +26,7 @@ public enum KeyStatus {
     }
 
     /** Returns the name for the terminal, CSV and JSON, which does not depend on the language. */
-    public String word() {
+    public String label() {
         return name().toLowerCase(Locale.ROOT);
     }
 }

@@ -3,8 +3,8 @@ package io.ticketing.app.table;
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.insight.pattern.KeyPattern;
 import io.ticketing.app.insight.pattern.LeaseFit;
-import io.ticketing.app.insight.pattern.PatternFigures;
-import io.ticketing.app.insight.pattern.PatternStatistics;
+import io.ticketing.app.insight.pattern.PatternSummary;
+import io.ticketing.app.insight.pattern.PatternTracker;
 import io.ticketing.app.words.Formats;
 import java.util.Comparator;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /** The columns of the table of key patterns, in the console, in an export and in the output of {@code keys --patterns}. */
-public final class PatternColumns extends Columns<PatternFigures> {
+public final class PatternColumns extends Columns<PatternSummary> {
     public static final PatternColumns ALL = new PatternColumns();
 
     private static final long NANOS_PER_MILLI = 1_000_000L;
@@ -34,33 +34,33 @@ public final class PatternColumns extends Columns<PatternFigures> {
                 .shown("PATTERN", 136, (row, _) -> name(row.pattern()))
                 .styled("key-cell")
                 .printed("PATTERN", -7);
-        count("held", "HELD", 60, PatternFigures::held).neverCut().printed("HELD", 4);
+        count("held", "HELD", 60, PatternSummary::held).neverCut().printed("HELD", 4);
         field("clients", row -> new Cell.Whole(row.clients()))
                 .shown("CLIENTS", 58, (row, _) -> count(row.clients()) + (row.clients() >= MAX_CLIENTS ? "+" : ""))
-                .figure()
+                .alignedRight()
                 .printed("CLIENTS", 7);
         field("grants", row -> new Cell.Whole(row.grants()));
         field("grantsPerSecond", row -> new Cell.Fraction(row.grantsPerSecond()))
                 .shown("GRANTS", 68, (row, _) -> rate(row.grantsPerSecond()))
-                .figure()
+                .alignedRight()
                 .printed("GRANTS/S", 8);
-        duration("waitP50Millis", "WAIT_P50", PatternColumns::hasWaits, PatternFigures::waitP50)
+        duration("waitP50Millis", "WAIT_P50", PatternColumns::hasWaits, PatternSummary::waitP50)
                 .under("WAIT");
-        duration("waitP99Millis", "WAIT_P99", PatternColumns::hasWaits, PatternFigures::waitP99)
+        duration("waitP99Millis", "WAIT_P99", PatternColumns::hasWaits, PatternSummary::waitP99)
                 .under("WAIT");
         field("releases", row -> new Cell.Whole(row.releases()));
-        duration("holdP50Millis", "HOLD_P50", row -> row.releases() > 0, PatternFigures::holdP50)
+        duration("holdP50Millis", "HOLD_P50", row -> row.releases() > 0, PatternSummary::holdP50)
                 .under("HOLD");
-        duration("holdP99Millis", "HOLD_P99", row -> row.releases() > 0, PatternFigures::holdP99)
+        duration("holdP99Millis", "HOLD_P99", row -> row.releases() > 0, PatternSummary::holdP99)
                 .under("HOLD");
         field("longestHoldMillis", row -> row.releases() > 0 ? millis(row.longestHold()) : Cell.NOTHING);
         field("shortestLeaseMillis", row -> leaseCell(row.shortestLease()));
         field("longestLeaseMillis", row -> leaseCell(row.longestLease()))
                 .shown("LEASE", 66, (row, _) -> lease(row))
-                .figure()
+                .alignedRight()
                 .printed("LEASE", 5);
-        count("expiries", "EXPIRIES", 62, PatternFigures::expiries).printed("EXPIRED", 7);
-        count("lateReleases", "LATE", 48, PatternFigures::lateReleases).printed("LATE", 4);
+        count("expiries", "EXPIRIES", 62, PatternSummary::expiries).printed("EXPIRED", 7);
+        count("lateReleases", "LATE", 48, PatternSummary::lateReleases).printed("LATE", 4);
         field("longestOverrunMillis", row -> span(row.longestOverrun()));
         field("overlaps", row -> new Cell.Whole(row.overlaps()));
         field(
@@ -77,11 +77,11 @@ public final class PatternColumns extends Columns<PatternFigures> {
 
     /** Returns the pattern's text, escaped for display. */
     public String name(KeyPattern pattern) {
-        return pattern.equals(PatternStatistics.OTHERS) ? texts().text("pattern.others") : pattern.shown();
+        return pattern.equals(PatternTracker.OTHERS) ? texts().text("pattern.others") : pattern.shown();
     }
 
     /** Returns the requested lease or the range of requested leases, or an empty string if no grant was seen. */
-    public static String lease(PatternFigures row) {
+    public static String lease(PatternSummary row) {
         if (row.longestLease() == 0) {
             return "";
         }
@@ -90,7 +90,7 @@ public final class PatternColumns extends Columns<PatternFigures> {
     }
 
     /** Returns whether all clients ask for the same lease. */
-    public static boolean hasOneLease(PatternFigures row) {
+    public static boolean hasOneLease(PatternSummary row) {
         return wholeSeconds(row.shortestLease()) == wholeSeconds(row.longestLease());
     }
 
@@ -102,14 +102,14 @@ public final class PatternColumns extends Columns<PatternFigures> {
         return Math.round(leaseNanos / 1e9);
     }
 
-    private String verdict(PatternFigures row) {
+    private String verdict(PatternSummary row) {
         return texts().text("verdict." + row.fit(), Formats.leaseSeconds(1_000L * row.suggestedLeaseSeconds()));
     }
 
-    private Column<PatternFigures> count(String name, String id, double width, ToLongFunction<PatternFigures> count) {
+    private Column<PatternSummary> count(String name, String id, double width, ToLongFunction<PatternSummary> count) {
         return field(name, row -> new Cell.Whole(count.applyAsLong(row)))
                 .shown(id, width, (row, _) -> count(count.applyAsLong(row)))
-                .figure();
+                .alignedRight();
     }
 
     /** Formats a count. Zero is left blank, so that the other numbers stand out. */
@@ -126,12 +126,12 @@ public final class PatternColumns extends Columns<PatternFigures> {
                 : Formats.count(Math.round(perSecond));
     }
 
-    private Column<PatternFigures> duration(
-            String name, String id, Predicate<PatternFigures> isKnown, ToLongFunction<PatternFigures> nanos) {
+    private Column<PatternSummary> duration(
+            String name, String id, Predicate<PatternSummary> isKnown, ToLongFunction<PatternSummary> nanos) {
         return field(name, row -> isKnown.test(row) ? millis(nanos.applyAsLong(row)) : Cell.NOTHING)
                 .shown(id, 62, (row, _) -> isKnown.test(row) ? duration(nanos.applyAsLong(row)) : "")
                 .neverCut()
-                .figure()
+                .alignedRight()
                 .printed(id.replace('_', '-'), id.length());
     }
 
@@ -139,7 +139,7 @@ public final class PatternColumns extends Columns<PatternFigures> {
         return nanos == 0 ? "0" : Formats.duration(nanos);
     }
 
-    private static boolean hasWaits(PatternFigures row) {
+    private static boolean hasWaits(PatternSummary row) {
         return row.grants() > 0 || row.waitP99() > 0;
     }
 

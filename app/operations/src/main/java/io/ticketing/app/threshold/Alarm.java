@@ -9,27 +9,32 @@ import java.util.Optional;
  * @param end when the threshold was no longer exceeded; empty while the alarm is active
  * @param worst the highest value since the start, in the threshold's unit: waiters, nanoseconds, percent, refusals per
  *     second or a count. For a node that is down, it is the downtime in nanoseconds
- * @param isHeardByOthers for an unreachable node, whether other nodes were in contact with it the whole time, which
+ * @param isReachableByPeers for an unreachable node, whether other nodes were in contact with it the whole time, which
  *     means that it is not down
  */
 public record Alarm(
         long number,
         Threshold threshold,
         AlarmSubject about,
-        Moment start,
-        Optional<Moment> end,
+        ClockReading start,
+        Optional<ClockReading> end,
         double worst,
-        boolean isHeardByOthers) {
+        boolean isReachableByPeers) {
     private static final double NANOS_PER_SECOND = 1e9;
 
-    /** Creates an alarm with {@code isHeardByOthers} set to false. */
+    /** Creates an alarm with {@code isReachableByPeers} set to false. */
     public Alarm(
-            long number, Threshold threshold, AlarmSubject about, Moment start, Optional<Moment> end, double worst) {
+            long number,
+            Threshold threshold,
+            AlarmSubject about,
+            ClockReading start,
+            Optional<ClockReading> end,
+            double worst) {
         this(number, threshold, about, start, end, worst, false);
     }
 
     /** Returns whether the alarm is still active. */
-    public boolean stands() {
+    public boolean isActive() {
         return end.isEmpty();
     }
 
@@ -46,14 +51,15 @@ public record Alarm(
     }
 
     Alarm numberedAfter(long taken) {
-        return new Alarm(number + taken, threshold, about, start, end, worst, isHeardByOthers);
+        return new Alarm(number + taken, threshold, about, start, end, worst, isReachableByPeers);
     }
 
     Alarm worsened(double figure, boolean isHeardNow) {
-        return new Alarm(number, threshold, about, start, end, Math.max(worst, figure), isHeardByOthers && isHeardNow);
+        return new Alarm(
+                number, threshold, about, start, end, Math.max(worst, figure), isReachableByPeers && isHeardNow);
     }
 
-    Alarm ended(Moment when) {
-        return new Alarm(number, threshold, about, start, Optional.of(when), worst, isHeardByOthers);
+    Alarm ended(ClockReading when) {
+        return new Alarm(number, threshold, about, start, Optional.of(when), worst, isReachableByPeers);
     }
 }

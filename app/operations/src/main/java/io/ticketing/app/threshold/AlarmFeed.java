@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /** Checks a store's state and events against thresholds four times a second, on a separate thread. */
-public final class AlarmFeed implements Alarms, AutoCloseable {
+public final class AlarmFeed implements AlarmSource, AutoCloseable {
     private static final long EVERY_MILLIS = 250;
 
     private volatile ThresholdMonitor monitor = new ThresholdMonitor(_ -> true);
@@ -43,15 +43,15 @@ public final class AlarmFeed implements Alarms, AutoCloseable {
     }
 
     private synchronized void evaluate() {
-        Moment now = now();
+        ClockReading now = now();
         if (sleepDetector.isAwake(now.nanos())) {
             monitor.evaluate(now);
             newest = monitor.snapshot();
         }
     }
 
-    private Moment now() {
-        return new Moment(nanoTime.getAsLong(), clock.millis());
+    private ClockReading now() {
+        return new ClockReading(nanoTime.getAsLong(), clock.millis());
     }
 
     @Override

@@ -21,7 +21,7 @@ final class AlarmTracker {
     static final int MAX_CURRENT = 200;
     static final int MAX_ENDED = 500;
 
-    private final Map<Cause, Standing> current = new LinkedHashMap<>();
+    private final Map<Cause, ActiveAlarm> current = new LinkedHashMap<>();
     private final ArrayDeque<Alarm> ended = new ArrayDeque<>();
     private long lastNumber;
     private int more;
@@ -32,16 +32,16 @@ final class AlarmTracker {
     /**
      * The measured value of an exceeded threshold.
      *
-     * @param isHeardByOthers for an unreachable node, whether other nodes are in contact with it
+     * @param isReachableByPeers for an unreachable node, whether other nodes are in contact with it
      */
-    record Excess(double figure, boolean isHeardByOthers) {}
+    record Excess(double value, boolean isReachableByPeers) {}
 
     /** An active alarm. */
-    private static final class Standing {
+    private static final class ActiveAlarm {
         private Alarm alarm;
-        private @Nullable Moment quietSince;
+        private @Nullable ClockReading quietSince;
 
-        Standing(Alarm alarm) {
+        ActiveAlarm(Alarm alarm) {
             this.alarm = alarm;
         }
     }
@@ -54,10 +54,12 @@ final class AlarmTracker {
      * @param startOf returns since when a newly exceeded threshold has been exceeded
      */
     List<Alarm> evaluate(
-            Map<Cause, Excess> passed, Predicate<Cause> judged, Function<Cause, Moment> startOf, Moment now) {
+            Map<Cause, Excess> passed,
+            Predicate<Cause> judged,
+            Function<Cause, ClockReading> startOf,
+            ClockReading now) {
         List<Alarm> news = new ArrayList<>();
-        current.forEach(
-                (cause, standing) -> note(standing, Optional.ofNullable(passed.get(cause)), judged.test(cause), now));
+        current.forEach((cause, alarm) -> note(alarm, Optional.ofNullable(passed.get(cause)), judged.test(cause), now));
         List<Cause> over = current.entrySet().stream()
                 .filter(entry -> isOver(entry.getValue(), now))
                 .map(Map.Entry::getKey)
@@ -68,24 +70,24 @@ final class AlarmTracker {
         return news;
     }
 
-    private static void note(Standing standing, Optional<Excess> excess, boolean isJudged, Moment now) {
+    private static void note(ActiveAlarm alarm, Optional<Excess> excess, boolean isJudged, ClockReading now) {
         if (excess.isPresent()) {
-            standing.alarm =
-                    standing.alarm.worsened(excess.get().figure(), excess.get().isHeardByOthers());
-            standing.quietSince = null;
+            alarm.alarm =
+                    alarm.alarm.worsened(excess.get().value(), excess.get().isReachableByPeers());
+            alarm.quietSince = null;
         } else if (!isJudged) {
-            standing.quietSince = null;
-        } else if (standing.quietSince == null) {
-            standing.quietSince = now;
+            alarm.quietSince = null;
+        } else if (alarm.quietSince == null) {
+            alarm.quietSince = now;
         }
     }
 
-    private static boolean isOver(Standing standing, Moment now) {
-        Moment since = standing.quietSince;
+    private static boolean isOver(ActiveAlarm alarm, ClockReading now) {
+        ClockReading since = alarm.quietSince;
         return since != null && now.nanos() - since.nanos() >= QUIET_NANOS;
     }
 
-    private Optional<Alarm> start(Cause cause, Excess excess, Function<Cause, Moment> startOf) {
+    private Optional<Alarm> start(Cause cause, Excess excess, Function<Cause, ClockReading> startOf) {
         if (current.containsKey(cause)) {
             return Optional.empty();
         }
@@ -101,16 +103,16 @@ final class AlarmTracker {
                 cause.about(),
                 startOf.apply(cause),
                 Optional.empty(),
-                excess.figure(),
-                excess.isHeardByOthers());
-        current.put(cause, new Standing(alarm));
+                excess.value(),
+                excess.isReachableByPeers());
+        current.put(cause, new ActiveAlarm(alarm));
         return Optional.of(alarm);
     }
 
-    private Alarm end(Cause cause, Moment now) {
-        Standing standing = Objects.requireNonNull(current.remove(cause));
-        Moment since = standing.quietSince;
-        Alarm over = standing.alarm.ended(since == null ? now : since);
+    private Alarm end(Cause cause, ClockReading now) {
+        ActiveAlarm alarm = Objects.requireNonNull(current.remove(cause));
+        ClockReading since = alarm.quietSince;
+        Alarm over = alarm.alarm.ended(since == null ? now : since);
         ended.addFirst(over);
         if (ended.size() > MAX_ENDED) {
             ended.removeLast();
@@ -119,7 +121,7 @@ final class AlarmTracker {
     }
 
     /** Ends the alarms of all thresholds that are no longer wanted. */
-    void retain(Predicate<Threshold> wanted, Moment now) {
+    void retain(Predicate<Threshold> wanted, ClockReading now) {
         List<Cause> unwanted = current.keySet().stream()
                 .filter(cause -> !wanted.test(cause.threshold()))
                 .toList();
@@ -136,7 +138,7 @@ final class AlarmTracker {
      */
     void numberAfter(long taken) {
         lastNumber += taken;
-        current.values().forEach(standing -> standing.alarm = standing.alarm.numberedAfter(taken));
+        current.values().forEach(alarm -> alarm.alarm = alarm.alarm.numberedAfter(taken));
         for (int left = ended.size(); left > 0; left--) {
             ended.addLast(ended.removeFirst().numberedAfter(taken));
         }
@@ -149,8 +151,7 @@ final class AlarmTracker {
     }
 
     AlarmsSnapshot snapshot(long missedEvents) {
-        List<Alarm> stand =
-                current.values().stream().map(standing -> standing.alarm).toList();
+        List<Alarm> stand = current.values().stream().map(alarm -> alarm.alarm).toList();
         return new AlarmsSnapshot(stand, List.copyOf(ended), more, missedEvents);
     }
 }

@@ -14,7 +14,7 @@ public record AlarmsSnapshot(List<Alarm> current, List<Alarm> ended, int more, l
     public static final AlarmsSnapshot NONE = new AlarmsSnapshot(List.of(), List.of(), 0, 0);
 
     /** Returns the total number of active alarms. */
-    public int standing() {
+    public int activeCount() {
         return current.size() + more;
     }
 }

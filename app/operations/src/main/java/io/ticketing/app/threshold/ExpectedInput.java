@@ -14,14 +14,14 @@ public enum ExpectedInput {
     OVER_OR_END("\"over\" and a duration from 1s to 1h, or the end of the threshold"),
     END("the end of the threshold");
 
-    private final String words;
+    private final String description;
 
-    ExpectedInput(String words) {
-        this.words = words;
+    ExpectedInput(String description) {
+        this.description = description;
     }
 
     /** Returns an English description for use within a sentence. */
-    String words() {
-        return words;
+    String description() {
+        return description;
     }
 }

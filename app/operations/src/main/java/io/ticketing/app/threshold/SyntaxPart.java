@@ -17,12 +17,12 @@ enum SyntaxPart {
     WINDOW(SyntaxPart.DURATION + "|\\p{L}+", ExpectedInput.WINDOW, SyntaxPart::isWindow),
     OVER("(over" + SyntaxPart.DURATION + ")?", ExpectedInput.OVER, SyntaxPart::isOver);
 
-    /** Matches only the extent of a duration. {@link Durations} checks whether it is valid. */
+    /** Matches only the extent of a duration. {@link ThresholdDurations} checks whether it is valid. */
     private static final String DURATION = "(\\h*[\\d.,]+\\h*\\p{L}+){1,5}";
 
-    private static final long MAX_WAIT_NANOS = Durations.nanos("24h");
-    private static final long MIN_WINDOW_NANOS = Durations.nanos("1s");
-    private static final long MAX_WINDOW_NANOS = Durations.nanos("1h");
+    private static final long MAX_WAIT_NANOS = ThresholdDurations.nanos("24h");
+    private static final long MIN_WINDOW_NANOS = ThresholdDurations.nanos("1s");
+    private static final long MAX_WINDOW_NANOS = ThresholdDurations.nanos("1h");
 
     private final Pattern pattern;
     private final ExpectedInput expected;
@@ -55,13 +55,13 @@ enum SyntaxPart {
     }
 
     private static boolean isWait(String text) {
-        return Durations.read(text)
+        return ThresholdDurations.read(text)
                 .filter(wait -> wait.toNanos() <= MAX_WAIT_NANOS)
                 .isPresent();
     }
 
     private static boolean isWindow(String text) {
-        return Durations.read(text)
+        return ThresholdDurations.read(text)
                 .map(Duration::toNanos)
                 .filter(nanos -> nanos >= MIN_WINDOW_NANOS && nanos <= MAX_WINDOW_NANOS)
                 .isPresent();

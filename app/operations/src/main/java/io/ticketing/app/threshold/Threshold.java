@@ -1,6 +1,6 @@
 package io.ticketing.app.threshold;
 
-/** A measured quantity and its limit. {@link ThresholdReader} parses its text form. Instances are immutable. */
+/** A measured quantity and its limit. {@link ThresholdParser} parses its text form. Instances are immutable. */
 public sealed interface Threshold {
     /** Returns the text form, such as {@code waiters>10}. */
     String text();
@@ -27,37 +27,39 @@ public sealed interface Threshold {
     record WaitTime(long limitNanos) implements Threshold {
         @Override
         public String text() {
-            return "wait>" + Durations.text(limitNanos);
+            return "wait>" + ThresholdDurations.text(limitNanos);
         }
     }
 
     /**
      * Exceeded if more than this share of the acquires that were answered within the window got this kind of refusal.
-     * The share is not computed for fewer than {@value #LEAST_ANSWERS} replies.
+     * The share is not computed for fewer than {@value #MIN_ANSWERS} replies.
      *
      * @param percent the limit, from 0 to 100
      */
     record Share(RefusalKind refusal, double percent, long windowNanos) implements Threshold {
         /** The minimum number of replies for a meaningful share. One refusal in two replies means nothing. */
-        public static final int LEAST_ANSWERS = 10;
+        public static final int MIN_ANSWERS = 10;
 
         /** The default window, which is one minute. */
-        public static final long USUAL_WINDOW_NANOS = 60_000_000_000L;
+        public static final long DEFAULT_WINDOW_NANOS = 60_000_000_000L;
 
         @Override
         public String text() {
-            return refusal.text() + ">" + Durations.number(percent) + "%" + over(windowNanos, USUAL_WINDOW_NANOS);
+            return refusal.text() + ">" + ThresholdDurations.number(percent) + "%"
+                    + over(windowNanos, DEFAULT_WINDOW_NANOS);
         }
     }
 
     /** Exceeded if the average number of refusals per second over the window is higher than this. */
     record Rate(RefusalKind refusal, double perSecond, long windowNanos) implements Threshold {
         /** The default window, which is ten seconds. */
-        public static final long USUAL_WINDOW_NANOS = 10_000_000_000L;
+        public static final long DEFAULT_WINDOW_NANOS = 10_000_000_000L;
 
         @Override
         public String text() {
-            return refusal.text() + ">" + Durations.number(perSecond) + "/s" + over(windowNanos, USUAL_WINDOW_NANOS);
+            return refusal.text() + ">" + ThresholdDurations.number(perSecond) + "/s"
+                    + over(windowNanos, DEFAULT_WINDOW_NANOS);
         }
     }
 
@@ -65,7 +67,7 @@ public sealed interface Threshold {
     record Expiries(int limit, long windowNanos) implements Threshold {
         @Override
         public String text() {
-            return "expiries>" + limit + "/" + Durations.unitText(windowNanos);
+            return "expiries>" + limit + "/" + ThresholdDurations.unitText(windowNanos);
         }
     }
 
@@ -73,7 +75,7 @@ public sealed interface Threshold {
     record LeaderChanges(int limit, long windowNanos) implements Threshold {
         @Override
         public String text() {
-            return "leader-changes>" + limit + "/" + Durations.unitText(windowNanos);
+            return "leader-changes>" + limit + "/" + ThresholdDurations.unitText(windowNanos);
         }
 
         @Override
@@ -105,6 +107,6 @@ public sealed interface Threshold {
     }
 
     private static String over(long windowNanos, long usualNanos) {
-        return windowNanos == usualNanos ? "" : " over " + Durations.text(windowNanos);
+        return windowNanos == usualNanos ? "" : " over " + ThresholdDurations.text(windowNanos);
     }
 }

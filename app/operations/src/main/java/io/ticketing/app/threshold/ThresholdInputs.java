@@ -17,16 +17,16 @@ import java.util.function.Predicate;
  * Tracks the latest state that thresholds are measured against: the keys that have waiters, and the unreachable nodes.
  */
 final class ThresholdInputs {
-    private final Predicate<Key> passes;
+    private final Predicate<Key> keyFilter;
     private final Map<Key, ReportedKey> contended = new HashMap<>();
     private final WaitContinuity waits = new WaitContinuity();
-    private final UnseenNodes unseen = new UnseenNodes();
+    private final UnreachableNodes unseen = new UnreachableNodes();
     private List<LeaderChange> leaderChanges = List.of();
 
     private boolean isLive;
 
-    ThresholdInputs(Predicate<Key> passes) {
-        this.passes = passes;
+    ThresholdInputs(Predicate<Key> keyFilter) {
+        this.keyFilter = keyFilter;
     }
 
     /** Applies a store step, and returns its changes with waiting times that continue across restarts and failovers. */
@@ -43,7 +43,7 @@ final class ThresholdInputs {
     }
 
     private void put(ReportedKey key) {
-        if (key.waiters() > 0 && passes.test(key.key())) {
+        if (key.waiters() > 0 && keyFilter.test(key.key())) {
             contended.put(key.key(), key);
         } else {
             contended.remove(key.key());
@@ -82,7 +82,7 @@ final class ThresholdInputs {
         return waits.mayWaitLonger(key);
     }
 
-    UnseenNodes unseen() {
+    UnreachableNodes unseen() {
         return unseen;
     }
 }

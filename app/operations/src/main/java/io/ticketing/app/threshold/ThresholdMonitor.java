@@ -21,10 +21,10 @@ import java.util.function.Predicate;
  * keys and events are not arriving, alarms that depend on them neither start nor end. This class is thread-safe.
  */
 public final class ThresholdMonitor {
-    private final Predicate<Key> passes;
+    private final Predicate<Key> keyFilter;
     private ThresholdInputs watched;
     private final AlarmTracker alarms = new AlarmTracker();
-    private final Map<Threshold, Gauge> gauges = new LinkedHashMap<>();
+    private final Map<Threshold, ThresholdGauge> gauges = new LinkedHashMap<>();
     private Optional<Target> target = Optional.empty();
     private long sinceNanos;
     private boolean hasSeenEvents;
@@ -33,17 +33,17 @@ public final class ThresholdMonitor {
     /**
      * Creates a monitor without any thresholds.
      *
-     * @param passes selects the keys that are considered
+     * @param keyFilter selects the keys that are considered
      */
-    public ThresholdMonitor(Predicate<Key> passes) {
-        this.passes = passes;
-        this.watched = new ThresholdInputs(passes);
+    public ThresholdMonitor(Predicate<Key> keyFilter) {
+        this.keyFilter = keyFilter;
+        this.watched = new ThresholdInputs(keyFilter);
     }
 
     /** Replaces the watched thresholds. Those that were already watched keep their state. */
-    public synchronized void watch(List<Threshold> thresholds, Moment now) {
+    public synchronized void watch(List<Threshold> thresholds, ClockReading now) {
         gauges.keySet().retainAll(thresholds);
-        thresholds.forEach(threshold -> gauges.computeIfAbsent(threshold, Gauge::new));
+        thresholds.forEach(threshold -> gauges.computeIfAbsent(threshold, ThresholdGauge::new));
         alarms.retain(gauges::containsKey, now);
     }
 
@@ -51,7 +51,7 @@ public final class ThresholdMonitor {
     public synchronized void accept(ConsoleState state, Changes step, long nowNanos) {
         if (!state.target().equals(target)) {
             target = state.target();
-            beginAnew(nowNanos);
+            reset(nowNanos);
         }
         Changes changes = watched.apply(state, step, nowNanos);
         List<Long> leaderChanges = watched.newLeaderChanges(state).stream()
@@ -59,20 +59,20 @@ public final class ThresholdMonitor {
                 .toList();
         countMissed(changes);
         List<ReportedKey> keys = changes.keys().stream()
-                .filter(key -> key.waiters() > 0 && passes.test(key.key()))
+                .filter(key -> key.waiters() > 0 && keyFilter.test(key.key()))
                 .toList();
         List<ReportedEvent> events =
                 changes.events().stream().filter(this::counts).toList();
-        gauges.values().forEach(gauge -> gauge.see(keys, events, leaderChanges));
+        gauges.values().forEach(gauge -> gauge.accept(keys, events, leaderChanges));
     }
 
-    private void beginAnew(long nowNanos) {
+    private void reset(long nowNanos) {
         sinceNanos = nowNanos;
         hasSeenEvents = false;
         missedEvents = 0;
-        watched = new ThresholdInputs(passes);
+        watched = new ThresholdInputs(keyFilter);
         alarms.clear();
-        gauges.replaceAll((threshold, _) -> new Gauge(threshold));
+        gauges.replaceAll((threshold, _) -> new ThresholdGauge(threshold));
     }
 
     /** Counts missed events. Those before the first received event predate the observation and are ignored. */
@@ -82,31 +82,31 @@ public final class ThresholdMonitor {
     }
 
     private boolean counts(ReportedEvent event) {
-        return event.atNanos() - sinceNanos >= 0 && event.keys().stream().anyMatch(passes);
+        return event.atNanos() - sinceNanos >= 0 && event.keys().stream().anyMatch(keyFilter);
     }
 
     /**
      * Evaluates the thresholds, and returns the alarms that started or ended since the last call. Call this method
      * several times a second.
      */
-    public synchronized List<Alarm> evaluate(Moment now) {
+    public synchronized List<Alarm> evaluate(ClockReading now) {
         Map<AlarmTracker.Cause, AlarmTracker.Excess> passed = new HashMap<>();
         gauges.forEach((threshold, gauge) -> {
-            if (canJudge(threshold)) {
+            if (canEvaluate(threshold)) {
                 gauge.measure(watched, now.nanos())
                         .forEach((about, figure) -> passed.put(
                                 new AlarmTracker.Cause(threshold, about),
-                                new AlarmTracker.Excess(figure, watched.unseen().isHeardByOthers(about))));
+                                new AlarmTracker.Excess(figure, watched.unseen().isReachableByPeers(about))));
             }
         });
         return alarms.evaluate(passed, this::canEnd, cause -> startOf(cause, now), now);
     }
 
-    private Moment startOf(AlarmTracker.Cause cause, Moment now) {
+    private ClockReading startOf(AlarmTracker.Cause cause, ClockReading now) {
         OptionalLong since =
-                Objects.requireNonNull(gauges.get(cause.threshold())).passedSince(cause.about(), watched);
+                Objects.requireNonNull(gauges.get(cause.threshold())).exceededSince(cause.about(), watched);
         long agoNanos = Math.max(0, now.nanos() - since.orElse(now.nanos()));
-        return new Moment(now.nanos() - agoNanos, now.wallMillis() - TimeUnit.NANOSECONDS.toMillis(agoNanos));
+        return new ClockReading(now.nanos() - agoNanos, now.wallMillis() - TimeUnit.NANOSECONDS.toMillis(agoNanos));
     }
 
     synchronized long lastNumber() {
@@ -121,10 +121,10 @@ public final class ThresholdMonitor {
         boolean mayWaitLonger = cause.threshold() instanceof Threshold.WaitTime
                 && cause.about() instanceof AlarmSubject.OfKey(Key key)
                 && watched.mayWaitLonger(key);
-        return canJudge(cause.threshold()) && !mayWaitLonger;
+        return canEvaluate(cause.threshold()) && !mayWaitLonger;
     }
 
-    private boolean canJudge(Threshold threshold) {
+    private boolean canEvaluate(Threshold threshold) {
         return watched.isLive() || !threshold.needsTheLiveState();
     }
 

@@ -18,19 +18,20 @@ enum ThresholdSyntax {
             "wait",
             "wait>5s",
             List.of(SyntaxPart.ABOVE, SyntaxPart.WAIT),
-            parts -> new Threshold.WaitTime(Durations.nanos(parts.get(1)))),
+            parts -> new Threshold.WaitTime(ThresholdDurations.nanos(parts.get(1)))),
     BUSY_RATE("busy-rate", "busy-rate>1%", Shape.RATE, parts -> rate(RefusalKind.BUSY, parts)),
     TIMEOUT_RATE("timeout-rate", "timeout-rate>1/s", Shape.RATE, parts -> rate(RefusalKind.TIMED_OUT, parts)),
     EXPIRIES(
             "expiries",
             "expiries>3/min",
             Shape.COUNT,
-            parts -> new Threshold.Expiries(Integer.parseInt(parts.get(1)), Durations.nanos(parts.get(3)))),
+            parts -> new Threshold.Expiries(Integer.parseInt(parts.get(1)), ThresholdDurations.nanos(parts.get(3)))),
     LEADER_CHANGES(
             "leader-changes",
             "leader-changes>1/10min",
             Shape.COUNT,
-            parts -> new Threshold.LeaderChanges(Integer.parseInt(parts.get(1)), Durations.nanos(parts.get(3)))),
+            parts -> new Threshold.LeaderChanges(
+                    Integer.parseInt(parts.get(1)), ThresholdDurations.nanos(parts.get(3)))),
     NODE_DOWN("node-down", "node-down", List.of(), _ -> new Threshold.NodeDown());
 
     /** Sequences of parts that several kinds of threshold share. */
@@ -80,11 +81,11 @@ enum ThresholdSyntax {
         double limit = Double.parseDouble(parts.get(1).replace(',', '.'));
         String over = parts.get(3);
         return "%".equals(parts.get(2))
-                ? new Threshold.Share(refusal, limit, window(over, Threshold.Share.USUAL_WINDOW_NANOS))
-                : new Threshold.Rate(refusal, limit, window(over, Threshold.Rate.USUAL_WINDOW_NANOS));
+                ? new Threshold.Share(refusal, limit, window(over, Threshold.Share.DEFAULT_WINDOW_NANOS))
+                : new Threshold.Rate(refusal, limit, window(over, Threshold.Rate.DEFAULT_WINDOW_NANOS));
     }
 
     private static long window(String over, long usualNanos) {
-        return over.isEmpty() ? usualNanos : Durations.nanos(SyntaxPart.overText(over));
+        return over.isEmpty() ? usualNanos : ThresholdDurations.nanos(SyntaxPart.overText(over));
     }
 }

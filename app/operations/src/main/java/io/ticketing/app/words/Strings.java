@@ -52,7 +52,7 @@ public final class Strings {
      * Translates a displayed string into the current language. Returns empty if the string did not come from a bundle
      * or had values filled in.
      */
-    public static Optional<String> again(String shown) {
+    public static Optional<String> retranslate(String shown) {
         return Optional.ofNullable(ORIGINS.get(shown))
                 .map(origin -> origin.strings().in(Locale.getDefault()).getString(origin.name()));
     }

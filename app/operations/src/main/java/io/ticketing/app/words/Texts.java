@@ -25,7 +25,7 @@ public final class Texts {
      * Returns the strings from {@code strings.properties} and {@code strings_de.properties} in the package of this
      * class.
      */
-    public static Texts beside(Class<?> feature) {
+    public static Texts forPackageOf(Class<?> feature) {
         return new Texts(Strings.of(feature.getPackageName() + ".strings"), Locale::getDefault);
     }
 
@@ -40,7 +40,7 @@ public final class Texts {
     }
 
     /** Returns the problem's message in the current language. */
-    public static String said(Problem problem) {
+    public static String localized(Problem problem) {
         return problem.in(Locale.getDefault());
     }
 
@@ -53,7 +53,7 @@ public final class Texts {
         return values.length == 0
                 ? template
                 : Template.fill(
-                        template, Arrays.stream(values).map(this::written).toList());
+                        template, Arrays.stream(values).map(this::formatValue).toList());
     }
 
     /**
@@ -65,7 +65,7 @@ public final class Texts {
         return strings.in(locale.get()).containsKey(name) ? text(name) : value;
     }
 
-    private String written(@Nullable Object value) {
+    private String formatValue(@Nullable Object value) {
         return switch (value) {
             case Problem problem -> problem.in(locale.get());
             case Number number -> NumberFormat.getInstance(locale.get()).format(number);

@@ -10,7 +10,7 @@ public final class UnsignedText {
      * Parses an unsigned 64-bit number in decimal, or in hex with the prefix 0x. Returns empty if the text is not such
      * a number.
      */
-    public static OptionalLong read(String text) {
+    public static OptionalLong parse(String text) {
         String typed = text.strip();
         boolean isHex = typed.matches("0[xX]\\p{XDigit}+");
         try {

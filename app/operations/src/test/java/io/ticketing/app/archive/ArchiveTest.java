@@ -35,14 +35,14 @@ class ArchiveTest {
     @TempDir
     private Path temporary = Path.of("");
 
-    private ArchiveFolder folder = new ArchiveFolder(Path.of(""));
+    private ArchiveDirectory directory = new ArchiveDirectory(Path.of(""));
     private final List<String> problems = new ArrayList<>();
     private long nowNanos = 5 * SECOND;
     private boolean isDiskFull;
 
     @BeforeEach
     void begin() {
-        folder = new ArchiveFolder(temporary.resolve("events"));
+        directory = new ArchiveDirectory(temporary.resolve("events"));
     }
 
     private Instant wall() {
@@ -51,7 +51,7 @@ class ArchiveTest {
 
     private ArchiveWriter files(long limitBytes) {
         ArchiveWriter files = new ArchiveWriter(
-                folder, () -> nowNanos, this::wall, this::start, problem -> problems.add(problem.toString()));
+                directory, () -> nowNanos, this::wall, this::start, problem -> problems.add(problem.toString()));
         files.limit(limitBytes);
         return files;
     }
@@ -74,18 +74,18 @@ class ArchiveTest {
         files.tick();
     }
 
-    private Archive.Found find(Predicate<EventLine> wanted, int most) {
-        return new ArchiveSearch(question(wanted), most, () -> true).in(folder);
+    private Archive.SearchResult find(Predicate<EventLine> wanted, int max) {
+        return new ArchiveSearch(question(wanted), max, () -> true).run(directory);
     }
 
-    private static Archive.Question question(Predicate<EventLine> wanted) {
-        return new Archive.Question(HostPort::host, wanted, Long.MIN_VALUE, Long.MAX_VALUE);
+    private static Archive.ArchiveQuery question(Predicate<EventLine> wanted) {
+        return new Archive.ArchiveQuery(HostPort::host, wanted, Long.MIN_VALUE, Long.MAX_VALUE);
     }
 
     private List<EventLine> read(Predicate<EventLine> wanted) throws IOException {
         List<EventLine> lines = new ArrayList<>();
-        new ArchiveReading(question(wanted), lines::add, () -> {})
-                .through(folder)
+        new ArchiveReader(question(wanted), lines::add, () -> {})
+                .readAll(directory)
                 .forEach(problem -> problems.add(problem.toString()));
         return lines;
     }
@@ -94,13 +94,13 @@ class ArchiveTest {
      * Returns the archive's lines as short strings: sequence numbers for events, and labels for the markers between
      * them.
      */
-    private List<String> told() {
+    private List<String> lineLabels() {
         return find(_ -> true, 1_000).lines().stream()
                 .map(line -> switch (line) {
-                    case EventLine.Happened(ReportedEvent event, var _) -> Long.toString(event.sequence());
+                    case EventLine.OfEvent(ReportedEvent event, var _) -> Long.toString(event.sequence());
                     case EventLine.Gap gap -> "gap of " + gap.missed();
                     case EventLine.Source source -> "from " + source.node();
-                    case EventLine.Began _ -> "began";
+                    case EventLine.ObservationStart _ -> "began";
                     case EventLine.OfOutage(Outage outage) -> outage.kind().name();
                 })
                 .toList();
@@ -116,7 +116,7 @@ class ArchiveTest {
         report(second, NODE, 40);
         second.end();
 
-        assertThat(told()).containsExactly("began", "1", "2", "3", "began", "40");
+        assertThat(lineLabels()).containsExactly("began", "1", "2", "3", "began", "40");
     }
 
     @Test
@@ -128,7 +128,8 @@ class ArchiveTest {
         report(files, OTHER, 1);
         files.end();
 
-        assertThat(told()).containsExactly("began", "1", "2", "gap of 17", "20", "from 10.0.0.2", "7", "began", "1");
+        assertThat(lineLabels())
+                .containsExactly("began", "1", "2", "gap of 17", "20", "from 10.0.0.2", "7", "began", "1");
     }
 
     @Test
@@ -140,7 +141,7 @@ class ArchiveTest {
             }
             files.end();
         }
-        Files.writeString(folder.path().resolve("events-20200101-000000-000-1.rec"), "x".repeat(100));
+        Files.writeString(directory.path().resolve("events-20200101-000000-000-1.rec"), "x".repeat(100));
 
         assertThat(read(_ -> true))
                 .hasSizeGreaterThan(100)
@@ -156,16 +157,16 @@ class ArchiveTest {
             report(files, NODE, i);
         }
         files.end();
-        Predicate<EventLine> ofAKey = line -> line instanceof EventLine.Happened(ReportedEvent event, var _)
+        Predicate<EventLine> ofAKey = line -> line instanceof EventLine.OfEvent(ReportedEvent event, var _)
                 && event.keys().getFirst().text().equals("k1");
 
-        Archive.Found found = find(ofAKey, 2);
-        assertThat(found.isMore()).isTrue();
-        assertThat(found.lines())
+        Archive.SearchResult result = find(ofAKey, 2);
+        assertThat(result.hasMore()).isTrue();
+        assertThat(result.lines())
                 .containsExactly(
-                        new EventLine.Happened(Observed.granted(46, "k1", 46), "10.0.0.1"),
-                        new EventLine.Happened(Observed.granted(49, "k1", 49), "10.0.0.1"));
-        assertThat(find(ofAKey, 100).isMore()).isFalse();
+                        new EventLine.OfEvent(Observed.granted(46, "k1", 46), "10.0.0.1"),
+                        new EventLine.OfEvent(Observed.granted(49, "k1", 49), "10.0.0.1"));
+        assertThat(find(ofAKey, 100).hasMore()).isFalse();
     }
 
     @Test
@@ -175,29 +176,29 @@ class ArchiveTest {
         report(files, NODE, 2);
         report(files, NODE, 3);
         files.end();
-        Path file = folder.newestFirst().getFirst();
+        Path file = directory.newestFirst().getFirst();
         byte[] whole = Files.readAllBytes(file);
         Files.write(file, Arrays.copyOf(whole, whole.length - 3));
         ArchiveWriter later = files(LIMIT);
         report(later, NODE, 9);
         later.end();
 
-        assertThat(told()).containsExactly("began", "1", "2", "began", "9");
+        assertThat(lineLabels()).containsExactly("began", "1", "2", "began", "9");
     }
 
     @Test
-    void aFileThatIsNoneIsToldAndTheOthersAreRead() throws IOException {
+    void anInvalidFileIsReportedAndTheOthersAreRead() throws IOException {
         ArchiveWriter files = files(LIMIT);
         report(files, NODE, 1);
         files.end();
-        Files.writeString(folder.path().resolve("events-20200101-000000-000-1.rec"), "x".repeat(100));
+        Files.writeString(directory.path().resolve("events-20200101-000000-000-1.rec"), "x".repeat(100));
 
-        Archive.Found found = find(_ -> true, 100);
-        assertThat(found.lines()).hasSize(2);
-        assertThat(found.problems()).singleElement().asString().contains("is not a recording");
-        assertThat(read(_ -> true)).isEqualTo(found.lines());
+        Archive.SearchResult result = find(_ -> true, 100);
+        assertThat(result.lines()).hasSize(2);
+        assertThat(result.problems()).singleElement().asString().contains("is not a recording");
+        assertThat(read(_ -> true)).isEqualTo(result.lines());
         assertThat(problems)
-                .isEqualTo(found.problems().stream().map(Object::toString).toList());
+                .isEqualTo(result.problems().stream().map(Object::toString).toList());
     }
 
     @Test
@@ -212,8 +213,8 @@ class ArchiveTest {
         }
         long latestMillis = Observed.granted(100_000, "k", 1).wallMillis();
         List<EventLine> seen = new ArrayList<>();
-        Archive.Question question = new Archive.Question(HostPort::host, seen::add, Long.MIN_VALUE, latestMillis);
-        assertThat(new ArchiveReading(question, _ -> {}, () -> {}).through(folder))
+        Archive.ArchiveQuery query = new Archive.ArchiveQuery(HostPort::host, seen::add, Long.MIN_VALUE, latestMillis);
+        assertThat(new ArchiveReader(query, _ -> {}, () -> {}).readAll(directory))
                 .isEmpty();
 
         assertThat(seen).hasSizeGreaterThan(100);
@@ -230,12 +231,12 @@ class ArchiveTest {
         Predicate<EventLine> nothing = line -> !seen.add(line);
 
         assertThatIOException()
-                .isThrownBy(() -> new ArchiveReading(question(nothing), _ -> {}, () -> {
+                .isThrownBy(() -> new ArchiveReader(question(nothing), _ -> {}, () -> {
                             if (!seen.isEmpty()) {
                                 throw new IOException("enough");
                             }
                         })
-                        .through(folder))
+                        .readAll(directory))
                 .withMessage("enough");
         assertThat(seen).hasSize(2);
     }
@@ -247,17 +248,17 @@ class ArchiveTest {
             ArchiveWriter files = files(limit);
             for (long i = 1; i <= 60; i++) {
                 report(files, NODE, 100L * start + i);
-                assertThat(folder.bytes()).isLessThanOrEqualTo(limit);
+                assertThat(directory.bytes()).isLessThanOrEqualTo(limit);
             }
             files.end();
         }
 
-        assertThat(told()).last().isEqualTo("560");
-        assertThat(told()).doesNotContain("1");
+        assertThat(lineLabels()).last().isEqualTo("560");
+        assertThat(lineLabels()).doesNotContain("1");
     }
 
     @Test
-    void aFullDiskIsToldOnceAndKeepingGoesOnWhenThereIsRoom() throws IOException {
+    void aFullDiskIsReportedOnceAndArchivingResumesWhenThereIsSpace() throws IOException {
         isDiskFull = true;
         ArchiveWriter files = files(LIMIT);
         report(files, NODE, 1);
@@ -265,14 +266,14 @@ class ArchiveTest {
         assertThat(problems)
                 .singleElement()
                 .asString()
-                .contains("No space left on device", folder.path().toString());
-        assertThat(folder.newestFirst()).isEmpty();
+                .contains("No space left on device", directory.path().toString());
+        assertThat(directory.newestFirst()).isEmpty();
 
         isDiskFull = false;
         nowNanos += 60 * SECOND;
         report(files, NODE, 8);
         files.end();
-        assertThat(told()).containsExactly("began", "8");
+        assertThat(lineLabels()).containsExactly("began", "8");
         assertThat(problems).hasSize(1);
     }
 
@@ -282,19 +283,19 @@ class ArchiveTest {
         report(files, NODE, 1);
         files.end();
 
-        assertThat(folder.newestFirst()).isEmpty();
-        assertThat(find(_ -> true, 10)).isEqualTo(new Archive.Found(List.of(), false, 0, List.of()));
+        assertThat(directory.newestFirst()).isEmpty();
+        assertThat(find(_ -> true, 10)).isEqualTo(new Archive.SearchResult(List.of(), false, 0, List.of()));
     }
 
     @Test
     void theFileThatALongRunningConsoleWritesOutlastsThoseOfLaterOnesThatHaveEnded() throws IOException {
-        Path running = Files.write(folder.fresh(1_000), new byte[100]);
-        Path ended = Files.write(folder.fresh(2_000), new byte[100]);
+        Path running = Files.write(directory.newSessionFile(1_000), new byte[100]);
+        Path ended = Files.write(directory.newSessionFile(2_000), new byte[100]);
         Files.setLastModifiedTime(ended, FileTime.fromMillis(3_000));
 
-        folder.shrink(100);
+        directory.shrink(100);
 
-        assertThat(folder.newestFirst()).containsExactly(running);
+        assertThat(directory.newestFirst()).containsExactly(running);
     }
 
     @Test
@@ -309,7 +310,7 @@ class ArchiveTest {
         report(files, AppProblem.of("outage.majority", 1, 3));
         files.end();
 
-        assertThat(told())
+        assertThat(lineLabels())
                 .containsExactly(
                         "began",
                         "1",

@@ -91,7 +91,7 @@ class AuditFileTest {
     }
 
     @Test
-    void aFullDiskIsTold() throws IOException {
+    void aFullDiskIsReported() throws IOException {
         assumeTrue(Files.isWritable(Path.of("/dev/full")), "this system has no /dev/full to stand for a full disk");
         Files.createDirectories(path().getParent());
         Files.createSymbolicLink(path(), Path.of("/dev/full"));
@@ -102,7 +102,7 @@ class AuditFileTest {
     }
 
     @Test
-    void aPlaceThatCannotBeWrittenIsTold() throws IOException {
+    void anUnwritablePathIsReported() throws IOException {
         Files.writeString(folder.resolve("ticketing"), "a file where the folder should be");
 
         assertThat(file().append(line("a", ""))).isPresent();

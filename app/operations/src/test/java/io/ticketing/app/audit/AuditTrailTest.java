@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.RequestStatus;
-import io.ticketing.app.state.RequestStatus.After;
+import io.ticketing.app.state.RequestStatus.NextHolder;
 import io.ticketing.app.state.Target;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
@@ -52,7 +52,7 @@ class AuditTrailTest {
     }
 
     @Test
-    void whoWantsWhatOfWhomStandsThereBeforeItIsSent() {
+    void aRequestIsLoggedBeforeItIsSent() {
         assertThat(begin()).isEmpty();
 
         assertThat(written)
@@ -77,9 +77,9 @@ class AuditTrailTest {
     @Test
     void theOutcomeIsWrittenAsSoonAsItIsKnownAndAgainWhenMoreIs() {
         begin();
-        trail.follow(List.of(forced(new RequestStatus.Released(new After.NotYetKnown()))));
-        trail.follow(List.of(forced(new RequestStatus.Released(new After.NotYetKnown()))));
-        trail.follow(List.of(forced(new RequestStatus.Released(new After.HeldBy(7, 5_013, "10.0.3.8:1")))));
+        trail.follow(List.of(forced(new RequestStatus.Released(new NextHolder.NotYetKnown()))));
+        trail.follow(List.of(forced(new RequestStatus.Released(new NextHolder.NotYetKnown()))));
+        trail.follow(List.of(forced(new RequestStatus.Released(new NextHolder.HeldBy(7, 5_013, "10.0.3.8:1")))));
 
         assertThat(written).extracting(AuditLine::outcome).containsExactly("", "released", "released");
         assertThat(written).extracting(AuditLine::tokenAfter).containsExactly("", "", "5013");
@@ -124,10 +124,10 @@ class AuditTrailTest {
     }
 
     @Test
-    void anOutcomeThatCannotBeWrittenIsToldAndWrittenWhenThereIsRoom() {
+    void anUnwrittenOutcomeIsReportedAndWrittenLater() {
         begin();
         disk = Optional.of("The disk is full.");
-        trail.follow(List.of(forced(new RequestStatus.Released(new After.Nobody()))));
+        trail.follow(List.of(forced(new RequestStatus.Released(new NextHolder.Nobody()))));
 
         assertThat(problems).containsExactly("The disk is full.");
 

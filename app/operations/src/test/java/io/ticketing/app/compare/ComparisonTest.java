@@ -73,7 +73,7 @@ class ComparisonTest {
             assertThat(second.waitP50Millis()).isBetween(4_000L, 4_250L);
             assertThat(second.waitP99Millis()).isBetween(8_000L, 8_500L);
             assertThat(comparison.first().lengthNanos()).isEqualTo(10 * SECOND);
-            assertThat(comparison.figures()).extracting(KeyFigures::key).containsExactly(Key.of("a"), Key.of("b"));
+            assertThat(comparison.keyTotals()).extracting(KeyTotals::key).containsExactly(Key.of("a"), Key.of("b"));
         }
     }
 
@@ -110,8 +110,8 @@ class ComparisonTest {
                 held("same", 1),
                 Observed.expired(Observed.held("taken", 5, 0, List.of(Observed.waiter(1, 0)))));
         try (Comparison comparison = Comparison.open(one, other)) {
-            assertThat(comparison.after(SECOND / 2).keys()).isEmpty();
-            assertThat(comparison.after(2 * SECOND).keys())
+            assertThat(comparison.stateAt(SECOND / 2).keys()).isEmpty();
+            assertThat(comparison.stateAt(2 * SECOND).keys())
                     .extracting(pair -> pair.key().text(), KeyPair::differences)
                     .containsExactly(
                             tuple("gone", Set.of(KeyPair.Difference.THERE)),
@@ -122,7 +122,7 @@ class ComparisonTest {
                                             KeyPair.Difference.STATE,
                                             KeyPair.Difference.TOKEN,
                                             KeyPair.Difference.WAITERS)));
-            assertThat(comparison.after(3_600 * SECOND).keys()).hasSize(3);
+            assertThat(comparison.stateAt(3_600 * SECOND).keys()).hasSize(3);
         }
     }
 

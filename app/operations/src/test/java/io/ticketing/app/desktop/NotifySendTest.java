@@ -31,7 +31,7 @@ class NotifySendTest {
     void theDesktopGetsTheTextWithoutMarksOfItsOwn() throws Exception {
         Path written = folder.resolve("written");
         Path command = command("printf '%s\\n' \"$@\" > " + written + ".part && mv " + written + ".part " + written);
-        new NotifySend(command.toString(), handedBack::add).offer("prod-eu", "Alarm: <b>a&b \\074", () -> {});
+        new NotifySend(command.toString(), handedBack::add).show("prod-eu", "Alarm: <b>a&b \\074", () -> {});
         await().until(() -> Files.exists(written));
 
         await().untilAsserted(() ->
@@ -42,10 +42,10 @@ class NotifySendTest {
     @Test
     void aDesktopThatCannotShowItHandsItBack() throws Exception {
         Path refusing = command("exit 1");
-        new NotifySend(refusing.toString(), handedBack::add).offer("t", "refused", () -> {});
+        new NotifySend(refusing.toString(), handedBack::add).show("t", "refused", () -> {});
         assertThat(handedBack.poll(1, TimeUnit.MINUTES)).isNotNull();
 
-        new NotifySend(folder.resolve("missing").toString(), handedBack::add).offer("t", "missing", () -> {});
+        new NotifySend(folder.resolve("missing").toString(), handedBack::add).show("t", "missing", () -> {});
         assertThat(handedBack.poll(1, TimeUnit.MINUTES)).isNotNull();
     }
 }

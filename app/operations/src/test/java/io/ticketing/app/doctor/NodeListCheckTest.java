@@ -28,9 +28,9 @@ class NodeListCheckTest {
     }
 
     private static CheckResult compared(List<Welcome> welcomes, String... typed) {
-        DiagnosisBuilder notes = new DiagnosisBuilder(Diagnosis.CLUSTER);
+        DoctorResultBuilder notes = new DoctorResultBuilder(DoctorResult.CLUSTER);
         new NodeListCheck(welcomes, question(typed).clients()).compare(notes);
-        return notes.findings().steps().getFirst();
+        return notes.build().steps().getFirst();
     }
 
     private static DoctorRequest question(String... typed) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class PortGuardTest {
     private static final Target CROSSED = new Target("orders", new HostPort("db7", 6225), new HostPort("db7", 7000));
 
-    private final Store store = Store.ofCaller(() -> 1);
+    private final Store store = Store.onCallingThread(() -> 1);
     private final Queue<Runnable> work = new ArrayDeque<>();
     private final List<Problem> notices = new ArrayList<>();
 

@@ -10,23 +10,23 @@ import org.junit.jupiter.api.Test;
 
 class LineChartTest {
     private static final long HOUR = 3_600_000;
-    private final Sketch sketch = new Sketch(438, 131, 10);
+    private final DrawingBuilder builder = new DrawingBuilder(438, 131, 10);
 
     private LineChart draw(IntFunction<Double> bySecond, LineChart.Marker... markers) {
         List<LineChart.Sample> samples = IntStream.rangeClosed(0, 3_600)
                 .mapToObj(second -> new LineChart.Sample(second * 1_000L, bySecond.apply(second)))
                 .toList();
-        LineChart chart = new LineChart(samples, 0, HOUR, Ink.WAITING, List.of(markers));
-        chart.draw(sketch);
+        LineChart chart = new LineChart(samples, 0, HOUR, ThemeColour.WAITING, List.of(markers));
+        chart.draw(builder);
         return chart;
     }
 
     private <M> Stream<M> marks(Class<M> kind) {
-        return sketch.done().marks().stream().filter(kind::isInstance).map(kind::cast);
+        return builder.build().elements().stream().filter(kind::isInstance).map(kind::cast);
     }
 
-    private Stream<Mark.Line> line() {
-        return marks(Mark.Line.class).filter(line -> line.ink() == Ink.WAITING);
+    private Stream<DrawingElement.Line> line() {
+        return marks(DrawingElement.Line.class).filter(line -> line.colour() == ThemeColour.WAITING);
     }
 
     @Test
@@ -34,9 +34,10 @@ class LineChartTest {
         LineChart chart = draw(second -> second == 1_801 ? 4_000.0 : 0);
 
         assertThat(line()).hasSize(200);
-        assertThat(line().filter(part -> part.toY() == 14).map(part -> chart.millisAt(sketch, part.toX())))
+        assertThat(line().filter(part -> part.toY() == 14).map(part -> chart.millisAt(builder, part.toX())))
                 .containsExactly(HOUR / 2);
-        assertThat(marks(Mark.Text.class).map(Mark.Text::text)).startsWith("0", "2k", "4k");
+        assertThat(marks(DrawingElement.Text.class).map(DrawingElement.Text::text))
+                .startsWith("0", "2k", "4k");
     }
 
     @Test
@@ -52,14 +53,14 @@ class LineChartTest {
     void markersOutsideOrOnTopOfTheirLikeAreLeftOut() {
         draw(
                 _ -> 0.0,
-                new LineChart.Marker(-1, "a", Ink.ALARM),
-                new LineChart.Marker(5, "b", Ink.ALARM),
-                new LineChart.Marker(6, "b", Ink.ALARM),
-                new LineChart.Marker(7, "c", Ink.ALARM));
+                new LineChart.Marker(-1, "a", ThemeColour.ALARM),
+                new LineChart.Marker(5, "b", ThemeColour.ALARM),
+                new LineChart.Marker(6, "b", ThemeColour.ALARM),
+                new LineChart.Marker(7, "c", ThemeColour.ALARM));
 
-        assertThat(marks(Mark.Text.class)
-                        .filter(text -> text.ink() == Ink.ALARM)
-                        .map(Mark.Text::text))
+        assertThat(marks(DrawingElement.Text.class)
+                        .filter(text -> text.colour() == ThemeColour.ALARM)
+                        .map(DrawingElement.Text::text))
                 .containsExactly("b", "c");
     }
 }

@@ -19,23 +19,23 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
 class SvgTest {
-    private static final Locale USUAL = Locale.getDefault();
+    private static final Locale ORIGINAL_LOCALE = Locale.getDefault();
 
-    private final Sketch sketch = new Sketch(200, 100, 12);
+    private final DrawingBuilder builder = new DrawingBuilder(200, 100, 12);
 
     @AfterEach
     void speakAsBefore() {
-        Locale.setDefault(USUAL);
+        Locale.setDefault(ORIGINAL_LOCALE);
     }
 
     /** Parses the SVG with the JDK's XML parser, which rejects anything that is not well-formed. */
     private Element svg() throws Exception {
-        Map<Ink, String> colours = new EnumMap<>(Ink.class);
-        for (Ink ink : Ink.values()) {
-            colours.put(ink, "#" + ink);
+        Map<ThemeColour, String> colours = new EnumMap<>(ThemeColour.class);
+        for (ThemeColour colour : ThemeColour.values()) {
+            colours.put(colour, "#" + colour);
         }
         StringWriter text = new StringWriter();
-        new Svg(colours).write(sketch.done(), text);
+        new Svg(colours).write(builder.build(), text);
         Document document = DocumentBuilderFactory.newInstance()
                 .newDocumentBuilder()
                 .parse(new ByteArrayInputStream(text.toString().getBytes(StandardCharsets.UTF_8)));
@@ -54,10 +54,10 @@ class SvgTest {
 
     @Test
     void eachMarkIsAnElementInTheSameOrder() throws Exception {
-        sketch.box(1, 2, 3, 4, Ink.HELD, 0.85);
-        sketch.outline(1, 2, 3, 4, Ink.MUTED, true);
-        sketch.line(0, 0, 10.5, 10, Ink.LINE, 2);
-        sketch.text(5, 6, "stock:A", Ink.TEXT);
+        builder.box(1, 2, 3, 4, ThemeColour.HELD, 0.85);
+        builder.outline(1, 2, 3, 4, ThemeColour.MUTED, true);
+        builder.line(0, 0, 10.5, 10, ThemeColour.LINE, 2);
+        builder.text(5, 6, "stock:A", ThemeColour.TEXT);
 
         assertThat(elements()).extracting(Element::getTagName).containsExactly("rect", "rect", "line", "text");
         assertThat(elements().get(0).getAttribute("fill")).isEqualTo("#HELD");
@@ -70,7 +70,7 @@ class SvgTest {
     @Test
     void whateverAKeyIsCalledTheFileIsWellFormed() throws Exception {
         String name = "</text><script>&amp;\"'\u0000\u0007\uFFFE 😀 ]]>";
-        sketch.text(0, 0, name, Ink.TEXT);
+        builder.text(0, 0, name, ThemeColour.TEXT);
 
         assertThat(elements()).singleElement().satisfies(text -> assertThat(text.getTextContent())
                 .isEqualTo("</text><script>&amp;\"'\uFFFD\uFFFD\uFFFD 😀 ]]>"));
@@ -79,7 +79,7 @@ class SvgTest {
     @Test
     void numbersHaveAPointInEveryLanguage() throws Exception {
         Locale.setDefault(Locale.GERMANY);
-        sketch.box(0.123456, 1e7, 1e-9, 12, Ink.HELD);
+        builder.box(0.123456, 1e7, 1e-9, 12, ThemeColour.HELD);
 
         Element box = elements().getFirst();
         assertThat(List.of(box.getAttribute("x"), box.getAttribute("y"), box.getAttribute("width")))
@@ -88,10 +88,10 @@ class SvgTest {
 
     @Test
     void aHatchStaysWithinItsRectangle() throws IOException {
-        sketch.hatch(20, 30, 40, 50, Ink.WAITING);
+        builder.hatch(20, 30, 40, 50, ThemeColour.WAITING);
 
-        assertThat(sketch.done().marks()).hasSizeGreaterThan(5).allSatisfy(mark -> {
-            Mark.Line line = (Mark.Line) mark;
+        assertThat(builder.build().elements()).hasSizeGreaterThan(5).allSatisfy(element -> {
+            DrawingElement.Line line = (DrawingElement.Line) element;
             assertThat(List.of(line.fromX(), line.toX())).allMatch(x -> x >= 20 && x <= 60);
             assertThat(List.of(line.fromY(), line.toY())).allMatch(y -> y >= 30 && y <= 80);
         });
@@ -99,9 +99,10 @@ class SvgTest {
 
     @Test
     void aTextThatHasNoRoomIsCutBetweenItsLetters() {
-        sketch.text(0, 0, "😀😀😀😀😀😀😀😀", Ink.TEXT, 30);
+        builder.text(0, 0, "😀😀😀😀😀😀😀😀", ThemeColour.TEXT, 30);
 
-        assertThat(sketch.done().marks()).singleElement().satisfies(mark -> assertThat(((Mark.Text) mark).text())
+        assertThat(builder.build().elements()).singleElement().satisfies(element -> assertThat(
+                        ((DrawingElement.Text) element).text())
                 .isEqualTo("😀😀😀…"));
     }
 }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
  * rely on both.
  */
 class BlankFieldsTest {
-    private static final Instants NOW = new Instants(0, 0);
+    private static final ClockMapping NOW = new ClockMapping(0, 0);
     private static final Key KEY = Key.of("a");
 
     @Test
@@ -65,14 +65,14 @@ class BlankFieldsTest {
                 0,
                 WireVersion.V0_3);
         assertThat(EventColumns.json(expiry, "", NameTable.EMPTY)).containsEntry("address", "");
-        assertThat(exported(EventColumns.LIVE.sheet(List.of(new EventLine.Happened(expiry, "")), NOW)))
+        assertThat(exported(EventColumns.LIVE.sheet(List.of(new EventLine.OfEvent(expiry, "")), NOW)))
                 .contains("EXPIRED")
                 .doesNotContain("address");
     }
 
     private static String exported(Sheet<?> sheet) throws IOException {
         StringWriter text = new StringWriter();
-        new JsonRows(ZoneOffset.UTC).write(sheet, text);
+        new JsonLinesWriter(ZoneOffset.UTC).write(sheet, text);
         return text.toString();
     }
 }

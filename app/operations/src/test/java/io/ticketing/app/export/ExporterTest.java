@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ExporterTest {
     private static final int ROWS = 100_000;
     private static final Sheet<String> MANY = new Sheet<String>(
-            List.of(new Sheet.Field<>("key", Cell.Text::new)), Rows.of(Collections.nCopies(ROWS, "order:2026-1042")));
+            List.of(new Sheet.Field<>("key", Cell.Text::new)),
+            RowSource.of(Collections.nCopies(ROWS, "order:2026-1042")));
 
     @TempDir
     private Path folder;
@@ -36,7 +37,7 @@ class ExporterTest {
         Path file = folder.resolve("keys.csv");
         Files.writeString(file, "before");
 
-        assertThat(exporter.write(MANY, Format.CSV, file, Progress.SILENT))
+        assertThat(exporter.write(MANY, TableFormat.CSV, file, ExportListener.SILENT))
                 .isEqualTo(new ExportOutcome.Written(file, ROWS, List.of()));
         assertThat(Files.readAllLines(file)).hasSize(ROWS + 1).startsWith("key", "order:2026-1042");
         assertThat(filesThere()).containsExactly("keys.csv");
@@ -47,7 +48,7 @@ class ExporterTest {
         Path file = folder.resolve("keys.csv");
         Reader reader = new Reader(ROWS / 2L);
 
-        assertThat(exporter.write(MANY, Format.CSV, file, reader)).isEqualTo(new ExportOutcome.Stopped(file));
+        assertThat(exporter.write(MANY, TableFormat.CSV, file, reader)).isEqualTo(new ExportOutcome.Cancelled(file));
         assertThat(reader.told).startsWith(0L, 10_000L).endsWith(ROWS / 2L);
         assertThat(filesThere()).isEmpty();
     }
@@ -55,49 +56,49 @@ class ExporterTest {
     @Test
     void itIsStoppedAlsoWhileNoRowComes() {
         Path file = folder.resolve("keys.csv");
-        Sheet<String> searching = sheet(taker -> {
-            taker.goOn();
+        Sheet<String> searching = sheet(consumer -> {
+            consumer.checkCancelled();
             throw new IOException("it went on");
         });
 
-        assertThat(exporter.write(searching, Format.CSV, file, new Reader(0)))
-                .isEqualTo(new ExportOutcome.Stopped(file));
+        assertThat(exporter.write(searching, TableFormat.CSV, file, new Reader(0)))
+                .isEqualTo(new ExportOutcome.Cancelled(file));
     }
 
     @Test
     void whatCouldNotBeHadIsToldWithTheOutcome() {
         Path file = folder.resolve("keys.csv");
-        Sheet<String> partly = sheet(taker -> {
-            taker.leaveOut(Problem.verbatim("a.rec cannot be read"));
-            taker.take("b");
+        Sheet<String> partly = sheet(consumer -> {
+            consumer.leaveOut(Problem.verbatim("a.rec cannot be read"));
+            consumer.accept("b");
         });
 
-        assertThat(exporter.write(partly, Format.CSV, file, Progress.SILENT))
+        assertThat(exporter.write(partly, TableFormat.CSV, file, ExportListener.SILENT))
                 .isEqualTo(new ExportOutcome.Written(file, 1, List.of(Problem.verbatim("a.rec cannot be read"))));
     }
 
     @Test
     void twoThatWriteTheSameFileAtOnceLeaveAWholeOne() throws IOException {
         Path file = folder.resolve("keys.csv");
-        Sheet<String> slow = sheet(taker -> {
-            taker.take("a");
-            assertThat(exporter.write(MANY, Format.CSV, file, Progress.SILENT))
+        Sheet<String> slow = sheet(consumer -> {
+            consumer.accept("a");
+            assertThat(exporter.write(MANY, TableFormat.CSV, file, ExportListener.SILENT))
                     .isEqualTo(new ExportOutcome.Written(file, ROWS, List.of()));
-            taker.take("b");
+            consumer.accept("b");
         });
 
-        assertThat(exporter.write(slow, Format.CSV, file, Progress.SILENT))
+        assertThat(exporter.write(slow, TableFormat.CSV, file, ExportListener.SILENT))
                 .isEqualTo(new ExportOutcome.Written(file, 2, List.of()));
         assertThat(Files.readAllLines(file)).containsExactly("key", "a", "b");
         assertThat(filesThere()).containsExactly("keys.csv");
     }
 
-    private static Sheet<String> sheet(Rows<String> rows) {
-        return new Sheet<String>(List.of(new Sheet.Field<>("key", Cell.Text::new)), rows);
+    private static Sheet<String> sheet(RowSource<String> source) {
+        return new Sheet<String>(List.of(new Sheet.Field<>("key", Cell.Text::new)), source);
     }
 
     /** Cancels the export once a given number of rows has been written. */
-    private static final class Reader implements Progress {
+    private static final class Reader implements ExportListener {
         private final List<Long> told = new ArrayList<>();
         private final long enough;
 
@@ -106,12 +107,12 @@ class ExporterTest {
         }
 
         @Override
-        public void wrote(long rows) {
+        public void rowsWritten(long rows) {
             told.add(rows);
         }
 
         @Override
-        public boolean isWanted() {
+        public boolean shouldContinue() {
             return enough > 0 && (told.isEmpty() || told.getLast() < enough);
         }
     }
@@ -120,12 +121,12 @@ class ExporterTest {
     void onAFullDiskWhatWasThereStaysAndNothingElseIsLeft() throws IOException {
         Path file = folder.resolve("keys.csv");
         Files.writeString(file, "before");
-        Sheet<String> tooMuch = sheet(taker -> {
-            MANY.rows().forEach(taker);
+        Sheet<String> tooMuch = sheet(consumer -> {
+            MANY.source().forEach(consumer);
             throw new IOException("No space left on device");
         });
 
-        assertThat(exporter.write(tooMuch, Format.CSV, file, Progress.SILENT))
+        assertThat(exporter.write(tooMuch, TableFormat.CSV, file, ExportListener.SILENT))
                 .isEqualTo(new ExportOutcome.Failed(file, Problem.verbatim("No space left on device")));
         assertThat(file).hasContent("before");
         assertThat(filesThere()).containsExactly("keys.csv");
@@ -138,7 +139,7 @@ class ExporterTest {
             throw new FileSystemException(file.toString(), null, "Read-only file system");
         });
 
-        assertThat(exporter.write(refused, Format.JSON_LINES, file, Progress.SILENT))
+        assertThat(exporter.write(refused, TableFormat.JSON_LINES, file, ExportListener.SILENT))
                 .isEqualTo(new ExportOutcome.Failed(file, Problem.verbatim("Read-only file system")));
         assertThat(filesThere()).isEmpty();
     }
@@ -146,7 +147,7 @@ class ExporterTest {
     @Test
     void aFolderThatIsNotThereIsTold() {
         Path file = folder.resolve("gone").resolve("keys.csv");
-        assertThat(exporter.write(MANY, Format.CSV, file, Progress.SILENT))
+        assertThat(exporter.write(MANY, TableFormat.CSV, file, ExportListener.SILENT))
                 .isEqualTo(new ExportOutcome.Failed(file, Problem.verbatim("the folder does not exist")));
     }
 
@@ -154,7 +155,8 @@ class ExporterTest {
     void whereAFolderHasThatNameItIsLeft() throws IOException {
         Path file = Files.createDirectory(folder.resolve("keys.csv"));
         Files.writeString(file.resolve("inside"), "x");
-        assertThat(exporter.write(MANY, Format.CSV, file, Progress.SILENT)).isInstanceOf(ExportOutcome.Failed.class);
+        assertThat(exporter.write(MANY, TableFormat.CSV, file, ExportListener.SILENT))
+                .isInstanceOf(ExportOutcome.Failed.class);
         assertThat(file.resolve("inside")).exists();
         assertThat(filesThere()).containsExactly("keys.csv");
     }
@@ -163,15 +165,15 @@ class ExporterTest {
     void aLinkGoesOnLeadingToTheFile() throws IOException {
         Path real = Files.writeString(folder.resolve("real.csv"), "before");
         Path link = Files.createSymbolicLink(folder.resolve("link.csv"), real);
-        exporter.write(MANY, Format.CSV, link, Progress.SILENT);
+        exporter.write(MANY, TableFormat.CSV, link, ExportListener.SILENT);
         assertThat(Files.isSymbolicLink(link)).isTrue();
         assertThat(Files.size(real)).isGreaterThan(ROWS);
     }
 
     @Test
     void theFormatFollowsFromTheName() {
-        assertThat(Format.of("a.CSV")).contains(Format.CSV);
-        assertThat(Format.of("a.jsonl")).contains(Format.JSON_LINES);
-        assertThat(Format.of("csv")).isEmpty();
+        assertThat(TableFormat.of("a.CSV")).contains(TableFormat.CSV);
+        assertThat(TableFormat.of("a.jsonl")).contains(TableFormat.JSON_LINES);
+        assertThat(TableFormat.of("csv")).isEmpty();
     }
 }

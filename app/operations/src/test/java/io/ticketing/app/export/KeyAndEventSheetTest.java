@@ -18,9 +18,9 @@ class KeyAndEventSheetTest {
     void aKeySaysWhoHoldsItAndUntilWhen() {
         Sheet<?> sheet = KeyColumns.ALL.sheet(
                 List.of(Observed.held("@a", -1, 40 * SECOND, List.of(Observed.waiter(9, 18 * SECOND)))),
-                new Instants(20 * SECOND, WALL_MILLIS));
+                new ClockMapping(20 * SECOND, WALL_MILLIS));
 
-        assertThat(Written.csv(sheet))
+        assertThat(ExportedText.csv(sheet))
                 .containsExactly(
                         "key,state,fencingToken,owner,connection,address,granted,leaseMillis,leaseRemainingMillis,leaseEnds,"
                                 + "wire,waiters,longestWaitMillis,lastRow,setKeys",
@@ -31,10 +31,10 @@ class KeyAndEventSheetTest {
     @Test
     void aGapIsARowWithItsSize() {
         ReportedEvent event = Observed.granted(18, "k", 5);
-        assertThat(Written.csv(EventColumns.LIVE.sheet(Rows.of(List.of(
+        assertThat(ExportedText.csv(EventColumns.LIVE.sheet(RowSource.of(List.of(
                         new EventLine.Gap(17, event.wallMillis()),
                         new EventLine.Source("n2", event.wallMillis()),
-                        new EventLine.Happened(event, "n2"))))))
+                        new EventLine.OfEvent(event, "n2"))))))
                 .containsExactly(
                         "time,event,row,cause,keys,owner,fencingToken,previousToken,currentToken,connection,address,"
                                 + "waitSeconds,leaseSeconds,waitedMillis,heldMillis,sequence,node,missed",

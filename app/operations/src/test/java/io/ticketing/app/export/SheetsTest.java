@@ -21,12 +21,12 @@ class SheetsTest {
                 List.of(
                         new Sheet.Field<>("value", cell -> cell),
                         new Sheet.Field<>("second, \"quoted\"", _ -> new Cell.Whole(2))),
-                Rows.of(List.of(cells)));
+                RowSource.of(List.of(cells)));
     }
 
     private static String csv(String zone, Cell... cells) throws IOException {
         StringWriter text = new StringWriter();
-        new Csv(ZoneId.of(zone)).write(sheet(cells), text);
+        new CsvWriter(ZoneId.of(zone)).write(sheet(cells), text);
         return text.toString();
     }
 
@@ -38,7 +38,7 @@ class SheetsTest {
 
     private static String json(Cell... cells) throws IOException {
         StringWriter text = new StringWriter();
-        new JsonRows(ZoneId.of("Asia/Kolkata")).write(sheet(cells), text);
+        new JsonLinesWriter(ZoneId.of("Asia/Kolkata")).write(sheet(cells), text);
         return text.toString();
     }
 

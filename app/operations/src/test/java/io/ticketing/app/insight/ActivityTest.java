@@ -84,7 +84,7 @@ class ActivityTest {
         locks.after(5);
         see();
         insight.link(false, START + 16 * SECOND);
-        assertThat(insight.snapshot(InsightQuery.FIRST, START + 22 * SECOND)
+        assertThat(insight.snapshot(InsightQuery.DEFAULT, START + 22 * SECOND)
                         .activity()
                         .held()
                         .values())
@@ -132,6 +132,6 @@ class ActivityTest {
     private InsightSnapshot see() {
         insight.accept(TestChanges.snapshot(locks.keys()), locks.script.now);
         insight.accept(TestChanges.events(locks.script.take()), locks.script.now);
-        return insight.snapshot(InsightQuery.FIRST.selecting(Optional.of(Key.of("k"))), locks.script.now);
+        return insight.snapshot(InsightQuery.DEFAULT.withSelected(Optional.of(Key.of("k"))), locks.script.now);
     }
 }

@@ -46,19 +46,19 @@ class BlockersTest {
                         .keys()
                         .getFirst()
                         .victims())
-                .extracting(victim -> victim.party().owner())
+                .extracting(client -> client.client().owner())
                 .containsExactly(4L);
     }
 
     @Test
     void aHolderThatANewLeaderHasNotSeenKeepsTheAddressOfItsGrant() {
         locks.hold(1, "k").queue(2, "k").after(1);
-        String address = worst().party().address();
+        String address = worst().client().address();
 
         locks.inherit().after(5);
 
         assertThat(worst().holder().presence()).isEqualTo(ObservedHolder.Presence.NOT_SEEN);
-        assertThat(worst().party().address()).isNotEmpty().isEqualTo(address);
+        assertThat(worst().client().address()).isNotEmpty().isEqualTo(address);
     }
 
     @Test
@@ -115,7 +115,7 @@ class BlockersTest {
                 .returns(4 * 40 * SECOND, Blocker::causedNanos)
                 .returns(START, Blocker::sinceNanos)
                 .returns(Optional.of(new Blocker.Convoy(40, SECOND)), Blocker::convoy)
-                .returns(new Subject.OfKey(Key.of("hot")), blocker -> blocker.party()
+                .returns(new Subject.OfKey(Key.of("hot")), blocker -> blocker.client()
                         .subject())
                 .returns(false, Blocker::isGrowing);
 
@@ -187,7 +187,7 @@ class BlockersTest {
             locks.hold(1_000 + 10 * i, "k" + i).queue(10_000 + 10 * i, "k" + i).queue(20_000 + 10 * i, "hot");
         }
         locks.after(1).queue(2, "head").after(400);
-        assertThat(worst().party().owner()).isOne();
+        assertThat(worst().client().owner()).isOne();
         assertThat(worst().indirect()).isEqualTo(300);
         assertThat(worst().keys()
                         .getFirst()
@@ -219,6 +219,6 @@ class BlockersTest {
     }
 
     private Blockers blockers() {
-        return insight.of(locks, InsightQuery.FIRST).blockers();
+        return insight.of(locks, InsightQuery.DEFAULT).blockers();
     }
 }

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.EventScript;
 import io.ticketing.app.insight.blocking.FairnessReport;
 import io.ticketing.app.insight.blocking.Overtaking;
-import io.ticketing.app.insight.locks.Limits;
+import io.ticketing.app.insight.locks.InsightLimits;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.util.List;
@@ -18,7 +18,7 @@ class FairnessTest {
     private static final long START = 1_000 * SECOND;
 
     private final EventScript script = new EventScript(START);
-    private final FedInsight insight = new FedInsight(Limits.USUAL);
+    private final FedInsight insight = new FedInsight(InsightLimits.DEFAULT);
 
     @Test
     void queuesServedInTheirOrderAreFair() {
@@ -33,7 +33,7 @@ class FairnessTest {
         script.granted(1, 5, "k").queued(2, "k").queued(3, "k");
         script.released(MatrixRow.R1, 1, 5, 0, "k").handed(MatrixRow.R1, 3, 6, 5, 0, "k");
         FairnessReport report = fairness();
-        assertThat(report.errorsInAll()).isEqualTo(1);
+        assertThat(report.totalErrors()).isEqualTo(1);
         Overtaking error = report.errors().getFirst();
         assertThat(error.key()).isEqualTo(Key.of("k"));
         assertThat(error.overtaken().owner()).isEqualTo(2);
@@ -66,7 +66,7 @@ class FairnessTest {
         script.granted(1, 5, "k").queued(2, "k").queued(3, "k").queued(4, "k");
         script.timedOut(2, 20_000, "k").dropped(3, 100, "k");
         script.released(MatrixRow.R1, 1, 5, 0, "k").handed(MatrixRow.R1, 4, 6, 5, 0, "k");
-        assertThat(fairness().errorsInAll()).isZero();
+        assertThat(fairness().totalErrors()).isZero();
     }
 
     @Test
@@ -75,7 +75,7 @@ class FairnessTest {
         see();
         script.queued(3, "k").released(MatrixRow.R1, 1, 5, 0, "k").handed(MatrixRow.R1, 3, 6, 5, 0, "k");
         insight.accept(TestChanges.events(17, script.take()), script.now);
-        assertThat(fairness().errorsInAll()).isZero();
+        assertThat(fairness().totalErrors()).isZero();
     }
 
     @Test
@@ -90,7 +90,7 @@ class FairnessTest {
         see();
         insight.leads(2, 2, script.now);
         script.queued(3, "k").released(MatrixRow.R1, 1, 5, 0, "k").handed(MatrixRow.R1, 3, 6, 5, 0, "k");
-        assertThat(fairness().errorsInAll()).isZero();
+        assertThat(fairness().totalErrors()).isZero();
     }
 
     @Test
@@ -101,7 +101,7 @@ class FairnessTest {
         insight.leads(1, 2, script.after(9 * SECOND).now);
         script.queued(3, "k").released(MatrixRow.R1, 1, 5, 0, "k").handed(MatrixRow.R1, 3, 6, 5, 0, "k");
 
-        assertThat(fairness().errorsInAll()).isZero();
+        assertThat(fairness().totalErrors()).isZero();
     }
 
     @Test
@@ -113,7 +113,7 @@ class FairnessTest {
 
         insight.leads(1, 2, script.now);
 
-        assertThat(fairness().errorsInAll()).isZero();
+        assertThat(fairness().totalErrors()).isZero();
     }
 
     @Test
@@ -122,7 +122,7 @@ class FairnessTest {
         insight.leads(1, 2, script.now);
         script.queued(3, "k").released(MatrixRow.R1, 1, 5, 0, "k").handed(MatrixRow.R1, 3, 6, 5, 0, "k");
 
-        assertThat(fairness().errorsInAll()).isZero();
+        assertThat(fairness().totalErrors()).isZero();
     }
 
     @Test
@@ -148,7 +148,7 @@ class FairnessTest {
             String key = "k" + i;
             script.queued(2, key).queued(3, key).handed(MatrixRow.R1, 3, 6 + i, 5, 0, key);
         }
-        assertThat(fairness().errorsInAll()).isEqualTo(150);
+        assertThat(fairness().totalErrors()).isEqualTo(150);
         assertThat(fairness().errors()).hasSize(100);
         assertThat(fairness().errors().getFirst().key()).isEqualTo(Key.of("k149"));
     }
@@ -159,11 +159,11 @@ class FairnessTest {
         see();
         insight.accept(TestChanges.snapshot(held("k", 5, START + 30 * SECOND, List.of(waiter(2, START)))), script.now);
         script.after(3 * SECOND);
-        assertThat(insight.snapshot(InsightQuery.FIRST, script.now).graph().waits())
+        assertThat(insight.snapshot(InsightQuery.DEFAULT, script.now).graph().waits())
                 .isEqualTo(1);
         insight.accept(TestChanges.delta(held("k", 5, START + 30 * SECOND)), script.now);
         script.after(3 * SECOND);
-        assertThat(insight.snapshot(InsightQuery.FIRST, script.now).graph().waits())
+        assertThat(insight.snapshot(InsightQuery.DEFAULT, script.now).graph().waits())
                 .isZero();
     }
 
@@ -173,6 +173,6 @@ class FairnessTest {
 
     private FairnessReport fairness() {
         see();
-        return insight.snapshot(InsightQuery.FIRST, script.now).fairness();
+        return insight.snapshot(InsightQuery.DEFAULT, script.now).fairness();
     }
 }

@@ -1,6 +1,6 @@
 package io.ticketing.app.insight;
 
-import io.ticketing.app.insight.locks.Limits;
+import io.ticketing.app.insight.locks.InsightLimits;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.Changes;
 import io.ticketing.app.state.ClusterObservations;
@@ -18,14 +18,14 @@ final class FedInsight {
     private static final Target SINGLE = Target.at(HostPort.DEFAULT);
 
     private final Insight insight;
-    private final Store store = Store.ofCaller(this::nowNanos);
+    private final Store store = Store.onCallingThread(this::nowNanos);
     private long nowNanos;
 
     FedInsight() {
-        this(Limits.USUAL);
+        this(InsightLimits.DEFAULT);
     }
 
-    FedInsight(Limits limits) {
+    FedInsight(InsightLimits limits) {
         insight = new Insight(limits);
         store.dispatch(new Action.TargetChosen(SINGLE, false));
         store.dispatch(new Action.Observed(SINGLE, new Signal.Snapshot(List.of(), 0, 0)));

@@ -18,7 +18,7 @@ class HeatMapTest {
     private static final long START = 7_200 * SECOND;
 
     private final ScriptedLocks locks = new ScriptedLocks(START);
-    private final InsightFixture insight = InsightFixture.ofLittleRoom();
+    private final InsightFixture insight = InsightFixture.withSmallLimits();
 
     @Test
     void aCellIsTheAverageNumberOfWaitersInItsSlot() {
@@ -71,7 +71,7 @@ class HeatMapTest {
     }
 
     private List<HeatMap.Row> rows() {
-        return insight.of(locks, InsightQuery.FIRST.over(TimeWindow.HOUR))
+        return insight.of(locks, InsightQuery.DEFAULT.withWindow(TimeWindow.HOUR))
                 .heatMap()
                 .rows();
     }

@@ -2,7 +2,7 @@ package io.ticketing.app.insight;
 
 import io.ticketing.app.EventScript;
 import io.ticketing.app.ScriptedLocks;
-import io.ticketing.app.insight.locks.Limits;
+import io.ticketing.app.insight.locks.InsightLimits;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import java.util.List;
@@ -12,16 +12,16 @@ public final class InsightFixture {
     private final FedInsight insight;
 
     public InsightFixture() {
-        this(Limits.USUAL);
+        this(InsightLimits.DEFAULT);
     }
 
-    private InsightFixture(Limits limits) {
+    private InsightFixture(InsightLimits limits) {
         insight = new FedInsight(limits);
     }
 
     /** Returns a fixture with small limits that a test can easily exceed. */
-    public static InsightFixture ofLittleRoom() {
-        return new InsightFixture(new Limits(100, 30, 2_000, 2_000, 2_000, 100));
+    public static InsightFixture withSmallLimits() {
+        return new InsightFixture(new InsightLimits(100, 30, 2_000, 2_000, 2_000, 100));
     }
 
     /** Applies these keys as a snapshot from the server. */

@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.within;
 import io.ticketing.app.EventScript;
 import io.ticketing.app.insight.client.Grouping;
 import io.ticketing.app.insight.client.Subject;
-import io.ticketing.app.insight.contention.Figures;
-import io.ticketing.app.insight.locks.Limits;
+import io.ticketing.app.insight.contention.ContentionStatistics;
+import io.ticketing.app.insight.locks.InsightLimits;
 import io.ticketing.app.insight.series.TimeWindow;
 import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.protocol.Key;
@@ -24,8 +24,8 @@ class InsightTest {
     private static final long START = 1_000 * SECOND;
 
     private final EventScript script = new EventScript(START);
-    private final FedInsight insight = new FedInsight(Limits.USUAL);
-    private InsightQuery query = InsightQuery.FIRST;
+    private final FedInsight insight = new FedInsight(InsightLimits.DEFAULT);
+    private InsightQuery query = InsightQuery.DEFAULT;
 
     @Test
     void aHandOverIsCountedForItsKeyWithItsWait() {
@@ -35,12 +35,12 @@ class InsightTest {
         script.handed(MatrixRow.R1, 2, 6, 5, 400, "k");
         see();
 
-        Figures figures = key("k");
-        assertThat(figures.handOvers()).isEqualTo(1);
-        assertThat(figures.waits()).isEqualTo(1);
-        assertThat(figures.waitP50()).isCloseTo(400 * MILLI, within(25 * MILLI));
-        assertThat(figures.holdP99()).isCloseTo(500 * MILLI, within(32 * MILLI));
-        assertThat(figures.trend()).containsExactly(1);
+        ContentionStatistics statistics = key("k");
+        assertThat(statistics.handovers()).isEqualTo(1);
+        assertThat(statistics.waits()).isEqualTo(1);
+        assertThat(statistics.waitP50()).isCloseTo(400 * MILLI, within(25 * MILLI));
+        assertThat(statistics.holdP99()).isCloseTo(500 * MILLI, within(32 * MILLI));
+        assertThat(statistics.trend()).containsExactly(1);
     }
 
     @Test
@@ -66,9 +66,9 @@ class InsightTest {
         }
         see();
 
-        query = query.over(TimeWindow.MINUTE);
+        query = query.withWindow(TimeWindow.MINUTE);
         assertThat(key("k").waitP99()).isCloseTo(100 * MILLI, within(7 * MILLI));
-        query = query.over(TimeWindow.FIVE_MINUTES);
+        query = query.withWindow(TimeWindow.FIVE_MINUTES);
         assertThat(key("k").waitP50()).isCloseTo(100 * MILLI, within(7 * MILLI));
         assertThat(key("k").waitP99()).isGreaterThan(8 * SECOND);
     }
@@ -81,12 +81,12 @@ class InsightTest {
     void whatIsOlderThanTheWindowIsForgotten() {
         script.timedOut(2, 0, "k").busy(2, "k");
         see();
-        assertThat(key("k").timeOuts()).isEqualTo(1);
+        assertThat(key("k").timeouts()).isEqualTo(1);
         assertThat(key("k").busy()).isEqualTo(1);
         script.after(6 * 60 * SECOND);
         assertThat(snapshot().rows()).isEmpty();
-        query = query.over(TimeWindow.HOUR);
-        assertThat(key("k").timeOuts()).isEqualTo(1);
+        query = query.withWindow(TimeWindow.HOUR);
+        assertThat(key("k").timeouts()).isEqualTo(1);
     }
 
     @Test
@@ -94,7 +94,7 @@ class InsightTest {
         script.timedOut(2, 0, "k");
         script.after(9 * SECOND).timedOut(2, 0, "k");
         see();
-        assertThat(key("k").perSecond(key("k").timeOuts())).isCloseTo(0.2, within(0.001));
+        assertThat(key("k").perSecond(key("k").timeouts())).isCloseTo(0.2, within(0.001));
     }
 
     @Test
@@ -102,7 +102,7 @@ class InsightTest {
         script.granted(1, 5, "k").after(30 * SECOND).expired(1, 5, 30_000, "k");
         see();
         assertThat(key("k").expiries()).isEqualTo(1);
-        query = query.by(Grouping.CONNECTION);
+        query = query.withGrouping(Grouping.CONNECTION);
         assertThat(snapshot().rows()).singleElement().satisfies(row -> {
             assertThat(row.subject()).isEqualTo(new Subject.OfConnection(1, "10.0.3.1:4000"));
             assertThat(row.expiries()).isEqualTo(1);
@@ -113,11 +113,11 @@ class InsightTest {
     void theSameFiguresAreKeptOfOwnersConnectionsAndMachines() {
         script.granted(1, 5, "k").queued(71, "k").queued(72, "k");
         see();
-        query = query.by(Grouping.OWNER);
+        query = query.withGrouping(Grouping.OWNER);
         assertThat(snapshot().rows())
-                .extracting(Figures::subject)
+                .extracting(ContentionStatistics::subject)
                 .containsExactlyInAnyOrder(new Subject.OfOwner(71), new Subject.OfOwner(72));
-        query = query.by(Grouping.ADDRESS);
+        query = query.withGrouping(Grouping.ADDRESS);
         assertThat(snapshot().rows()).singleElement().satisfies(row -> {
             assertThat(row.subject()).isEqualTo(new Subject.OfAddress("10.0.3.7"));
             assertThat(row.waiting()).isEqualTo(2);
@@ -131,11 +131,11 @@ class InsightTest {
             script.granted(client + i, i, "k" + i).expired(client + i, i, 100, "k" + i);
         }
         see();
-        query = query.by(Grouping.OWNER);
+        query = query.withGrouping(Grouping.OWNER);
 
-        assertThat(snapshot().rows()).singleElement().satisfies(figures -> {
-            assertThat(figures.subject()).isEqualTo(new Subject.OfOwner(client + 3));
-            assertThat(figures.expiries()).isEqualTo(5);
+        assertThat(snapshot().rows()).singleElement().satisfies(statistics -> {
+            assertThat(statistics.subject()).isEqualTo(new Subject.OfOwner(client + 3));
+            assertThat(statistics.expiries()).isEqualTo(5);
         });
     }
 
@@ -158,10 +158,10 @@ class InsightTest {
         script.granted(1, 5, "a", "b").queued(2, "a", "b").after(50 * MILLI);
         script.timedOut(2, 50, "a", "b");
         see();
-        assertThat(key("a").timeOuts()).isEqualTo(1);
-        assertThat(key("b").timeOuts()).isEqualTo(1);
-        query = query.by(Grouping.OWNER);
-        assertThat(snapshot().rows().getFirst().timeOuts()).as("one request").isEqualTo(1);
+        assertThat(key("a").timeouts()).isEqualTo(1);
+        assertThat(key("b").timeouts()).isEqualTo(1);
+        query = query.withGrouping(Grouping.OWNER);
+        assertThat(snapshot().rows().getFirst().timeouts()).as("one request").isEqualTo(1);
     }
 
     @Test
@@ -172,16 +172,16 @@ class InsightTest {
         assertThat(snapshot().rows()).isEmpty();
         script.after(SECOND).granted(3, 5, "k").after(200 * MILLI).released(MatrixRow.R2, 3, 5, 200, "k");
         see();
-        query = query.at(new Subject.OfKey(Key.of("k")));
-        assertThat(snapshot().timeLine().bars())
+        query = query.withFocus(new Subject.OfKey(Key.of("k")));
+        assertThat(snapshot().timeline().spans())
                 .as("token 5 is another grant now")
                 .singleElement()
-                .satisfies(bar -> assertThat(bar.owner()).isEqualTo(3));
+                .satisfies(span -> assertThat(span.owner()).isEqualTo(3));
     }
 
     @Test
     void moreKeysThanThereIsRoomForTakeThePlaceOfTheCalmestAndAreCounted() {
-        FedInsight small = new FedInsight(new Limits(10, 10, 100, 100, 100, 10));
+        FedInsight small = new FedInsight(new InsightLimits(10, 10, 100, 100, 100, 10));
         for (int i = 0; i < 15; i++) {
             script.timedOut(2, 0, "k" + i);
         }
@@ -189,7 +189,7 @@ class InsightTest {
         small.accept(TestChanges.events(script.take()), script.now);
         InsightSnapshot snapshot = small.snapshot(query, script.now);
         assertThat(snapshot.rows()).hasSize(10);
-        assertThat(snapshot.leftOut().figures()).isEqualTo(5);
+        assertThat(snapshot.leftOut().subjects()).isEqualTo(5);
     }
 
     @Test
@@ -197,10 +197,10 @@ class InsightTest {
         script.timedOut(2, 0, "k");
         script.after(200 * SECOND).timedOut(2, 0, "k");
         see();
-        query = query.over(TimeWindow.MINUTE);
-        assertThat(key("k").timeOuts()).isEqualTo(1);
-        query = query.over(TimeWindow.FIVE_MINUTES);
-        assertThat(key("k").timeOuts()).isEqualTo(2);
+        query = query.withWindow(TimeWindow.MINUTE);
+        assertThat(key("k").timeouts()).isEqualTo(1);
+        query = query.withWindow(TimeWindow.FIVE_MINUTES);
+        assertThat(key("k").timeouts()).isEqualTo(2);
     }
 
     private void see() {
@@ -211,7 +211,7 @@ class InsightTest {
         return insight.snapshot(query, script.now);
     }
 
-    private Figures key(String key) {
+    private ContentionStatistics key(String key) {
         script.after(SECOND);
         InsightSnapshot snapshot = snapshot();
         script.after(-SECOND);
@@ -227,7 +227,7 @@ class InsightTest {
         InsightFixture behind =
                 new InsightFixture().keys(events.now).see(events.after(SECOND).queued(1, "stock"));
 
-        assertThat(behind.at(InsightQuery.FIRST, events.now + 3 * SECOND)
+        assertThat(behind.at(InsightQuery.DEFAULT, events.now + 3 * SECOND)
                         .graph()
                         .waits())
                 .isEqualTo(1);

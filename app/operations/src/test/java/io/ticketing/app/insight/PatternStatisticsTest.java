@@ -6,7 +6,7 @@ import io.ticketing.app.EventScript;
 import io.ticketing.app.Observed;
 import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.insight.pattern.LeaseFit;
-import io.ticketing.app.insight.pattern.PatternFigures;
+import io.ticketing.app.insight.pattern.PatternSummary;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
 import java.util.List;
@@ -29,13 +29,13 @@ class PatternStatisticsTest {
         insight.accept(TestChanges.snapshot(Observed.held("order:77", 99, script.now + SECOND)), script.now);
 
         assertThat(figures("order:*"))
-                .returns(1, PatternFigures::held)
-                .returns(2, PatternFigures::clients)
-                .returns(0.5, PatternFigures::grantsPerSecond)
-                .returns(0L, PatternFigures::waitP99)
-                .returns(2 * SECOND, PatternFigures::holdP99)
-                .returns(30 * SECOND, PatternFigures::longestLease)
-                .returns(LeaseFit.FITS, PatternFigures::fit);
+                .returns(1, PatternSummary::held)
+                .returns(2, PatternSummary::clients)
+                .returns(0.5, PatternSummary::grantsPerSecond)
+                .returns(0L, PatternSummary::waitP99)
+                .returns(2 * SECOND, PatternSummary::holdP99)
+                .returns(30 * SECOND, PatternSummary::longestLease)
+                .returns(LeaseFit.FITS, PatternSummary::fit);
     }
 
     @Test
@@ -43,8 +43,8 @@ class PatternStatisticsTest {
         List.of(1, 2, 26).forEach(seconds -> work(1, "job", seconds));
 
         assertThat(figures("job"))
-                .returns(LeaseFit.TIGHT, PatternFigures::fit)
-                .returns(39, PatternFigures::suggestedLeaseSeconds);
+                .returns(LeaseFit.TIGHT, PatternSummary::fit)
+                .returns(39, PatternSummary::suggestedLeaseSeconds);
     }
 
     @Test
@@ -56,13 +56,13 @@ class PatternStatisticsTest {
         script.after(10 * SECOND).notCurrent(1, 5, "job");
 
         assertThat(figures("job"))
-                .returns(LeaseFit.TOO_SHORT, PatternFigures::fit)
-                .returns(1L, PatternFigures::overlaps)
-                .returns(10 * SECOND, PatternFigures::longestOverrun)
-                .returns(60, PatternFigures::suggestedLeaseSeconds);
-        assertThat(insight.snapshot(InsightQuery.FIRST.at(new Subject.OfKey(Key.of("job"))), script.now)
-                        .timeLine()
-                        .bars()
+                .returns(LeaseFit.TOO_SHORT, PatternSummary::fit)
+                .returns(1L, PatternSummary::overlaps)
+                .returns(10 * SECOND, PatternSummary::longestOverrun)
+                .returns(60, PatternSummary::suggestedLeaseSeconds);
+        assertThat(insight.snapshot(InsightQuery.DEFAULT.withFocus(new Subject.OfKey(Key.of("job"))), script.now)
+                        .timeline()
+                        .spans()
                         .getFirst()
                         .lateReleaseNanos())
                 .hasValue(script.now);
@@ -77,8 +77,8 @@ class PatternStatisticsTest {
                 .notCurrent(9, 5, "job");
 
         assertThat(figures("job"))
-                .returns(0L, PatternFigures::lateReleases)
-                .returns(LeaseFit.LEFT_TO_EXPIRE, PatternFigures::fit);
+                .returns(0L, PatternSummary::lateReleases)
+                .returns(LeaseFit.LEFT_TO_EXPIRE, PatternSummary::fit);
     }
 
     @Test
@@ -90,7 +90,8 @@ class PatternStatisticsTest {
         }
 
         assertThat(figures("user:*").grants()).isEqualTo(40);
-        assertThat(insight.snapshot(InsightQuery.FIRST, script.now).patterns()).hasSize(1);
+        assertThat(insight.snapshot(InsightQuery.DEFAULT, script.now).patterns())
+                .hasSize(1);
     }
 
     private void work(long who, String key, int seconds) {
@@ -99,10 +100,10 @@ class PatternStatisticsTest {
                 .released(MatrixRow.R2, who, token, seconds * 1_000L, key);
     }
 
-    private PatternFigures figures(String pattern) {
+    private PatternSummary figures(String pattern) {
         insight.accept(TestChanges.events(script.take()), script.now);
-        return insight.snapshot(InsightQuery.FIRST, script.now).patterns().stream()
-                .filter(figures -> figures.pattern().text().equals(pattern))
+        return insight.snapshot(InsightQuery.DEFAULT, script.now).patterns().stream()
+                .filter(summary -> summary.pattern().text().equals(pattern))
                 .findFirst()
                 .orElseThrow();
     }

@@ -8,7 +8,7 @@ import io.ticketing.app.EventScript;
 import io.ticketing.app.insight.blocking.WaitCycle;
 import io.ticketing.app.insight.blocking.WaitGraph;
 import io.ticketing.app.insight.blocking.WaitLink;
-import io.ticketing.app.insight.locks.Limits;
+import io.ticketing.app.insight.locks.InsightLimits;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ObservedKey;
 import io.ticketing.observer.ReportedKey;
@@ -23,7 +23,7 @@ class WaitGraphTest {
     private static final long QUARTER = SECOND / 4;
 
     private final EventScript script = new EventScript(START);
-    private final FedInsight insight = new FedInsight(Limits.USUAL);
+    private final FedInsight insight = new FedInsight(InsightLimits.DEFAULT);
 
     @Test
     void whoWaitsIsLinkedToWhoHolds() {
@@ -258,6 +258,6 @@ class WaitGraphTest {
 
     private WaitGraph graph() {
         insight.accept(TestChanges.events(script.take()), script.now);
-        return insight.snapshot(InsightQuery.FIRST, script.now).graph();
+        return insight.snapshot(InsightQuery.DEFAULT, script.now).graph();
     }
 }

@@ -13,12 +13,12 @@ final class SecretServiceProbe {
 
     /** Runs each argument as a command: read, forget or lock. Any other argument is stored as the secret. */
     public static void main(String[] steps) throws IOException, InterruptedException {
-        KeyRing ring = new SecretService();
+        Keyring keyring = new SecretService();
         for (String step : steps) {
             try {
-                print(take(step, ring));
-            } catch (KeyRingFailure failure) {
-                print(failure.problem().code());
+                print(take(step, keyring));
+            } catch (KeyringException exception) {
+                print(exception.problem().code());
             }
         }
     }
@@ -37,16 +37,16 @@ final class SecretServiceProbe {
         return lock.waitFor() == 0 ? "locked" : "not locked";
     }
 
-    private static String take(String step, KeyRing ring) throws IOException, InterruptedException {
+    private static String take(String step, Keyring keyring) throws IOException, InterruptedException {
         return switch (step) {
-            case "read" -> ring.read(ENTRY).map(SecretText::reveal).orElse("NOTHING");
+            case "read" -> keyring.read(ENTRY).map(SecretText::reveal).orElse("NOTHING");
             case "lock" -> lock();
             case "forget" -> {
-                ring.remove(ENTRY);
+                keyring.remove(ENTRY);
                 yield "forgotten";
             }
             default -> {
-                ring.write(ENTRY, SecretText.of(step));
+                keyring.write(ENTRY, SecretText.of(step));
                 yield "kept";
             }
         };

@@ -75,7 +75,7 @@ class BackgroundRecorderTest {
 
     /** If the recorder's thread died silently, the recording would appear to continue. */
     @Test
-    void whatNobodyExpectedEndsTheRecordingAndIsTold() throws IOException {
+    void anUnexpectedErrorEndsTheRecordingAndIsReported() throws IOException {
         look(SERVER);
         recorder.begin(file, LIMIT);
         disk.fullFor = _ -> {
@@ -94,7 +94,7 @@ class BackgroundRecorderTest {
     }
 
     @Test
-    void whatNobodyExpectedWhileItIsStoppedIsToldToo() {
+    void anUnexpectedErrorWhileStoppingIsReported() {
         look(SERVER);
         recorder.begin(file, LIMIT);
         hear(new Signal.Heard());
@@ -111,7 +111,7 @@ class BackgroundRecorderTest {
     }
 
     @Test
-    void moreThanThereIsRoomForIsCountedAsMissedAndTheKeysAreRightAllTheSame() throws IOException {
+    void anOverflowCountsEventsAsMissedAndKeepsTheKeysCorrect() throws IOException {
         look(SERVER);
         hear(snapshot("first"));
         recorder.begin(file, LIMIT);
@@ -140,7 +140,7 @@ class BackgroundRecorderTest {
         hear(snapshot("ours"));
         recorder.begin(file, LIMIT);
         look(OTHER);
-        recorder.tap().heard(OTHER, OTHER.observer(), snapshot("theirs"));
+        recorder.tap().onSignal(OTHER, OTHER.observer(), snapshot("theirs"));
         recorder.step();
 
         assertThat(recorder.status())
@@ -150,7 +150,7 @@ class BackgroundRecorderTest {
     }
 
     @Test
-    void aRecordingWhoseLimitAllKeysFillEndsAndNamesOneWithRoom() {
+    void aLimitTooSmallForTheKeysEndsTheRecordingAndSuggestsALargerOne() {
         look(SERVER);
         hear(snapshot("k".repeat(40)));
         recorder.begin(file, 200);
@@ -170,7 +170,7 @@ class BackgroundRecorderTest {
         Files.writeString(file, "mine");
         recorder.begin(file, LIMIT);
 
-        assertThat(recorder.status()).isEqualTo(new RecordingStatus.Taken(file));
+        assertThat(recorder.status()).isEqualTo(new RecordingStatus.FileAlreadyExists(file));
         assertThat(file).hasContent("mine");
     }
 
@@ -198,7 +198,7 @@ class BackgroundRecorderTest {
     }
 
     private void hear(Signal signal) {
-        recorder.tap().heard(SERVER, SERVER.observer(), signal);
+        recorder.tap().onSignal(SERVER, SERVER.observer(), signal);
     }
 
     private void emitEverySecond(int first, int count) {

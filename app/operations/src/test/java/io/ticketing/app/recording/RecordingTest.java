@@ -77,7 +77,7 @@ class RecordingTest {
     }
 
     @Test
-    void atEveryCutThereIsWhatWasWholeBeforeAndAWarning() throws IOException {
+    void aTruncatedFileYieldsItsCompleteBlocksAndAWarning() throws IOException {
         List<Long> ends = recordSeconds(4);
         byte[] whole = Files.readAllBytes(file);
         for (int length = RecordingHeader.BYTES; length <= whole.length; length++) {
@@ -140,7 +140,7 @@ class RecordingTest {
     }
 
     @Test
-    void overTheLimitTheOldFileStandsAsideAndTheNewOneKnowsAll() throws IOException {
+    void aFullFileIsRotatedAndTheNewOneStartsWithTheFullState() throws IOException {
         try (Recorder recorder = recorder(2_000)) {
             recorder.accept(NODE, snapshot("kept"));
             emitEverySecond(recorder, 30);
@@ -154,7 +154,7 @@ class RecordingTest {
     }
 
     @Test
-    void whereAllKeysFillTheLimitNothingIsReplacedAndALimitWithRoomIsNamed() throws IOException {
+    void aLimitTooSmallForTheKeysStopsRotationAndSuggestsALargerOne() throws IOException {
         long needed;
         try (Recorder recorder = recorder(4_000)) {
             recorder.accept(NODE, keys(200));
@@ -292,7 +292,7 @@ class RecordingTest {
     }
 
     @Test
-    void aClockThatJumpsByAnHourIsToldAndMovesNoTime() throws IOException {
+    void aClockJumpIsReportedAndDoesNotShiftTimes() throws IOException {
         try (Recorder recorder = recorder(LIMIT)) {
             recorder.accept(NODE, new Signal.Heard());
             nowNanos += SECOND;
@@ -308,7 +308,7 @@ class RecordingTest {
 
     /** A block is written late if the machine was busy or the disk was full. */
     @Test
-    void whatIsWrittenLateIsNoClockThatWasSet() throws IOException {
+    void aLateWriteIsNotMistakenForAClockJump() throws IOException {
         try (Recorder recorder = recorder(LIMIT)) {
             recorder.accept(NODE, new Signal.Heard());
             nowNanos += 30 * SECOND;
@@ -361,8 +361,8 @@ class RecordingTest {
 
     private List<String> warnings() throws IOException {
         try (Recording recording = Recording.open(file)) {
-            return recording.flaws().stream()
-                    .map(flaw -> flaw.problem().toString())
+            return recording.defects().stream()
+                    .map(defect -> defect.problem().toString())
                     .toList();
         }
     }

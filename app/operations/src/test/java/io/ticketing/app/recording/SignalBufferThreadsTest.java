@@ -25,9 +25,9 @@ class SignalBufferThreadsTest {
             SignalBuffer buffer = new SignalBuffer(() -> 0, 2);
             buffer.opened(target, node);
             var _ = buffer.begin();
-            buffer.heard(target, node, event);
+            buffer.onSignal(target, node, event);
             AtomicLong first = new AtomicLong();
-            together(() -> buffer.heard(target, node, event), () -> first.set(takeAll(buffer)));
+            together(() -> buffer.onSignal(target, node, event), () -> first.set(takeAll(buffer)));
             require(first.get() + takeAll(buffer) == 2, "both events count");
         });
     }

@@ -67,7 +67,7 @@ final class RecordedCluster implements AutoCloseable {
         /** Starts listening to the store, with the timeline focused on one key. */
         Watched(Store store, LongSupplier nanoTime) {
             this.store = store;
-            queries.query(query -> query.at(new Subject.OfKey(Key.of("k1"))));
+            queries.query(query -> query.withFocus(new Subject.OfKey(Key.of("k1"))));
             store.listen((_, changes) -> keys.apply(changes));
             store.listen(this::note);
             store.listen((state, changes) -> insights.accept(state, changes, nanoTime.getAsLong()));
@@ -100,7 +100,7 @@ final class RecordedCluster implements AutoCloseable {
         this.random = new Random(seed);
         this.recorder =
                 Recorder.create(file, Long.MAX_VALUE, () -> nowNanos, () -> Instant.ofEpochMilli(nowNanos / 1_000_000));
-        Store store = Store.ofCaller(() -> nowNanos);
+        Store store = Store.onCallingThread(() -> nowNanos);
         this.watched = new Watched(store, () -> nowNanos);
         this.script = new EventScript(nowNanos);
         store.dispatch(new Action.TargetChosen(target, false));

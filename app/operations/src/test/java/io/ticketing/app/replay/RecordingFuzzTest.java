@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.EventScript;
 import io.ticketing.app.Observed;
 import io.ticketing.app.compare.RecordingTotals;
-import io.ticketing.app.recording.NoRecording;
-import io.ticketing.app.recording.NodePast;
+import io.ticketing.app.recording.InvalidRecordingException;
+import io.ticketing.app.recording.NodeHistory;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.state.ClusterObservations;
 import io.ticketing.observer.PastDownload;
@@ -89,8 +89,8 @@ class RecordingFuzzTest extends FuzzTarget {
             readAsHistory(file);
             play(recording);
             assertThat(RecordingTotals.of(recording).lengthNanos()).isNotNegative();
-            return recording.flaws().isEmpty();
-        } catch (NoRecording declared) {
+            return recording.defects().isEmpty();
+        } catch (InvalidRecordingException declared) {
             return false;
         } catch (UncheckedIOException declared) {
             if (declared.getCause() instanceof ProblemException) {
@@ -101,7 +101,7 @@ class RecordingFuzzTest extends FuzzTarget {
     }
 
     private static void readAsHistory(Path file) throws IOException {
-        try (NodePast history = new NodePast(NODE, List.of(new PastDownload.Segment(file, SECOND)), 0)) {
+        try (NodeHistory history = new NodeHistory(NODE, List.of(new PastDownload.Segment(file, SECOND)), 0)) {
             List<Long> instants = new ArrayList<>();
             while (history.nextNanos() != Long.MAX_VALUE) {
                 instants.add(history.take().atNanos());

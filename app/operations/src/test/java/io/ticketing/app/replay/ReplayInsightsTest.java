@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.EventScript;
 import io.ticketing.app.Observed;
 import io.ticketing.app.insight.client.Subject;
-import io.ticketing.app.insight.locks.Bar;
+import io.ticketing.app.insight.locks.LockSpan;
 import io.ticketing.app.insight.series.Series;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.Link;
@@ -27,28 +27,28 @@ class ReplayInsightsTest {
     private long now = 1_000 * SECOND;
     private final ReplayQueries queries = new ReplayQueries();
     private final ReplayInsights insights = new ReplayInsights(queries, _ -> 0);
-    private final Store store = Store.ofCaller(() -> now);
+    private final Store store = Store.onCallingThread(() -> now);
 
     @BeforeEach
     void begin() {
-        queries.query(query -> query.at(new Subject.OfKey(Key.of("k"))));
+        queries.query(query -> query.withFocus(new Subject.OfKey(Key.of("k"))));
         store.listen((state, changes) -> insights.accept(state, changes, now));
         store.dispatch(new Action.TargetChosen(SERVER, false));
     }
 
     /** As in a live console, a hold that ended during the outage is reported only after the connection is back. */
     @Test
-    void whileTheServerWasNotHeardNothingIsSaidToHaveEnded() {
+    void nothingIsShownAsEndedWhileTheServerIsUnreachable() {
         hear(new Signal.Events(new EventScript(now).granted(1, 5, "k").take(), 0));
         hear(new Signal.Snapshot(List.of(), 0, now));
         pass(1);
         hear(new Signal.Lost(SERVER.observer(), Problem.verbatim("gone"), now));
         pass(20);
-        assertThat(outcomes()).containsExactly(Bar.Ending.LASTS);
+        assertThat(outcomes()).containsExactly(LockSpan.SpanOutcome.LASTS);
 
         hear(new Signal.Snapshot(List.of(), 0, now));
         pass(5);
-        assertThat(outcomes()).containsExactly(Bar.Ending.NOT_SEEN);
+        assertThat(outcomes()).containsExactly(LockSpan.SpanOutcome.NOT_SEEN);
     }
 
     @Test
@@ -57,7 +57,7 @@ class ReplayInsightsTest {
         hear(new Signal.Snapshot(List.of(), 0, now));
         hear(new Signal.Events(new EventScript(now).granted(1, 5, "k").take(), 0));
         now += SECOND;
-        hear(new Signal.Lost(SERVER.observer(), Link.NO_PAST, now));
+        hear(new Signal.Lost(SERVER.observer(), Link.NO_HISTORY, now));
         now += 90 * SECOND;
         hear(new Signal.Snapshot(List.of(), 0, now));
         pass(1);
@@ -65,11 +65,11 @@ class ReplayInsightsTest {
         Series held = insights.insight().activity().held();
         assertThat(held.values().get((int) ((stopped + 45 * SECOND - held.fromNanos()) / held.slotNanos())))
                 .isNaN();
-        assertThat(outcomes()).containsExactly(Bar.Ending.NOT_SEEN);
+        assertThat(outcomes()).containsExactly(LockSpan.SpanOutcome.NOT_SEEN);
     }
 
     @Test
-    void aPastOfOnlyContendedKeysChartsTheServersCountAlsoForTheTimeBefore() {
+    void aHistoryOfOnlyContendedKeysChartsTheServersCountAlsoForTheTimeBefore() {
         hear(new Signal.Snapshot(List.of(Observed.held("k", 5, now + 60 * SECOND)), 1, now));
         reportHeld(1, 5);
         assertThat(insights.insight().leftOut().keys()).isZero();
@@ -86,12 +86,12 @@ class ReplayInsightsTest {
     }
 
     @Test
-    void aHoldDoesNotEndBecauseThePastLeavesItsKeyOut() {
+    void aHoldDoesNotEndBecauseTheHistoryOmitsItsKey() {
         hear(new Signal.Events(new EventScript(now).granted(1, 5, "k").take(), 0));
         hear(new Signal.Snapshot(List.of(), 200_000, now));
         pass(20);
 
-        assertThat(outcomes()).containsExactly(Bar.Ending.LASTS);
+        assertThat(outcomes()).containsExactly(LockSpan.SpanOutcome.LASTS);
     }
 
     private void reportHeld(int keys, int seconds) {
@@ -112,7 +112,9 @@ class ReplayInsightsTest {
         }
     }
 
-    private List<Bar.Ending> outcomes() {
-        return insights.insight().timeLine().bars().stream().map(Bar::outcome).toList();
+    private List<LockSpan.SpanOutcome> outcomes() {
+        return insights.insight().timeline().spans().stream()
+                .map(LockSpan::outcome)
+                .toList();
     }
 }

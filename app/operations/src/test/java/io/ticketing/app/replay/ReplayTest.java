@@ -124,7 +124,7 @@ class ReplayTest {
 
     /** During playback, statistics are recomputed a few times a second. In this test, that interval never elapses. */
     @Test
-    void whatFollowsInTheBackgroundNeverLeavesTheViewsWithoutFigures() throws IOException {
+    void backgroundReadingNeverLeavesTheViewsWithoutStatistics() throws IOException {
         try (Replay quick = new Replay(Recording.open(folder.resolve("a.rec")), real::get, 0)) {
             quick.moveTo(70 * SECOND);
             quick.play();

@@ -38,7 +38,7 @@ class StoreSeekerTest {
                 assertThat(shown.events()).isEqualTo(seen.events());
                 assertThat(shown.insight().rows())
                         .hasSameElementsAs(seen.insight().rows());
-                assertThat(shown.insight().timeLine()).isEqualTo(seen.insight().timeLine());
+                assertThat(shown.insight().timeline()).isEqualTo(seen.insight().timeline());
                 // Ignore the fields that the live view has updated since: the certainty, and the details of clients.
                 // Client numbers depend on the order in which clients were first seen.
                 assertThat(shown.insight().graph())

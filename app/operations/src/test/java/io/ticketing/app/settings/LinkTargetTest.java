@@ -13,9 +13,9 @@ class LinkTargetTest {
     private static final Profiles SAVED = new Profiles(List.of(new Profile(
             "prod-eu",
             "",
-            new Access("db7:5225", "db7:6000", "system", Access.DETECT),
+            new ConnectionSettings("db7:5225", "db7:6000", "system", ConnectionSettings.DETECT),
             new ProfileMarks(ProfileMarks.Colour.NONE, true, false),
-            TokenPlace.NONE,
+            TokenStorage.NONE,
             null,
             null)));
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.settings.Layout.Column;
 import io.ticketing.app.settings.Layout.Window;
-import io.ticketing.app.settings.Settings.Comfort;
+import io.ticketing.app.settings.Settings.DisplaySettings;
 import io.ticketing.app.settings.Settings.Language;
 import io.ticketing.app.settings.Settings.Motion;
 import io.ticketing.app.settings.Settings.Theme;
@@ -63,23 +63,23 @@ class MigrationsTest {
         return new SettingsFile(path).load();
     }
 
-    private static Profile server(String name, Access access, ProfileMarks marks) {
-        return new Profile(name, "", access, marks, TokenPlace.NONE, null, null);
+    private static Profile server(String name, ConnectionSettings settings, ProfileMarks marks) {
+        return new Profile(name, "", settings, marks, TokenStorage.NONE, null, null);
     }
 
     @Test
     void whatVersion2KnewIsStillKnown() throws IOException {
         Profile prod = server(
                 "prod-eu",
-                new Access(
+                new ConnectionSettings(
                         "10.0.3.1:5225, 10.0.3.2:5225, 10.0.3.3:5225",
                         "10.0.3.1:5325, 10.0.3.2:5325, 10.0.3.3:5325",
                         "ca:/etc/ca.pem",
-                        Access.DETECT),
+                        ConnectionSettings.DETECT),
                 new ProfileMarks(ProfileMarks.Colour.NONE, true, false));
         Profile local = server(
                 "[::1]:6000",
-                new Access("[::1]:6000", "[::1]:6100", "off", Access.DETECT),
+                new ConnectionSettings("[::1]:6000", "[::1]:6100", "off", ConnectionSettings.DETECT),
                 new ProfileMarks(ProfileMarks.Colour.NONE, false, true));
 
         assertThat(load(VERSION_2))
@@ -92,9 +92,9 @@ class MigrationsTest {
                                 new Window(10, 20, 1280, 800, false),
                                 Layout.Filter.NONE,
                                 Map.of()),
-                        new Comfort(Language.GERMAN, 125, Motion.REDUCED),
-                        Settings.EventLimits.FIRST,
-                        AlarmSettings.FIRST,
+                        new DisplaySettings(Language.GERMAN, 125, Motion.REDUCED),
+                        Settings.EventLimits.DEFAULT,
+                        AlarmSettings.DEFAULT,
                         List.of())));
     }
 
@@ -104,8 +104,10 @@ class MigrationsTest {
 
         assertThat(settings.theme()).isEqualTo(Theme.LIGHT);
         assertThat(settings.profiles().all())
-                .containsExactly(
-                        server("orders", new Access("db7:5225", "db7:5325", null, Access.DETECT), ProfileMarks.NONE));
+                .containsExactly(server(
+                        "orders",
+                        new ConnectionSettings("db7:5225", "db7:5325", null, ConnectionSettings.DETECT),
+                        ProfileMarks.NONE));
         assertThat(settings.profiles().all().getFirst().target()).isPresent();
     }
 
@@ -127,7 +129,7 @@ class MigrationsTest {
         assertThat(ProfileExchange.read(old.getBytes(StandardCharsets.UTF_8)))
                 .isEqualTo(new ProfileExchange.Read.Found(List.of(server(
                         "x",
-                        new Access("a:1", "a:2", "system", Access.DETECT),
+                        new ConnectionSettings("a:1", "a:2", "system", ConnectionSettings.DETECT),
                         new ProfileMarks(ProfileMarks.Colour.NONE, true, false)))));
     }
 

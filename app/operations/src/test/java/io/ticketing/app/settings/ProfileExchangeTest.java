@@ -19,7 +19,8 @@ class ProfileExchangeTest {
             profile("prod", "system", new ProfileMarks(ProfileMarks.Colour.RED, true, false));
 
     private static Profile profile(String name, String tls, ProfileMarks marks) {
-        return new Profile(name, "eu", new Access("a:1", "a:2", tls, "0.4"), marks, TokenPlace.NONE, null, null);
+        return new Profile(
+                name, "eu", new ConnectionSettings("a:1", "a:2", tls, "0.4"), marks, TokenStorage.NONE, null, null);
     }
 
     private static Read read(String text) {
@@ -33,9 +34,9 @@ class ProfileExchangeTest {
 
     @Test
     void whereOnesTokensAreAndHowOneWorksIsNotHandedOn() {
-        Profile mine = PROD.with(TokenPlace.KEY_RING)
+        Profile mine = PROD.with(TokenStorage.KEY_RING)
                 .usedAt(Instant.EPOCH)
-                .with(Layout.FIRST.with(new Layout.Filter("customer:4711", false, false, false)));
+                .with(Layout.DEFAULT.with(new Layout.Filter("customer:4711", false, false, false)));
 
         assertThat(new String(ProfileExchange.write(List.of(mine)), StandardCharsets.UTF_8))
                 .doesNotContain("4711", "1970", "KEY_RING")
@@ -58,13 +59,13 @@ class ProfileExchangeTest {
 
     @Test
     void anImportTakesNeitherNameNorCareNorTokensNorLayoutAway() {
-        Layout mine = Layout.FIRST.withSplit("events", 0.5);
-        Profiles before = Profiles.NONE.with(PROD.with(TokenPlace.KEY_RING).with(mine));
+        Layout mine = Layout.DEFAULT.withSplit("events", 0.5);
+        Profiles before = Profiles.NONE.with(PROD.with(TokenStorage.KEY_RING).with(mine));
         Profile renamed = profile("renamed", "off", new ProfileMarks(ProfileMarks.Colour.BLUE, false, true));
 
         assertThat(before.withImported(List.of(renamed)).all())
                 .containsExactly(profile("prod", "system", new ProfileMarks(ProfileMarks.Colour.BLUE, true, true))
-                        .with(TokenPlace.KEY_RING)
+                        .with(TokenStorage.KEY_RING)
                         .with(mine));
     }
 
@@ -79,26 +80,29 @@ class ProfileExchangeTest {
     })
     void anImportSendsTheTokensOfASavedServerNowhereElseAndNoLessSafely(
             String ours, @Nullable String theirs, String kept) {
-        Access elsewhere = new Access("a:1", "other:2", theirs, "0.3");
-        Profile handedOn = new Profile("prod", "", elsewhere, ProfileMarks.NONE, TokenPlace.NONE, null, null);
+        ConnectionSettings elsewhere = new ConnectionSettings("a:1", "other:2", theirs, "0.3");
+        Profile handedOn = new Profile("prod", "", elsewhere, ProfileMarks.NONE, TokenStorage.NONE, null, null);
 
         Profiles after =
                 Profiles.NONE.with(profile("prod", ours, ProfileMarks.NONE)).withImported(List.of(handedOn));
 
-        assertThat(after.all()).extracting(Profile::access).containsExactly(new Access("a:1", "a:2", kept, "0.3"));
+        assertThat(after.all())
+                .extracting(Profile::settings)
+                .containsExactly(new ConnectionSettings("a:1", "a:2", kept, "0.3"));
     }
 
     @Test
     void anImportedNodeOfOurClusterIsReachedAsTheClusterIs() {
-        Access cluster = new Access("a:1, b:1, c:1", "a:2, b:2, c:2", "system", "0.4");
-        Access node = new Access("b:1", "other:2", "off", "0.4");
+        ConnectionSettings cluster = new ConnectionSettings("a:1, b:1, c:1", "a:2, b:2, c:2", "system", "0.4");
+        ConnectionSettings node = new ConnectionSettings("b:1", "other:2", "off", "0.4");
         Profiles ours =
-                Profiles.NONE.with(new Profile("prod", "", cluster, ProfileMarks.NONE, TokenPlace.NONE, null, null));
+                Profiles.NONE.with(new Profile("prod", "", cluster, ProfileMarks.NONE, TokenStorage.NONE, null, null));
 
-        Profiles after =
-                ours.withImported(List.of(new Profile("b", "", node, ProfileMarks.NONE, TokenPlace.NONE, null, null)));
+        Profiles after = ours.withImported(
+                List.of(new Profile("b", "", node, ProfileMarks.NONE, TokenStorage.NONE, null, null)));
 
-        assertThat(after.at("b:1").map(Profile::access)).contains(new Access("b:1", "b:2", "system", "0.4"));
+        assertThat(after.at("b:1").map(Profile::settings))
+                .contains(new ConnectionSettings("b:1", "b:2", "system", "0.4"));
     }
 
     @Test
@@ -119,8 +123,8 @@ class ProfileExchangeTest {
 
     private static List<Profile> namedProd(int count) {
         return IntStream.rangeClosed(1, count)
-                .mapToObj(port -> new Access("b:" + port, "", "off", Access.DETECT))
-                .map(access -> new Profile("prod", "", access, ProfileMarks.NONE, TokenPlace.NONE, null, null))
+                .mapToObj(port -> new ConnectionSettings("b:" + port, "", "off", ConnectionSettings.DETECT))
+                .map(settings -> new Profile("prod", "", settings, ProfileMarks.NONE, TokenStorage.NONE, null, null))
                 .toList();
     }
 

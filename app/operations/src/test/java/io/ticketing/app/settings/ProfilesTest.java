@@ -24,7 +24,7 @@ class ProfilesTest {
     }
 
     private static Profile profile(String name, int port) {
-        return Profile.of(target(name, port), "", ProfileMarks.NONE, TokenPlace.NONE);
+        return Profile.of(target(name, port), "", ProfileMarks.NONE, TokenStorage.NONE);
     }
 
     @Test
@@ -32,7 +32,7 @@ class ProfilesTest {
         Target target = target("prod", 1).with(new ClientTls.SystemRoots()).with(Optional.of(WireVersion.V0_4));
         ProfileMarks marks = new ProfileMarks(ProfileMarks.Colour.RED, true, true);
 
-        assertThat(Profile.of(target, "", marks, TokenPlace.NONE).target()).contains(target.with(marks.safeguards()));
+        assertThat(Profile.of(target, "", marks, TokenStorage.NONE).target()).contains(target.with(marks.safeguards()));
     }
 
     @ParameterizedTest
@@ -50,7 +50,13 @@ class ProfilesTest {
 
     private static Profile withAddress(String client) {
         return new Profile(
-                "n", "", new Access(client, "", "off", "later"), ProfileMarks.NONE, TokenPlace.NONE, null, null);
+                "n",
+                "",
+                new ConnectionSettings(client, "", "off", "later"),
+                ProfileMarks.NONE,
+                TokenStorage.NONE,
+                null,
+                null);
     }
 
     private static Profile cluster(String client, String tls, boolean production, boolean readOnly) {
@@ -58,7 +64,13 @@ class ProfilesTest {
         String observers =
                 new ConnectForm(client, "", "").observerByConvention().orElseThrow();
         return new Profile(
-                client, "", new Access(client, observers, tls, "0.4"), marks, TokenPlace.KEY_RING, null, null);
+                client,
+                "",
+                new ConnectionSettings(client, observers, tls, "0.4"),
+                marks,
+                TokenStorage.KEY_RING,
+                null,
+                null);
     }
 
     private static List<HostPort> addresses(String typed) {
@@ -70,10 +82,10 @@ class ProfilesTest {
         Profile cluster = cluster("a:1,b:1,c:1", "system", true, false);
         Profiles saved = new Profiles(List.of(cluster("a:2", "off", false, true), cluster));
 
-        assertThat(saved.known(addresses("a:1, b:1, c:1"))).contains(cluster);
-        assertThat(saved.known(addresses("C:1, a:1, b:1"))).contains(cluster);
-        assertThat(saved.known(addresses("d:1"))).isEmpty();
-        assertThat(saved.known(List.of())).isEmpty();
+        assertThat(saved.settingsFor(addresses("a:1, b:1, c:1"))).contains(cluster);
+        assertThat(saved.settingsFor(addresses("C:1, a:1, b:1"))).contains(cluster);
+        assertThat(saved.settingsFor(addresses("d:1"))).isEmpty();
+        assertThat(saved.settingsFor(List.of())).isEmpty();
     }
 
     @ParameterizedTest
@@ -81,7 +93,7 @@ class ProfilesTest {
     void someNodesOfAClusterOrNewOnesAreReachedAndMarkedLikeIt(String typed) {
         Profiles saved = new Profiles(List.of(cluster("a:1, b:1, c:1", "system", true, true)));
 
-        assertThat(saved.known(addresses(typed))).contains(cluster(typed, "system", true, true));
+        assertThat(saved.settingsFor(addresses(typed))).contains(cluster(typed, "system", true, true));
     }
 
     @Test
@@ -89,7 +101,7 @@ class ProfilesTest {
         Profile alone = cluster("a:1", "off", false, true);
         Profiles saved = new Profiles(List.of(cluster("a:1, b:1, c:1", "system", true, false), alone));
 
-        assertThat(saved.known(addresses("a:1"))).hasValueSatisfying(known -> {
+        assertThat(saved.settingsFor(addresses("a:1"))).hasValueSatisfying(known -> {
             assertThat(known.client()).isEqualTo("a:1");
             assertThat(known.marks()).isEqualTo(new ProfileMarks(ProfileMarks.Colour.NONE, true, true));
         });
@@ -98,22 +110,28 @@ class ProfilesTest {
     @Test
     void observerAddressesThatSomebodyEditedIntoNoneAreTheConventions() {
         Profile edited = new Profile(
-                "n", "", new Access("a:1", "a:x", "off", "later"), ProfileMarks.NONE, TokenPlace.NONE, null, null);
+                "n",
+                "",
+                new ConnectionSettings("a:1", "a:x", "off", "later"),
+                ProfileMarks.NONE,
+                TokenStorage.NONE,
+                null,
+                null);
 
         assertThat(edited.target().map(Target::observerText)).contains("a:101");
     }
 
     @Test
     void onlyObserverAddressesBesideTheConventionAreWrittenOut() {
-        assertThat(new Access("a:1, b:1", "a:101, b:101", "off", "").observerToType())
+        assertThat(new ConnectionSettings("a:1, b:1", "a:101, b:101", "off", "").observerForForm())
                 .isEmpty();
-        assertThat(new Access("a:1, b:1", "a:101, b:102", "off", "").observerToType())
+        assertThat(new ConnectionSettings("a:1, b:1", "a:101, b:102", "off", "").observerForForm())
                 .isEqualTo("a:101, b:102");
     }
 
     @Test
     void ofEachAddressThereIsOneWhichKeepsWhenItWasUsedAndHowItWasArranged() {
-        Layout layout = Layout.FIRST.withSplit("events", 0.4);
+        Layout layout = Layout.DEFAULT.withSplit("events", 0.4);
         Profile old = profile("a", 1).usedAt(Instant.EPOCH).with(layout);
 
         assertThat(Profiles.NONE.with(old).with(profile("renamed", 1)).all())
@@ -159,12 +177,12 @@ class ProfilesTest {
         Target saved = target("a", 1);
         Target other = target("b", 2);
         Filter orders = new Filter("order:", false, false, false);
-        Settings settings = Settings.FIRST
+        Settings settings = Settings.DEFAULT
                 .with(Profiles.NONE.with(profile("a", 1)))
-                .arranged(saved, layout -> layout.with(orders))
-                .arranged(other, layout -> layout.withSplit("events", 0.9));
+                .withLayoutChange(saved, layout -> layout.with(orders))
+                .withLayoutChange(other, layout -> layout.withSplit("events", 0.9));
 
-        assertThat(settings.layoutOf(saved)).isEqualTo(Layout.FIRST.with(orders));
-        assertThat(settings.layoutOf(other)).isEqualTo(Layout.FIRST.withSplit("events", 0.9));
+        assertThat(settings.layoutOf(saved)).isEqualTo(Layout.DEFAULT.with(orders));
+        assertThat(settings.layoutOf(other)).isEqualTo(Layout.DEFAULT.withSplit("events", 0.9));
     }
 }

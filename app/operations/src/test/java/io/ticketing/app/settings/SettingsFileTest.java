@@ -24,17 +24,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SettingsFileTest {
     private static final Target PROD = target("prod-eu", 5225);
-    private static final Settings SOME = Settings.FIRST
+    private static final Settings SOME = Settings.DEFAULT
             .withTheme(Theme.DARK)
             .with(Profiles.NONE.with(Profile.of(
                             PROD,
                             "prod/eu",
                             new ProfileMarks(ProfileMarks.Colour.RED, true, false),
-                            TokenPlace.KEY_RING)
+                            TokenStorage.KEY_RING)
                     .usedAt(Instant.parse("2026-12-17T06:00:00Z"))))
-            .arranged(layout ->
+            .withLayoutChange(layout ->
                     layout.withColumn("TOKEN", new Column(false, 120)).with(new Window(10, 20, 1280, 800, true)))
-            .arranged(PROD, layout -> layout.with(new Filter("order:", true, false, false))
+            .withLayoutChange(PROD, layout -> layout.with(new Filter("order:", true, false, false))
                     .withSplit("events", 0.6));
 
     @TempDir
@@ -66,7 +66,7 @@ class SettingsFileTest {
 
     @Test
     void withoutAFileTheFirstSettingsHold() {
-        assertThat(file().load()).isEqualTo(new SettingsFile.Loaded.Read(Settings.FIRST));
+        assertThat(file().load()).isEqualTo(new SettingsFile.Loaded.Read(Settings.DEFAULT));
     }
 
     @Test
@@ -83,7 +83,7 @@ class SettingsFileTest {
 
     @Test
     void theFileBeforeIsKeptAsABackupAndNothingElseIsLeftBehind() throws IOException {
-        assertThat(file().save(Settings.FIRST)).isEmpty();
+        assertThat(file().save(Settings.DEFAULT)).isEmpty();
         assertThat(file().save(SOME)).isEmpty();
         assertThat(names()).containsExactly("console.json", "console.json.backup", "console.json.lock");
     }
@@ -113,7 +113,7 @@ class SettingsFileTest {
                     .as("<%s>", damaged)
                     .isInstanceOf(SettingsFile.Loaded.Unreadable.class)
                     .extracting(SettingsFile.Loaded::settings)
-                    .isEqualTo(Settings.FIRST);
+                    .isEqualTo(Settings.DEFAULT);
         }
     }
 
@@ -143,12 +143,12 @@ class SettingsFileTest {
         write("{\"version\":3,\"profiles\":[{\"name\":\"only a name\"},null,{\"access\":{}},"
                 + "{\"name\":\"a\",\"access\":{\"client\":\"h:1\"}}],\"layout\":{\"filter\":{}},\"later\":true}");
         assertThat(file().load())
-                .isEqualTo(new SettingsFile.Loaded.Read(Settings.FIRST.with(new Profiles(List.of(new Profile(
+                .isEqualTo(new SettingsFile.Loaded.Read(Settings.DEFAULT.with(new Profiles(List.of(new Profile(
                         "a",
                         "",
-                        new Access("h:1", "", null, Access.DETECT),
+                        new ConnectionSettings("h:1", "", null, ConnectionSettings.DETECT),
                         ProfileMarks.NONE,
-                        TokenPlace.NONE,
+                        TokenStorage.NONE,
                         null,
                         null))))));
     }
@@ -181,36 +181,36 @@ class SettingsFileTest {
         Files.writeString(folder.resolve("ticketing"), "a file where the folder should be");
         assertThat(file().save(SOME))
                 .hasValueSatisfying(sentence -> assertThat(sentence.toString()).contains("could not be written"));
-        assertThat(file().load().settings()).isEqualTo(Settings.FIRST);
+        assertThat(file().load().settings()).isEqualTo(Settings.DEFAULT);
     }
 
     @Test
     void theKeeperWritesWhatIsStillUnwrittenWhenItCloses() {
-        try (SettingsKeeper keeper = new SettingsKeeper(file(), Settings.FIRST, _ -> {})) {
-            keeper.change(now -> now.withTheme(Theme.DARK));
-            keeper.change(now -> now.arranged(layout -> layout.withColumn("KEY", new Column(true, 300))));
+        try (SettingsStore store = new SettingsStore(file(), Settings.DEFAULT, _ -> {})) {
+            store.change(now -> now.withTheme(Theme.DARK));
+            store.change(now -> now.withLayoutChange(layout -> layout.withColumn("KEY", new Column(true, 300))));
         }
         assertThat(file().load().settings())
-                .isEqualTo(Settings.FIRST
+                .isEqualTo(Settings.DEFAULT
                         .withTheme(Theme.DARK)
-                        .arranged(layout -> layout.withColumn("KEY", new Column(true, 300))));
+                        .withLayoutChange(layout -> layout.withColumn("KEY", new Column(true, 300))));
     }
 
     @Test
     void theKeeperTellsWhatCouldNotBeWritten() throws IOException {
         Files.writeString(folder.resolve("ticketing"), "a file where the folder should be");
         BlockingQueue<String> told = new LinkedBlockingQueue<>();
-        try (SettingsKeeper keeper =
-                new SettingsKeeper(file(), Settings.FIRST, problem -> told.add(problem.toString()))) {
-            keeper.change(now -> now.withTheme(Theme.DARK));
+        try (SettingsStore store =
+                new SettingsStore(file(), Settings.DEFAULT, problem -> told.add(problem.toString()))) {
+            store.change(now -> now.withTheme(Theme.DARK));
         }
         assertThat(told).singleElement().asString().contains("could not be written");
     }
 
     @Test
     void theKeeperWritesNothingWhenNothingChanged() {
-        try (SettingsKeeper keeper = new SettingsKeeper(file(), SOME, _ -> {})) {
-            keeper.change(now -> now.withTheme(Theme.DARK));
+        try (SettingsStore store = new SettingsStore(file(), SOME, _ -> {})) {
+            store.change(now -> now.withTheme(Theme.DARK));
         }
         assertThat(path()).doesNotExist();
     }
@@ -223,6 +223,6 @@ class SettingsFileTest {
 
         assertThat(read.used()).isEqualTo("2026-12-17T06:00:00Z");
         assertThat(read.target().orElseThrow().tls()).isEqualTo(new ClientTls.Off());
-        assertThat(read.access().wireVersion()).contains(WireVersion.V0_4);
+        assertThat(read.settings().wireVersion()).contains(WireVersion.V0_4);
     }
 }

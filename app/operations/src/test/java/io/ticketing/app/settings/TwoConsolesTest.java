@@ -22,13 +22,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TwoConsolesTest {
     private static final ProfileMarks PRODUCTION = new ProfileMarks(ProfileMarks.Colour.NONE, true, true);
     private static final Profile OLD = server(1);
-    private static final Settings START = Settings.FIRST.with(Profiles.NONE.with(OLD));
+    private static final Settings START = Settings.DEFAULT.with(Profiles.NONE.with(OLD));
 
     @TempDir
     private Path folder;
 
     private static Profile server(int port) {
-        return Profile.of(Target.at(new HostPort("db7", port)), "", ProfileMarks.NONE, TokenPlace.NONE);
+        return Profile.of(Target.at(new HostPort("db7", port)), "", ProfileMarks.NONE, TokenStorage.NONE);
     }
 
     private static UnaryOperator<Settings> saving(Profile profile) {
@@ -39,12 +39,12 @@ class TwoConsolesTest {
         return new SettingsFile(folder.resolve("console.json"));
     }
 
-    private SettingsKeeper console() {
-        return new SettingsKeeper(file(), START, _ -> {});
+    private SettingsStore console() {
+        return new SettingsStore(file(), START, _ -> {});
     }
 
     private void inAConsole(UnaryOperator<Settings> change) {
-        try (SettingsKeeper console = console()) {
+        try (SettingsStore console = console()) {
             console.change(change);
         }
     }
@@ -55,7 +55,7 @@ class TwoConsolesTest {
         inAConsole(now -> now.with(next));
         inAConsole(now -> now.withTheme(Settings.Theme.DARK));
 
-        assertThat(file().look()).contains(START.with(next).withTheme(Settings.Theme.DARK));
+        assertThat(file().tryRead()).contains(START.with(next).withTheme(Settings.Theme.DARK));
     }
 
     @ParameterizedTest
@@ -90,8 +90,8 @@ class TwoConsolesTest {
         UnaryOperator<Settings> marking = saving(OLD.with(PRODUCTION));
         inAConsole(now -> marking.apply(now).withTheme(Settings.Theme.DARK));
         List<Settings> shown = new ArrayList<>();
-        try (SettingsKeeper console = console()) {
-            console.look(Runnable::run, () -> shown.add(console.now()));
+        try (SettingsStore console = console()) {
+            console.poll(Runnable::run, () -> shown.add(console.current()));
         }
 
         assertThat(shown).containsExactly(marking.apply(START));
@@ -101,8 +101,8 @@ class TwoConsolesTest {
     void aChangeWhileTheFileIsReadIsNotLost() throws IOException {
         inAConsole(saving(server(2)));
         List<Runnable> later = new ArrayList<>();
-        try (SettingsKeeper console = console()) {
-            console.look(later::add, () -> {});
+        try (SettingsStore console = console()) {
+            console.poll(later::add, () -> {});
             console.change(saving(server(3)));
             later.getFirst().run();
         }

@@ -58,12 +58,12 @@ class ClusterReducerTest {
     void aNewLeadersKeysAreReadAnewAndNeverMixedWithTheOldOnes() {
         clusterLedBy(0);
         observe(0, snapshot(held("a", 5, SECOND)));
-        int reading = state.nodes().reading();
+        int reading = state.nodes().snapshotGeneration();
         observe(0, lost(0, now));
         assertThat(state.link()).isInstanceOf(Link.NoLeader.class);
         figures(1, leads(1, 6, 10));
         assertThat(state.link()).isEqualTo(new Link.Reading("n1"));
-        assertThat(state.nodes().reading()).isGreaterThan(reading);
+        assertThat(state.nodes().snapshotGeneration()).isGreaterThan(reading);
         assertThat(changes.newSource()).isEqualTo("n1");
 
         observe(1, new Signal.Delta(List.of(held("b", 7, SECOND)), List.of(), 1, 1, now));
@@ -103,7 +103,7 @@ class ClusterReducerTest {
     }
 
     @Test
-    void aLeaderWhoseLinkIsSilentLeadsNoMoreHereAndIsSaidToByTheOthers() {
+    void aSilentLeaderIsShownOnlyAsClaimedByTheOthers() {
         clusterLedBy(0);
         observe(0, snapshot(held("a", 5, SECOND)));
         observe(0, new Signal.Silent(now));
@@ -264,7 +264,7 @@ class ClusterReducerTest {
     }
 
     @Test
-    void anAddressThatTheOperatorGaveTakesThePlaceOfTheOneThatWasTold() {
+    void anEnteredAddressReplacesTheDiscoveredOne() {
         HostPort name = new HostPort("node2.example", 5325);
         choose(new Target(
                 "two", List.of(Endpoint.at(client(0)), Endpoint.at(new HostPort("node2.example", 5225))), Tokens.NONE));
@@ -286,7 +286,7 @@ class ClusterReducerTest {
         assertThat(change.from()).isZero();
         assertThat(change.to()).isEqualTo(1);
         assertThat(change.term()).isEqualTo(6);
-        assertThat(change.withoutNanos()).isEqualTo(1_700_000_000L);
+        assertThat(change.leaderlessNanos()).isEqualTo(1_700_000_000L);
         assertThat(change.wallMillis()).isEqualTo(ClusterObservations.NOON_MILLIS - 300);
     }
 
@@ -300,10 +300,10 @@ class ClusterReducerTest {
     @Test
     void changesOfLeaderAreBounded() {
         clusterLedBy(0);
-        for (int term = 6; term < 6 + 3 * ObservedLeadership.KEPT; term++) {
+        for (int term = 6; term < 6 + 3 * ObservedLeadership.MAX_CHANGES; term++) {
             figures(0, leads(0, term, 10));
         }
-        assertThat(state.nodes().leadership().changes()).hasSize(ObservedLeadership.KEPT);
+        assertThat(state.nodes().leadership().changes()).hasSize(ObservedLeadership.MAX_CHANGES);
     }
 
     // ---- requests during a change of leader
@@ -314,9 +314,9 @@ class ClusterReducerTest {
         observe(0, snapshot());
         startAcquire();
         observe(0, lost(0, now));
-        int reading = state.nodes().reading();
+        int reading = state.nodes().snapshotGeneration();
         reduce(new Action.RequestEnded(1, new RequestStatus.Unknown(Problem.verbatim("cut")), now));
-        assertThat(state.nodes().reading()).isGreaterThan(reading);
+        assertThat(state.nodes().snapshotGeneration()).isGreaterThan(reading);
 
         figures(1, leads(1, 6, 10));
         assertThat(status()).isEqualTo(new RequestStatus.Unknown(Problem.verbatim("cut")));
@@ -352,7 +352,7 @@ class ClusterReducerTest {
         assertThat(status()).isEqualTo(new RequestStatus.StillHeld());
 
         observe(1, snapshot());
-        assertThat(status()).isEqualTo(new RequestStatus.NoLongerHeld(new RequestStatus.After.Nobody()));
+        assertThat(status()).isEqualTo(new RequestStatus.NoLongerHeld(new RequestStatus.NextHolder.Nobody()));
     }
 
     @Test
@@ -373,17 +373,17 @@ class ClusterReducerTest {
         clusterLedBy(0);
         figures(1, follows(0, 5, 40));
         figures(2, follows(0, 5, 40).setStateChecksum(666));
-        Divergence found = state.nodes().divergences().unseen().orElseThrow();
+        Divergence found = state.nodes().divergences().firstUnacknowledged().orElseThrow();
         assertThat(found.concerns(2)).isTrue();
         assertThat(found.appliedIndex()).isEqualTo(40);
 
         figures(1, follows(0, 5, 41));
         figures(2, follows(0, 5, 41));
-        assertThat(state.nodes().divergences().unseen())
+        assertThat(state.nodes().divergences().firstUnacknowledged())
                 .as("it was seen by nobody")
                 .isPresent();
         reduce(new Action.DivergencesAcknowledged());
-        assertThat(state.nodes().divergences().unseen()).isEmpty();
+        assertThat(state.nodes().divergences().firstUnacknowledged()).isEmpty();
         assertThat(state.nodes().divergences().concern(2)).isTrue();
 
         figures(1, follows(0, 5, 42));
@@ -403,7 +403,7 @@ class ClusterReducerTest {
         }
         figures(1, follows(0, 5, 43));
         figures(2, follows(0, 5, 43).setStateChecksum(666));
-        assertThat(state.nodes().divergences().unseen()).isEmpty();
+        assertThat(state.nodes().divergences().firstUnacknowledged()).isEmpty();
     }
 
     @Test
@@ -411,16 +411,16 @@ class ClusterReducerTest {
         clusterLedBy(0);
         figures(1, follows(0, 5, 40));
         figures(2, follows(0, 5, 41));
-        assertThat(state.nodes().divergences().unseen()).isEmpty();
+        assertThat(state.nodes().divergences().firstUnacknowledged()).isEmpty();
     }
 
     @Test
-    void aNodePassesThePlacesOfTheOthersWithoutBeingThereAtTheSameTime() {
+    void checksumsOfTheSameIndexAreComparedEvenIfReportedAtDifferentTimes() {
         clusterLedBy(0);
         figures(1, follows(0, 5, 40));
         figures(1, follows(0, 5, 50));
         figures(2, follows(0, 5, 40).setStateChecksum(666));
-        assertThat(state.nodes().divergences().unseen()).isPresent();
+        assertThat(state.nodes().divergences().firstUnacknowledged()).isPresent();
     }
 
     // ---- helpers

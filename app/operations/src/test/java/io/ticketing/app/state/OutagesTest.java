@@ -30,7 +30,7 @@ class OutagesTest {
     private static final Key KEY = Key.of("invoice:7");
 
     private long now = 100 * SECOND;
-    private final Store store = Store.ofCaller(() -> now);
+    private final Store store = Store.onCallingThread(() -> now);
 
     @Test
     void aRestartIsToldOnceHoweverOftenConnectingFailed() {
@@ -58,7 +58,7 @@ class OutagesTest {
     @Test
     void aGapInTheHistoryIsNoLostConnection() {
         single("first", false);
-        single(new Signal.Lost(SINGLE.observer(), Link.NO_PAST, now));
+        single(new Signal.Lost(SINGLE.observer(), Link.NO_HISTORY, now));
         single("first", false);
 
         assertThat(lines()).containsExactly("The history of the server has a gap here.");
@@ -129,8 +129,8 @@ class OutagesTest {
     void aConsoleOpenedAfterTheFailoverTakesTheAddressFromTheHistory() {
         ledByTheFirstNode();
         node(0, Observations.snapshot(heldFrom(5, "")));
-        EarlierEvents.Batch grant = new EarlierEvents.Batch("n1", List.of(Observations.granted(KEY, 5, 0, 77, 0)));
-        store.dispatch(new Action.PastRead(() -> true, new EarlierEvents(List.of(grant), Map.of()), List.of()));
+        HistoryEvents.Batch grant = new HistoryEvents.Batch("n1", List.of(Observations.granted(KEY, 5, 0, 77, 0)));
+        store.dispatch(new Action.HistoryRead(() -> true, new HistoryEvents(List.of(grant), Map.of()), List.of()));
 
         assertThat(lastAddress()).contains("10.0.3.8:40000");
     }

@@ -4,7 +4,7 @@ import static io.ticketing.app.Observed.SECOND;
 import static io.ticketing.app.Observed.held;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.state.RequestStatus.After;
+import io.ticketing.app.state.RequestStatus.NextHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.observer.Signal;
 import io.ticketing.problem.Problem;
@@ -54,22 +54,22 @@ class ReducerTest {
     void aReleasedKeyIsToldToHaveGoneToWhomTheServerShowsNext() {
         connect(held("k", 5, SECOND));
         start(RequestEntry.Kind.FORCE_RELEASE, 5);
-        end(new RequestStatus.Released(new After.NotYetKnown()));
+        end(new RequestStatus.Released(new NextHolder.NotYetKnown()));
         delta(held("k", 5, SECOND));
-        assertThat(status()).isEqualTo(new RequestStatus.Released(new After.NotYetKnown()));
+        assertThat(status()).isEqualTo(new RequestStatus.Released(new NextHolder.NotYetKnown()));
 
         delta(held("k", 6, SECOND));
-        assertThat(status()).isEqualTo(new RequestStatus.Released(new After.HeldBy(6_000, 6, "10.0.3.6:4000")));
+        assertThat(status()).isEqualTo(new RequestStatus.Released(new NextHolder.HeldBy(6_000, 6, "10.0.3.6:4000")));
     }
 
     @Test
     void aReleasedKeyThatVanishesHasNobody() {
         connect(held("k", 5, SECOND));
         start(RequestEntry.Kind.RELEASE, 5);
-        end(new RequestStatus.Released(new After.NotYetKnown()));
+        end(new RequestStatus.Released(new NextHolder.NotYetKnown()));
         gone("k");
 
-        assertThat(status()).isEqualTo(new RequestStatus.Released(new After.Nobody()));
+        assertThat(status()).isEqualTo(new RequestStatus.Released(new NextHolder.Nobody()));
     }
 
     @Test

@@ -47,7 +47,7 @@ class ReplicaComparisonTest {
     @Test
     void theSameKeysWithTheSameTokensAreAlike() {
         observe(1, snapshot(key("a", 1), key("b", 2)));
-        assertThat(replica().alike()).isEqualTo(2);
+        assertThat(replica().matching()).isEqualTo(2);
         assertThat(replica().rows()).extracting(ReplicaRow::difference).containsOnly(Difference.NONE);
     }
 
@@ -90,7 +90,7 @@ class ReplicaComparisonTest {
         observe(1, new Signal.Delta(List.of(key("b", 2)), List.of(), 2, 1, now));
         settle();
         assertThat(replica().differing()).isZero();
-        assertThat(replica().alike()).isEqualTo(2);
+        assertThat(replica().matching()).isEqualTo(2);
     }
 
     @Test
@@ -125,19 +125,19 @@ class ReplicaComparisonTest {
     }
 
     @Test
-    void ofManyKeysABoundedNumberIsTold() {
+    void aReportOfManyKeysHasBoundedRows() {
         List<ReportedKey> many = new ArrayList<>();
-        for (int i = 0; i < 3 * ReplicaState.SHOWN; i++) {
+        for (int i = 0; i < 3 * ReplicaState.MAX_ROWS; i++) {
             many.add(key("k" + i, i + 1));
         }
         observe(1, snapshot(many.toArray(ReportedKey[]::new)));
-        assertThat(replica().rows()).hasSize(ReplicaState.SHOWN);
-        assertThat(replica().leftOut()).isEqualTo(2 * ReplicaState.SHOWN + 2);
-        assertThat(replica().keys()).isEqualTo(3 * ReplicaState.SHOWN);
+        assertThat(replica().rows()).hasSize(ReplicaState.MAX_ROWS);
+        assertThat(replica().leftOut()).isEqualTo(2 * ReplicaState.MAX_ROWS + 2);
+        assertThat(replica().keys()).isEqualTo(3 * ReplicaState.MAX_ROWS);
     }
 
     @Test
-    void whoLooksAwayIsToldNothingMore() {
+    void noReportFollowsAfterTheComparisonEnds() {
         observe(1, snapshot(key("a", 1)));
         reduce(new Action.ReplicaChosen(Optional.empty()));
         observe(1, snapshot(key("a", 1)));

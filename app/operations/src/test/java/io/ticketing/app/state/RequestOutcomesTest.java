@@ -12,7 +12,7 @@ import static io.ticketing.app.state.Observations.tells;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.state.RequestEntry.Kind;
-import io.ticketing.app.state.RequestStatus.After;
+import io.ticketing.app.state.RequestStatus.NextHolder;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Welcome;
@@ -78,16 +78,16 @@ class RequestOutcomesTest {
         return new RequestStatus.Unknown(Problem.verbatim("The connection was lost."));
     }
 
-    private static RequestStatus released(After after) {
-        return new RequestStatus.Released(after);
+    private static RequestStatus released(NextHolder holder) {
+        return new RequestStatus.Released(holder);
     }
 
-    private static After by(long owner, long token, String address) {
-        return new After.HeldBy(owner, token, address);
+    private static NextHolder by(long owner, long token, String address) {
+        return new NextHolder.HeldBy(owner, token, address);
     }
 
-    private static After notYetKnown() {
-        return new After.NotYetKnown();
+    private static NextHolder notYetKnown() {
+        return new NextHolder.NotYetKnown();
     }
 
     @Test
@@ -151,7 +151,7 @@ class RequestOutcomesTest {
     }
 
     @Test
-    void aReplySaidByNobodyStaysUnknown() {
+    void aLostReplyWithoutEvidenceStaysUnknown() {
         acquire();
         reply(1, lost());
         observe(shows(held(KEY, 9, 1, "10.0.3.7:1")));
@@ -238,7 +238,7 @@ class RequestOutcomesTest {
         release(Kind.FORCE_RELEASE, 5);
         observe(tells(releasedEvent(KEY, 5, MatrixRow.R2)));
         reply(2, released(notYetKnown()));
-        assertThat(statusOf(2)).isEqualTo(released(new After.Nobody()));
+        assertThat(statusOf(2)).isEqualTo(released(new NextHolder.Nobody()));
     }
 
     @Test
@@ -272,7 +272,7 @@ class RequestOutcomesTest {
         release(Kind.RELEASE, 5);
         reply(2, new RequestStatus.NotCurrent(notYetKnown()));
         observe(tells(notCurrent(KEY, 5, 0)));
-        assertThat(statusOf(2)).isEqualTo(new RequestStatus.NotCurrent(new After.Nobody()));
+        assertThat(statusOf(2)).isEqualTo(new RequestStatus.NotCurrent(new NextHolder.Nobody()));
     }
 
     @Test
@@ -291,7 +291,7 @@ class RequestOutcomesTest {
         release(Kind.FORCE_RELEASE, 5);
         reply(2, released(notYetKnown()));
         observe(tells(releasedEvent(KEY, 5, MatrixRow.R2), notCurrent(KEY, 5, 0)));
-        assertThat(statusOf(2)).isEqualTo(released(new After.Nobody()));
+        assertThat(statusOf(2)).isEqualTo(released(new NextHolder.Nobody()));
     }
 
     @Test

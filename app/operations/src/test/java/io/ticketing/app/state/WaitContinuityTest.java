@@ -29,7 +29,7 @@ class WaitContinuityTest {
     private static final String ADDRESS = "10.0.5.2:5000";
 
     private long now = 100 * SECOND;
-    private final Store store = Store.ofCaller(() -> now);
+    private final Store store = Store.onCallingThread(() -> now);
     private final WaitContinuity continuity = new WaitContinuity();
     private final KeyMirror shown = new KeyMirror();
     private final EventScript script = new EventScript(now);

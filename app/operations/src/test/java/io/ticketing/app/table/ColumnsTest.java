@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.Observed;
 import io.ticketing.app.export.Cell;
-import io.ticketing.app.export.Instants;
-import io.ticketing.app.export.Written;
+import io.ticketing.app.export.ClockMapping;
+import io.ticketing.app.export.ExportedText;
 import io.ticketing.app.names.NameTable;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ColumnsTest {
-    private static final Instants NOW = new Instants(20 * Observed.SECOND, 1_764_590_400_000L);
+    private static final ClockMapping NOW = new ClockMapping(20 * Observed.SECOND, 1_764_590_400_000L);
 
     private static final class Capacities extends Columns<Integer> {
         Capacities() {
@@ -30,7 +30,7 @@ class ColumnsTest {
         assertThat(column.text(64, 0)).isEqualTo("64");
         assertThat(Stream.of(10, 0, 9).sorted(column.order(true, 0))).containsExactly(0, 9, 10);
         assertThat(columns.inTerminal().getFirst().printedText(2048, 0)).isEqualTo("2048");
-        assertThat(Written.csv(columns.sheet(List.of(2048), NOW))).containsExactly("queueCapacity", "2048");
+        assertThat(ExportedText.csv(columns.sheet(List.of(2048), NOW))).containsExactly("queueCapacity", "2048");
         assertThat(columns.json(NOW, NameTable.EMPTY).apply(2048)).isEqualTo(Map.of("queueCapacity", 2048L));
     }
 
@@ -62,7 +62,7 @@ class ColumnsTest {
     }
 
     @Test
-    void anEventInJsonSaysWhoToldItAndLeavesOutTokensThatItHasNot() {
+    void anEventInJsonNamesItsNodeAndOmitsAbsentTokens() {
         assertThat(EventColumns.json(Observed.granted(18, "k", 5), "n2", NameTable.EMPTY))
                 .containsEntry("time", "2025-12-01T12:00:00.018Z")
                 .containsEntry("keys", List.of("k"))

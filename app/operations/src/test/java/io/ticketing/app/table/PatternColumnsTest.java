@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.insight.pattern.KeyPattern;
 import io.ticketing.app.insight.pattern.LeaseFit;
-import io.ticketing.app.insight.pattern.PatternFigures;
+import io.ticketing.app.insight.pattern.PatternSummary;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,7 +16,7 @@ class PatternColumnsTest {
         long shortest = TimeUnit.MILLISECONDS.toNanos(shortestMillis);
         long longest = TimeUnit.MILLISECONDS.toNanos(longestMillis);
 
-        assertThat(PatternColumns.lease(new PatternFigures(
+        assertThat(PatternColumns.lease(new PatternSummary(
                         new KeyPattern("job:*"),
                         0,
                         0,

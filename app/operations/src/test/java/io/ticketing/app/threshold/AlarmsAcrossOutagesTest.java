@@ -23,18 +23,18 @@ class AlarmsAcrossOutagesTest {
         if (isSeen) {
             queue(0);
         }
-        assertThat(server.looks(40)).singleElement().matches(Alarm::stands);
+        assertThat(server.evaluateFor(40)).singleElement().matches(Alarm::isActive);
 
         server.leads(0, 5);
         server.loseNode(0);
         server.pass(2).leads(1, 6);
         server.node(1, showing("k"));
         queue(1);
-        assertThat(server.looks(25)).isEmpty();
+        assertThat(server.evaluateFor(25)).isEmpty();
 
         server.node(1, new Signal.Snapshot(List.of(), 0, server.now));
-        assertThat(server.looks(11)).singleElement().satisfies(ended -> {
-            assertThat(ended.stands()).isFalse();
+        assertThat(server.evaluateFor(11)).singleElement().satisfies(ended -> {
+            assertThat(ended.isActive()).isFalse();
             assertThat(ended.worstInSeconds()).isEqualTo(isSeen ? 67 : 40);
         });
     }
@@ -42,19 +42,19 @@ class AlarmsAcrossOutagesTest {
     @Test
     void inTheHistoryANodeStaysDownWhenTheLeaderThatMissedItStepsDown() {
         server.watch("node-down");
-        server.node(2, new Signal.Lost(ClusterObservations.observer(2), Link.NO_PAST, server.now));
+        server.node(2, new Signal.Lost(ClusterObservations.observer(2), Link.NO_HISTORY, server.now));
         server.figures(0, leaderThatLastHeardTheThirdNode(5_000));
-        assertThat(server.evaluate()).singleElement().matches(Alarm::stands);
+        assertThat(server.evaluate()).singleElement().matches(Alarm::isActive);
 
         for (int second = 0; second < 20; second++) {
             server.figures(0, ClusterObservations.figures(Role.ROLE_CANDIDATE, -1, 5, 10));
-            assertThat(server.looks(1)).isEmpty();
+            assertThat(server.evaluateFor(1)).isEmpty();
         }
 
         server.figures(0, leaderThatLastHeardTheThirdNode(40));
         server.node(2, ClusterObservations.connected(2));
         server.follows(2, 0, 5);
-        assertThat(server.looks(11)).singleElement().matches(alarm -> !alarm.stands());
+        assertThat(server.evaluateFor(11)).singleElement().matches(alarm -> !alarm.isActive());
     }
 
     @Test
@@ -70,7 +70,7 @@ class AlarmsAcrossOutagesTest {
 
     private String worst() {
         server.evaluate();
-        return new AlarmWords().worst(server.monitor.snapshot().current().getFirst());
+        return new AlarmFormatter().worst(server.monitor.snapshot().current().getFirst());
     }
 
     private static NodeFigures.Builder leaderThatLastHeardTheThirdNode(long agoMillis) {

@@ -34,23 +34,23 @@ class ThresholdMonitorTest {
     void moreWaitersThanTheLimitAreAnAlarmOfTheirKeyUntilTenSecondsAfter() {
         server.watch("waiters>2");
         server.single(server.waitedFor("k", 2), server.waitedFor("calm", 1));
-        assertThat(server.looks(1)).isEmpty();
+        assertThat(server.evaluateFor(1)).isEmpty();
 
         server.change(server.waitedFor("k", 3));
-        Moment start = server.moment();
-        assertThat(server.looks(5)).singleElement().satisfies(alarm -> {
+        ClockReading start = server.moment();
+        assertThat(server.evaluateFor(5)).singleElement().satisfies(alarm -> {
             assertThat(alarm.about()).isEqualTo(KEY);
             assertThat(alarm.start()).isEqualTo(start);
-            assertThat(alarm.stands()).isTrue();
+            assertThat(alarm.isActive()).isTrue();
         });
         server.change(server.waitedFor("k", 5));
-        server.looks(1);
+        server.evaluateFor(1);
         server.change(server.waitedFor("k", 1));
-        Moment end = server.moment();
-        assertThat(server.looks(9.75)).isEmpty();
+        ClockReading end = server.moment();
+        assertThat(server.evaluateFor(9.75)).isEmpty();
         assertThat(current()).hasSize(1);
 
-        assertThat(server.looks(0.5)).singleElement().satisfies(alarm -> {
+        assertThat(server.evaluateFor(0.5)).singleElement().satisfies(alarm -> {
             assertThat(alarm.end()).contains(end);
             assertThat(alarm.worst()).isEqualTo(5);
         });
@@ -65,7 +65,7 @@ class ThresholdMonitorTest {
         int news = 0;
         for (int i = 0; i < 30; i++) {
             server.change(server.waitedFor("k", i % 2 == 0 ? 3 : 1));
-            news += server.looks(4).size();
+            news += server.evaluateFor(4).size();
         }
         assertThat(news).isEqualTo(1);
         assertThat(current()).hasSize(1);
@@ -82,18 +82,18 @@ class ThresholdMonitorTest {
         server.seen(0);
 
         assertThat(server.evaluate()).extracting(Alarm::worst).containsExactlyInAnyOrder(3.0, 5_001 * MILLION);
-        assertThat(server.looks(1)).isEmpty();
+        assertThat(server.evaluateFor(1)).isEmpty();
     }
 
     @Test
     void aWaitIsAnAlarmAsSoonAsItIsTooLongWithoutAnyNews() {
         server.watch("wait>5s");
         server.single(server.waitedFor("k", 1));
-        assertThat(server.looks(5)).isEmpty();
-        assertThat(server.looks(0.25)).extracting(Alarm::about).containsExactly(KEY);
+        assertThat(server.evaluateFor(5)).isEmpty();
+        assertThat(server.evaluateFor(0.25)).extracting(Alarm::about).containsExactly(KEY);
 
         server.gone("k");
-        assertThat(server.looks(11)).singleElement().satisfies(alarm -> assertThat(alarm.worst())
+        assertThat(server.evaluateFor(11)).singleElement().satisfies(alarm -> assertThat(alarm.worst())
                 .isEqualTo(5.25 * SECOND));
     }
 
@@ -103,7 +103,7 @@ class ThresholdMonitorTest {
         server.single(server.waitedFor("other:k", 9));
         server.script().expired(1, 5, 30_000, "other:k").timedOut(2, 9_000, "other:k");
         server.seen(0);
-        assertThat(server.looks(3)).isEmpty();
+        assertThat(server.evaluateFor(3)).isEmpty();
     }
 
     @Test
@@ -114,7 +114,7 @@ class ThresholdMonitorTest {
                 .toArray(ReportedKey[]::new));
 
         assertThat(server.evaluate()).hasSize(AlarmTracker.MAX_CURRENT);
-        assertThat(server.monitor.snapshot().standing()).isEqualTo(1_000);
+        assertThat(server.monitor.snapshot().activeCount()).isEqualTo(1_000);
         assertThat(server.evaluate()).isEmpty();
     }
 
@@ -130,7 +130,10 @@ class ThresholdMonitorTest {
 
         server.loseNode(2);
 
-        assertThat(server.looks(4)).extracting(Alarm::about).singleElement().isInstanceOf(AlarmSubject.OfNode.class);
+        assertThat(server.evaluateFor(4))
+                .extracting(Alarm::about)
+                .singleElement()
+                .isInstanceOf(AlarmSubject.OfNode.class);
     }
 
     @Test
@@ -157,17 +160,17 @@ class ThresholdMonitorTest {
         server.single();
         server.script().busy(1, "k").busy(2, "k");
         server.seen(0);
-        assertThat(server.looks(1)).as("two of two").isEmpty();
+        assertThat(server.evaluateFor(1)).as("two of two").isEmpty();
 
         IntStream.range(0, 8).forEach(i -> server.script().granted(i, 100 + i, "k" + i));
         server.seen(0);
-        assertThat(server.looks(1)).singleElement().satisfies(alarm -> {
+        assertThat(server.evaluateFor(1)).singleElement().satisfies(alarm -> {
             assertThat(alarm.about()).isEqualTo(new AlarmSubject.OfServer());
             assertThat(alarm.worst()).isEqualTo(20);
         });
         IntStream.range(0, 11).forEach(i -> server.script().granted(i, 200 + i, "k" + i));
         server.seen(0);
-        assertThat(server.looks(11)).extracting(Alarm::stands).containsExactly(false);
+        assertThat(server.evaluateFor(11)).extracting(Alarm::isActive).containsExactly(false);
     }
 
     @Test
@@ -176,12 +179,12 @@ class ThresholdMonitorTest {
         server.single();
         IntStream.range(0, 10).forEach(i -> server.script().timedOut(i, 0, "k"));
         server.seen(0);
-        assertThat(server.looks(1)).isEmpty();
+        assertThat(server.evaluateFor(1)).isEmpty();
 
         server.script().timedOut(11, 0, "k");
         server.seen(0);
-        assertThat(server.looks(1)).extracting(Alarm::worst).containsExactly(1.1);
-        assertThat(server.looks(20.5)).extracting(Alarm::stands).containsExactly(false);
+        assertThat(server.evaluateFor(1)).extracting(Alarm::worst).containsExactly(1.1);
+        assertThat(server.evaluateFor(20.5)).extracting(Alarm::isActive).containsExactly(false);
     }
 
     @Test
@@ -191,10 +194,10 @@ class ThresholdMonitorTest {
         for (int i = 0; i < 3; i++) {
             server.script().expired(1, 5 + i, 30_000, "k" + i);
             server.seen(0);
-            server.looks(15);
+            server.evaluateFor(15);
         }
         assertThat(current()).hasSize(1);
-        server.looks(60);
+        server.evaluateFor(60);
         assertThat(current()).isEmpty();
         assertThat(ended()).extracting(Alarm::worst).containsExactly(3.0);
     }
@@ -205,7 +208,7 @@ class ThresholdMonitorTest {
         server.script().expired(1, 5, 30_000, "k");
         server.pass(5).single();
         server.seen(0);
-        assertThat(server.looks(1)).isEmpty();
+        assertThat(server.evaluateFor(1)).isEmpty();
     }
 
     @Test
@@ -227,11 +230,11 @@ class ThresholdMonitorTest {
         server.single(server.waitedFor("k", 1));
         server.script().expired(1, 5, 30_000, "x");
         server.seen(0);
-        server.looks(1);
+        server.evaluateFor(1);
         assertThat(current()).hasSize(2);
 
         server.pass(3_600);
-        assertThat(server.looks(10.5)).extracting(Alarm::stands).containsExactly(true, false);
+        assertThat(server.evaluateFor(10.5)).extracting(Alarm::isActive).containsExactly(true, false);
         assertThat(ended()).extracting(alarm -> alarm.threshold().text()).containsExactly("expiries>0/min");
         assertThat(current())
                 .extracting(alarm -> alarm.threshold().text())
@@ -244,13 +247,13 @@ class ThresholdMonitorTest {
     void whileKeysDoNotComeNothingThatFollowsFromThemStartsOrEnds() {
         server.watch("waiters>1", "wait>5s");
         server.single(server.waitedFor("k", 2));
-        server.looks(1);
+        server.evaluateFor(1);
         server.lose();
-        assertThat(server.looks(60)).isEmpty();
+        assertThat(server.evaluateFor(60)).isEmpty();
         assertThat(current()).hasSize(1);
 
         server.back();
-        assertThat(server.looks(11)).extracting(Alarm::stands).containsExactly(false);
+        assertThat(server.evaluateFor(11)).extracting(Alarm::isActive).containsExactly(false);
     }
 
     @Test
@@ -258,14 +261,14 @@ class ThresholdMonitorTest {
         server.watch("node-down");
         server.single();
         server.lose();
-        assertThat(server.looks(3)).isEmpty();
-        assertThat(server.looks(0.25))
+        assertThat(server.evaluateFor(3)).isEmpty();
+        assertThat(server.evaluateFor(0.25))
                 .extracting(Alarm::about)
                 .containsExactly(new AlarmSubject.OfNode(WatchedServer.CLIENT));
-        server.looks(10);
+        server.evaluateFor(10);
         server.back();
-        assertThat(server.looks(11)).singleElement().satisfies(alarm -> {
-            assertThat(alarm.stands()).isFalse();
+        assertThat(server.evaluateFor(11)).singleElement().satisfies(alarm -> {
+            assertThat(alarm.isActive()).isFalse();
             assertThat(alarm.worst()).isEqualTo(13.25 * SECOND);
         });
     }
@@ -274,16 +277,16 @@ class ThresholdMonitorTest {
     void aServerThatNeverAnsweredIsDownToo() {
         server.watch("node-down");
         server.unreachable();
-        assertThat(server.looks(4)).hasSize(1);
+        assertThat(server.evaluateFor(4)).hasSize(1);
     }
 
     @Test
     void aServerWhoseKeysAreBeingReadIsNotDownUnlessItFallsSilent() {
         server.watch("node-down");
-        assertThat(server.chosen().welcomes().looks(20)).isEmpty();
+        assertThat(server.chosen().welcomes().evaluateFor(20)).isEmpty();
 
         server.say(new Signal.Silent(server.now));
-        assertThat(server.looks(4)).hasSize(1);
+        assertThat(server.evaluateFor(4)).hasSize(1);
 
         server.say(new Signal.Heard());
         assertThat(server.state().link().isReading())
@@ -296,8 +299,8 @@ class ThresholdMonitorTest {
         server.watch("node-down");
         server.chosen();
         for (int attempt = 0; attempt < 3; attempt++) {
-            server.welcomes().looks(1);
-            server.lose().looks(1);
+            server.welcomes().evaluateFor(1);
+            server.lose().evaluateFor(1);
         }
 
         assertThat(server.monitor.snapshot().current()).hasSize(1);
@@ -310,7 +313,7 @@ class ThresholdMonitorTest {
         server.watch("node-down");
         server.cluster();
         server.loseNode(2);
-        assertThat(server.looks(4))
+        assertThat(server.evaluateFor(4))
                 .extracting(Alarm::about)
                 .containsExactly(new AlarmSubject.OfNode(new HostPort("10.0.3.3", 5225)));
     }
@@ -319,12 +322,12 @@ class ThresholdMonitorTest {
     void leaderChangesAreCountedButNotTheFirstLeader() {
         server.watch("leader-changes>1/10min");
         server.cluster();
-        assertThat(server.looks(1)).isEmpty();
+        assertThat(server.evaluateFor(1)).isEmpty();
         server.leads(1, 6);
-        assertThat(server.looks(1)).isEmpty();
+        assertThat(server.evaluateFor(1)).isEmpty();
         server.leads(2, 7);
-        assertThat(server.looks(1)).extracting(Alarm::worst).containsExactly(2.0);
-        assertThat(server.looks(611)).extracting(Alarm::stands).containsExactly(false);
+        assertThat(server.evaluateFor(1)).extracting(Alarm::worst).containsExactly(2.0);
+        assertThat(server.evaluateFor(611)).extracting(Alarm::isActive).containsExactly(false);
     }
 
     // ---- changing the server or the thresholds
@@ -355,7 +358,7 @@ class ThresholdMonitorTest {
     void aWaitThatWasTooLongBeforeAnybodyLookedIsAnAlarmSinceThen() {
         server.watch("wait>5s");
         ReportedKey key = server.waitedFor("k", 1);
-        Moment tooLong = server.pass(5).moment();
+        ClockReading tooLong = server.pass(5).moment();
         server.pass(95).single(key);
 
         assertThat(server.evaluate()).extracting(Alarm::start).containsExactly(tooLong);
@@ -366,7 +369,7 @@ class ThresholdMonitorTest {
         server.watch("wait>5s");
         server.single(server.waitedFor("k", 1));
         assertThat(server.evaluate()).isEmpty();
-        Moment tooLong = server.pass(5).moment();
+        ClockReading tooLong = server.pass(5).moment();
         server.pass(1);
 
         assertThat(server.evaluate()).extracting(Alarm::start).containsExactly(tooLong);
@@ -384,7 +387,7 @@ class ThresholdMonitorTest {
     @Test
     void aNodeIsDownSinceTheLeaderLastHeardOfIt() {
         server.watch("node-down");
-        Moment down = server.pass(3).moment();
+        ClockReading down = server.pass(3).moment();
         server.pass(57).cluster().loseNode(2);
         var leader = ClusterObservations.leads(0, 5, 10);
         leader.getFollowersBuilder(1).setSinceContactMillis(60_000);
@@ -396,7 +399,7 @@ class ThresholdMonitorTest {
     @Test
     void aNodeThatOnlyLacksHistoryIsNotDown() {
         server.watch("node-down");
-        server.cluster().node(2, new Signal.Lost(ClusterObservations.observer(2), Link.NO_PAST, 0));
+        server.cluster().node(2, new Signal.Lost(ClusterObservations.observer(2), Link.NO_HISTORY, 0));
         server.pass(60).leads(0, 5);
 
         assertThat(server.evaluate()).isEmpty();

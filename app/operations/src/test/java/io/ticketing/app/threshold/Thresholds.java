@@ -14,7 +14,7 @@ public final class Thresholds {
     }
 
     private static Threshold one(String text) {
-        return ThresholdReader.read(text) instanceof ThresholdReader.Reading.Valid(Threshold threshold)
+        return ThresholdParser.read(text) instanceof ThresholdParser.Reading.Valid(Threshold threshold)
                 ? threshold
                 : fail(text + " is not a threshold");
     }

@@ -37,8 +37,8 @@ public final class WatchedServer {
         monitor.watch(Thresholds.of(thresholds), moment());
     }
 
-    public Moment moment() {
-        return new Moment(now, 1_764_590_400_000L + now / 1_000_000);
+    public ClockReading moment() {
+        return new ClockReading(now, 1_764_590_400_000L + now / 1_000_000);
     }
 
     public ConsoleState state() {
@@ -161,7 +161,7 @@ public final class WatchedServer {
     }
 
     /** Advances the time with four evaluations per second, and returns the alarms that started or ended. */
-    public List<Alarm> looks(double seconds) {
+    public List<Alarm> evaluateFor(double seconds) {
         long end = now + Math.round(seconds * SECOND);
         List<Alarm> news = new ArrayList<>(evaluate());
         while (now < end) {

@@ -10,12 +10,12 @@ class UnsignedTextTest {
     @ParameterizedTest
     @CsvSource({"31, 31", "' 31 ', 31", "+31, 31", "0x1f, 31", "0X1F, 31", "18446744073709551615, -1"})
     void decimalAndHexAreRead(String typed, long number) {
-        assertThat(UnsignedText.read(typed)).hasValue(number);
+        assertThat(UnsignedText.parse(typed)).hasValue(number);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "0x", "0x+1", "-1", "1f", "18446744073709551616"})
     void anythingElseIsNoNumber(String typed) {
-        assertThat(UnsignedText.read(typed)).isEmpty();
+        assertThat(UnsignedText.parse(typed)).isEmpty();
     }
 }

@@ -8,7 +8,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
 /**
  * A node's reply to a status request.
  *
- * @param report the bytes from {@link PeerRules#report}, or empty from an older release
+ * @param report the bytes from {@link RpcHooks#report}, or empty from an older release
  */
 public record NodeInfo(GroupInfoReplyProto group, ByteString report) {
     /** A protobuf field number that Ratis does not use, so that older releases ignore the report. */

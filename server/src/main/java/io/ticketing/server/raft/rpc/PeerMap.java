@@ -28,7 +28,7 @@ public final class PeerMap implements Closeable {
     private final boolean configuredOnly;
     private final Map<RaftPeerId, HostPort> logged = new HashMap<>();
     private final Map<RaftPeerId, HostPort> current = new HashMap<>();
-    private final Map<HostPort, Peer> connections = new HashMap<>();
+    private final Map<HostPort, PeerClient> connections = new HashMap<>();
     private BiPredicate<RaftPeerId, HostPort> wasLogged = (_, _) -> false;
     private boolean closed;
 
@@ -82,13 +82,13 @@ public final class PeerMap implements Closeable {
      * @throws IOException if no node of this group answers in time
      */
     public NodeInfo info(RaftPeerId id, RaftGroupId group, int timeoutMillis) throws IOException {
-        return NodeInfo.of(ask(id, infoRequest(id, group), timeoutMillis));
+        return NodeInfo.of(send(id, infoRequest(id, group), timeoutMillis));
     }
 
     /** Requests a node's status at the given address, without remembering that address. */
     public NodeInfo infoAt(RaftPeer node, RaftGroupId group, int timeoutMillis) throws IOException {
-        try (Peer once = new Peer(addressOf(node), security)) {
-            return NodeInfo.of(once.ask(infoRequest(node.getId(), group), timeoutMillis));
+        try (PeerClient once = new PeerClient(addressOf(node), security)) {
+            return NodeInfo.of(once.send(infoRequest(node.getId(), group), timeoutMillis));
         }
     }
 
@@ -99,13 +99,14 @@ public final class PeerMap implements Closeable {
                 .build();
     }
 
-    RaftNettyServerReplyProto ask(RaftPeerId id, RaftNettyServerRequestProto request, int timeoutMillis)
+    RaftNettyServerReplyProto send(RaftPeerId id, RaftNettyServerRequestProto request, int timeoutMillis)
             throws IOException {
         HostPort address = addressOf(id).orElseThrow(() -> new IOException("No address of node " + id + " is known."));
         try {
-            return connectionTo(address).ask(request, timeoutMillis);
+            return connectionTo(address).send(request, timeoutMillis);
         } catch (IOException failure) {
-            if (!(failure instanceof Peer.Refused) && !Thread.currentThread().isInterrupted()) {
+            if (!(failure instanceof PeerClient.ErrorReplyException)
+                    && !Thread.currentThread().isInterrupted()) {
                 tryOtherThan(id, address);
             }
             // Wrap the exception, because Ratis mistakes a socket timeout for an interrupt and ends the calling thread.
@@ -113,11 +114,11 @@ public final class PeerMap implements Closeable {
         }
     }
 
-    private synchronized Peer connectionTo(HostPort address) throws IOException {
+    private synchronized PeerClient connectionTo(HostPort address) throws IOException {
         if (closed) {
             throw new IOException("This node is stopping.");
         }
-        return connections.computeIfAbsent(address, _ -> new Peer(address, security));
+        return connections.computeIfAbsent(address, _ -> new PeerClient(address, security));
     }
 
     /** Switches to the node's other address, if it has a usable one, after a request to {@code failed} has failed. */
@@ -131,7 +132,7 @@ public final class PeerMap implements Closeable {
     @Override
     public synchronized void close() throws IOException {
         closed = true;
-        for (Peer peer : connections.values()) {
+        for (PeerClient peer : connections.values()) {
             peer.close();
         }
     }

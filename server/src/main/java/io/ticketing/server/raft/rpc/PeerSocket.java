@@ -47,7 +47,7 @@ final class PeerSocket implements Closeable {
      */
     static PeerSocket open(HostPort peer, PeerSecurity security, int timeoutMillis) throws IOException {
         List<InetAddress> addresses =
-                Detached.call("ticketing-raft-lookup", () -> List.of(InetAddress.getAllByName(peer.host())));
+                InterruptibleWait.call("ticketing-raft-lookup", () -> List.of(InetAddress.getAllByName(peer.host())));
         Socket plain =
                 BlockingDialer.connect(addresses, peer.port(), Duration.ofMillis(timeoutMillis), PeerSocket::connect);
         try {
@@ -83,11 +83,11 @@ final class PeerSocket implements Closeable {
      * @param timeoutMillis the maximum time without progress, while sending or receiving
      * @throws InterruptedIOException if the thread is interrupted or the peer does not respond in time
      */
-    RaftNettyServerReplyProto ask(RaftNettyServerRequestProto request, int timeoutMillis) throws IOException {
+    RaftNettyServerReplyProto send(RaftNettyServerRequestProto request, int timeoutMillis) throws IOException {
         stalls.limitTo(timeoutMillis);
         try {
-            Envelopes.write(request, out);
-            return RaftNettyServerReplyProto.parseFrom(Envelopes.read(in));
+            MessageFraming.write(request, out);
+            return RaftNettyServerReplyProto.parseFrom(MessageFraming.read(in));
         } catch (IOException failure) {
             throw translated(failure);
         }

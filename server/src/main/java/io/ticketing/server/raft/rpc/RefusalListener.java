@@ -7,5 +7,5 @@ import java.net.InetSocketAddress;
 @FunctionalInterface
 public interface RefusalListener {
     /** Called on a connection's thread after the connection was closed for invalid input or a failed TLS handshake. */
-    void tell(InetSocketAddress peer, IOException why);
+    void onRefused(InetSocketAddress peer, IOException why);
 }

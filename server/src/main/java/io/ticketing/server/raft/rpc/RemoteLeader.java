@@ -51,7 +51,7 @@ public record RemoteLeader(PeerMap peers, RaftGroupId group, RaftPeerId id) {
     }
 
     private boolean isDone(RaftNettyServerRequestProto.Builder request, int timeoutMillis) throws IOException {
-        return peers.ask(id, request.build(), timeoutMillis)
+        return peers.send(id, request.build(), timeoutMillis)
                 .getRaftClientReply()
                 .getRpcReply()
                 .getSuccess();

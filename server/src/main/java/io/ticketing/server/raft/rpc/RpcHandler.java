@@ -24,14 +24,14 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 /** Handles the requests of other nodes and of admin clients. This class is thread-safe. */
 final class RpcHandler {
     private final RaftServer server;
-    private final PeerRules rules;
-    private final IncomingEntries entries;
-    private final IncomingSnapshots snapshots;
+    private final RpcHooks hooks;
+    private final AppendEntriesHandler entries;
+    private final InstallSnapshotHandler handler;
 
-    RpcHandler(RaftServer server, PeerRules rules, FollowerWrites writes) {
-        this.entries = new IncomingEntries(server, writes);
-        this.snapshots = new IncomingSnapshots(server, writes, rules);
-        this.rules = rules;
+    RpcHandler(RaftServer server, RpcHooks hooks, FollowerWriteLock lock) {
+        this.entries = new AppendEntriesHandler(server, lock);
+        this.handler = new InstallSnapshotHandler(server, lock, hooks);
+        this.hooks = hooks;
         this.server = server;
     }
 
@@ -39,7 +39,7 @@ final class RpcHandler {
      * Handles a request. The future always completes with a reply, never exceptionally. For an append it completes on
      * another thread, when the entries are on disk.
      */
-    CompletableFuture<RaftNettyServerReplyProto> to(RaftNettyServerRequestProto request) {
+    CompletableFuture<RaftNettyServerReplyProto> handle(RaftNettyServerRequestProto request) {
         try {
             return replyTo(request).exceptionally(RpcHandler::failed);
         } catch (IOException | RuntimeException failure) {
@@ -47,9 +47,9 @@ final class RpcHandler {
         }
     }
 
-    /** See {@link PeerRules#leaderDisconnected}. */
+    /** See {@link RpcHooks#leaderDisconnected}. */
     void leaderDisconnected() {
-        rules.leaderDisconnected();
+        hooks.leaderDisconnected();
     }
 
     private CompletableFuture<RaftNettyServerReplyProto> replyTo(RaftNettyServerRequestProto request)
@@ -63,7 +63,7 @@ final class RpcHandler {
             case GROUPINFOREQUEST ->
                 server.getGroupInfoAsync(ClientProtoUtils.toGroupInfoRequest(request.getGroupInfoRequest()))
                         .thenApply(ClientProtoUtils::toGroupInfoReplyProto)
-                        .thenApply(group -> new NodeInfo(group, rules.report()).asReply());
+                        .thenApply(group -> new NodeInfo(group, hooks.report()).asReply());
             case SETCONFIGURATIONREQUEST ->
                 server.setConfigurationAsync(
                                 ClientProtoUtils.toSetConfigurationRequest(request.getSetConfigurationRequest()))
@@ -78,7 +78,7 @@ final class RpcHandler {
 
     private CompletableFuture<RaftNettyServerReplyProto> append(AppendEntriesRequestProto request) throws IOException {
         checkAddressee(request.getServerRequest());
-        rules.beforeFollowing(request.getLeaderTerm());
+        hooks.beforeFollowing(request.getLeaderTerm());
         return entries.append(divisionOf(request.getServerRequest()), request)
                 .thenApply(reply -> acknowledged(request, reply));
     }
@@ -86,7 +86,7 @@ final class RpcHandler {
     private RaftNettyServerReplyProto acknowledged(AppendEntriesRequestProto request, AppendEntriesReplyProto reply) {
         try {
             if (reply.getResult() == AppendResult.SUCCESS) {
-                rules.beforeAcknowledging(request);
+                hooks.beforeAcknowledging(request);
             }
             return reply().setAppendEntriesReply(reply).build();
         } catch (IOException notYet) {
@@ -96,10 +96,10 @@ final class RpcHandler {
 
     private RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
         checkAddressee(request.getServerRequest());
-        rules.beforeVoting(request.getCandidateTerm());
+        hooks.beforeVoting(request.getCandidateTerm());
         RequestVoteReplyProto reply = server.requestVote(request);
         if (reply.getServerReply().getSuccess() && !request.getPreVote()) {
-            rules.afterVoting(request.getCandidateTerm());
+            hooks.afterVoting(request.getCandidateTerm());
         }
         return reply;
     }
@@ -107,9 +107,8 @@ final class RpcHandler {
     private CompletableFuture<RaftNettyServerReplyProto> install(InstallSnapshotRequestProto request)
             throws IOException {
         checkAddressee(request.getServerRequest());
-        rules.beforeFollowing(request.getLeaderTerm());
-        return snapshots
-                .install(divisionOf(request.getServerRequest()), request)
+        hooks.beforeFollowing(request.getLeaderTerm());
+        return handler.install(divisionOf(request.getServerRequest()), request)
                 .thenApply(reply -> reply().setInstallSnapshotReply(reply).build());
     }
 
@@ -123,7 +122,7 @@ final class RpcHandler {
 
     private StartLeaderElectionReplyProto standForElection(StartLeaderElectionRequestProto request) throws IOException {
         checkAddressee(request.getServerRequest());
-        rules.beforeVoting(request.getLeaderLastEntry().getTerm());
+        hooks.beforeVoting(request.getLeaderLastEntry().getTerm());
         return server.startLeaderElection(request);
     }
 

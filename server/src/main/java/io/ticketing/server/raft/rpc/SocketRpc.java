@@ -53,7 +53,7 @@ final class SocketRpc implements RaftServerRpc {
      * The idle timeout of incoming connections. Peers send several messages a second, and one that is merely idle will
      * reconnect.
      */
-    private static final int LONGEST_SILENCE_MILLIS = (int) TimeUnit.MINUTES.toMillis(1);
+    private static final int IDLE_TIMEOUT_MILLIS = (int) TimeUnit.MINUTES.toMillis(1);
 
     /**
      * The pause after an append to a follower that was not needed for the majority. That follower then gets the next
@@ -65,23 +65,23 @@ final class SocketRpc implements RaftServerRpc {
     private final RaftServer server;
     private final PeerMap peers;
     private final InetSocketAddress address;
-    private final PeerListener listener;
-    private final PeerRules rules;
-    private final FollowerWrites writes;
+    private final RaftPortServer listener;
+    private final RpcHooks hooks;
+    private final FollowerWriteLock lock;
     private final Map<ByteString, FollowerInfo> followers = new ConcurrentHashMap<>();
 
     SocketRpc(RaftServer server, SocketSettings settings) throws IOException {
         this.server = server;
         this.peers = settings.peers();
-        this.rules = settings.rules();
-        this.writes = new FollowerWrites(server);
+        this.hooks = settings.hooks();
+        this.lock = new FollowerWriteLock(server);
         this.address = settings.address();
-        this.listener = new PeerListener(
+        this.listener = new RaftPortServer(
                 address,
                 settings.security(),
-                new RpcHandler(server, rules, writes),
+                new RpcHandler(server, hooks, lock),
                 settings.refusals(),
-                LONGEST_SILENCE_MILLIS,
+                IDLE_TIMEOUT_MILLIS,
                 Thread.ofPlatform().daemon().factory());
     }
 
@@ -109,9 +109,9 @@ final class SocketRpc implements RaftServerRpc {
     @Override
     public void handleException(RaftPeerId peer, Exception failure, boolean reconnect) {}
 
-    private RaftNettyServerReplyProto ask(
+    private RaftNettyServerReplyProto send(
             ByteString peer, RaftNettyServerRequestProto.Builder request, int timeoutMillis) throws IOException {
-        return peers.ask(RaftPeerId.valueOf(peer), request.build(), timeoutMillis);
+        return peers.send(RaftPeerId.valueOf(peer), request.build(), timeoutMillis);
     }
 
     private static RaftNettyServerRequestProto.Builder request() {
@@ -122,7 +122,7 @@ final class SocketRpc implements RaftServerRpc {
     public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto entries) throws IOException {
         ByteString peer = entries.getServerRequest().getReplyId();
         AppendEntriesRequestProto part = firstPartOf(entries);
-        AppendEntriesReplyProto reply = ask(peer, request().setAppendEntriesRequest(part), TIMEOUT_MILLIS)
+        AppendEntriesReplyProto reply = send(peer, request().setAppendEntriesRequest(part), TIMEOUT_MILLIS)
                 .getAppendEntriesReply();
         if (reply.getResult() == AppendResult.INCONSISTENCY) {
             forgetLostEntries(peer, reply.getNextIndex());
@@ -175,7 +175,7 @@ final class SocketRpc implements RaftServerRpc {
     }
 
     /** Registers the progress that this node, as leader, tracks for a follower. */
-    void leads(FollowerInfo follower) {
+    void registerFollower(FollowerInfo follower) {
         followers.put(follower.getId().toByteString(), follower);
     }
 
@@ -185,22 +185,22 @@ final class SocketRpc implements RaftServerRpc {
      */
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto vote) throws IOException {
-        rules.beforeAskingForVote(vote.getCandidateTerm());
+        hooks.beforeAskingForVote(vote.getCandidateTerm());
         if (!vote.getPreVote()) {
             // Until a truncation is on disk, Ratis' flush index is too high, and as leader this node would count
             // entries that it has not written.
-            writes.awaitDisk();
-            rules.afterVoting(vote.getCandidateTerm());
+            lock.awaitDisk();
+            hooks.afterVoting(vote.getCandidateTerm());
         }
-        return Detached.call("ticketing-raft-vote", () -> askForVote(vote));
+        return InterruptibleWait.call("ticketing-raft-vote", () -> askForVote(vote));
     }
 
     private RequestVoteReplyProto askForVote(RequestVoteRequestProto vote) throws IOException {
-        RequestVoteReplyProto reply = ask(
+        RequestVoteReplyProto reply = send(
                         vote.getServerRequest().getReplyId(), request().setRequestVoteRequest(vote), TIMEOUT_MILLIS)
                 .getRequestVoteReply();
         if (reply.getShouldShutdown()) {
-            rules.toldToLeave();
+            hooks.onShutdownRequested();
         }
         return reply;
     }
@@ -208,7 +208,7 @@ final class SocketRpc implements RaftServerRpc {
     @Override
     public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto part) throws IOException {
         try {
-            return ask(
+            return send(
                             part.getServerRequest().getReplyId(),
                             request().setInstallSnapshotRequest(part),
                             SNAPSHOT_TIMEOUT_MILLIS)
@@ -221,7 +221,7 @@ final class SocketRpc implements RaftServerRpc {
 
     @Override
     public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto start) throws IOException {
-        return ask(
+        return send(
                         start.getServerRequest().getReplyId(),
                         request().setStartLeaderElectionRequest(start),
                         TIMEOUT_MILLIS)

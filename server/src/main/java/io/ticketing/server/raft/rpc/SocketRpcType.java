@@ -43,7 +43,7 @@ public final class SocketRpcType implements RpcType {
 
         @Override
         public LogAppender newLogAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
-            ((SocketRpc) server.getRaftServer().getServerRpc()).leads(follower);
+            ((SocketRpc) server.getRaftServer().getServerRpc()).registerFollower(follower);
             return ServerFactory.super.newLogAppender(server, leader, follower);
         }
     }

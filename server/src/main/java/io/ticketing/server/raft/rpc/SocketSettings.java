@@ -11,7 +11,7 @@ import org.apache.ratis.conf.Parameters;
  * @param refusals is notified of refused connections
  */
 public record SocketSettings(
-        InetSocketAddress address, PeerSecurity security, PeerMap peers, PeerRules rules, RefusalListener refusals) {
+        InetSocketAddress address, PeerSecurity security, PeerMap peers, RpcHooks hooks, RefusalListener refusals) {
     /** Wraps these settings in the parameters that Ratis passes to {@link SocketRpcType}. */
     public Parameters parameters() {
         Parameters parameters = new Parameters();

@@ -86,7 +86,7 @@ class ClusterSimulationTest {
                         .peek(Simulation::run)
                         .flatMap(run -> run.troubles().stream())
                         .collect(Collectors.toSet()))
-                .containsExactlyInAnyOrder(Trouble.values());
+                .containsExactlyInAnyOrder(SimFault.values());
     }
 
     /** Checks that the client histories would reveal a cluster with this flaw. */

@@ -5,7 +5,7 @@ import io.ticketing.history.Outcome;
 import io.ticketing.history.Request;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeySet;
-import io.ticketing.server.lock.ClientHistory;
+import io.ticketing.server.lock.ClientHistoryBuilder;
 import io.ticketing.server.lock.Command;
 import io.ticketing.server.lock.Effect;
 import io.ticketing.server.loop.NotServed;
@@ -24,7 +24,7 @@ final class SimClient {
     private final int number;
     private final Retries retries;
     private final SimCluster cluster;
-    private final Agenda agenda;
+    private final SimScheduler scheduler;
     private final HistoryRecorder recorder;
     private @Nullable SimConnection connection;
     private @Nullable Open open;
@@ -36,21 +36,27 @@ final class SimClient {
     /** The request that is awaiting its reply. */
     private record Open(SimConnection by, long number, Request request, HistoryRecorder.Call call, int triesLeft) {}
 
-    SimClient(int number, int rounds, Retries retries, SimCluster cluster, Agenda agenda, HistoryRecorder recorder) {
+    SimClient(
+            int number,
+            int rounds,
+            Retries retries,
+            SimCluster cluster,
+            SimScheduler scheduler,
+            HistoryRecorder recorder) {
         this.name = "c" + number;
         this.number = number;
         this.retries = retries;
         this.cluster = cluster;
-        this.agenda = agenda;
+        this.scheduler = scheduler;
         this.recorder = recorder;
         this.roundsLeft = rounds;
-        this.target = agenda.pick(cluster.size());
-        agenda.in(agenda.between(0, 200 * Agenda.MILLI), this::begin);
+        this.target = scheduler.pick(cluster.size());
+        scheduler.in(scheduler.between(0, 200 * SimScheduler.MILLI), this::begin);
     }
 
     /** Asserts that every request was answered or its connection was closed. */
     void isAnswered() {
-        Truth.require(open == null, "Every request is answered in the end: " + open);
+        CommittedLogModel.require(open == null, "Every request is answered in the end: " + open);
     }
 
     private void begin() {
@@ -70,9 +76,9 @@ final class SimClient {
 
     private KeySet someKeys() {
         List<Key> some = new ArrayList<>();
-        some.add(KEYS.get(agenda.pick(KEYS.size())));
-        while (agenda.chance(0.2)) {
-            Key more = KEYS.get(agenda.pick(KEYS.size()));
+        some.add(KEYS.get(scheduler.pick(KEYS.size())));
+        while (scheduler.chance(0.2)) {
+            Key more = KEYS.get(scheduler.pick(KEYS.size()));
             if (!some.contains(more)) {
                 some.add(more);
             }
@@ -81,11 +87,11 @@ final class SimClient {
     }
 
     private long someWait() {
-        return agenda.chance(0.3) ? 0 : agenda.between(50 * Agenda.MILLI, 3 * Agenda.SECOND);
+        return scheduler.chance(0.3) ? 0 : scheduler.between(50 * SimScheduler.MILLI, 3 * SimScheduler.SECOND);
     }
 
     private long someLease() {
-        return agenda.between(100 * Agenda.MILLI, SimCluster.LONGEST_LEASE);
+        return scheduler.between(100 * SimScheduler.MILLI, SimCluster.MAX_LEASE);
     }
 
     // ---- requests
@@ -93,8 +99,10 @@ final class SimClient {
     private void ask(Request request, int triesLeft) {
         SimConnection by = connected();
         if (by == null) {
-            target = agenda.pick(cluster.size());
-            agenda.in(agenda.between(10 * Agenda.MILLI, 100 * Agenda.MILLI), () -> ask(request, triesLeft));
+            target = scheduler.pick(cluster.size());
+            scheduler.in(
+                    scheduler.between(10 * SimScheduler.MILLI, 100 * SimScheduler.MILLI),
+                    () -> ask(request, triesLeft));
             return;
         }
         HistoryRecorder.Call call = recorder.called(name, request);
@@ -106,8 +114,8 @@ final class SimClient {
         });
         Open asked = new Open(by, sent, request, call, triesLeft);
         open = asked;
-        if (agenda.chance(0.06)) {
-            agenda.in(agenda.between(0, 2 * Agenda.SECOND), () -> losePatience(asked));
+        if (scheduler.chance(0.06)) {
+            scheduler.in(scheduler.between(0, 2 * SimScheduler.SECOND), () -> losePatience(asked));
         }
     }
 
@@ -133,7 +141,7 @@ final class SimClient {
     void lost(SimConnection by) {
         Open asked = open;
         if (asked != null && asked.by() == by) {
-            target = agenda.pick(cluster.size());
+            target = scheduler.pick(cluster.size());
             unknown(asked);
         }
     }
@@ -167,7 +175,7 @@ final class SimClient {
         // An abandoned attempt that arrives late may replace the client's grant. The release then gets "not current"
         // during the lease, as the manual says. The check still verifies that no other client got the key.
         boolean mayBeReplaced = hasAbandonedAttempt && reply instanceof Effect.NotCurrent;
-        asked.call().returned(mayBeReplaced ? new Outcome.Unknown() : ClientHistory.outcomeOf(reply));
+        asked.call().returned(mayBeReplaced ? new Outcome.Unknown() : ClientHistoryBuilder.outcomeOf(reply));
         if (reply instanceof Effect.Granted granted) {
             hold((Request.Acquire) asked.request(), granted.fencingToken());
         } else {
@@ -183,38 +191,38 @@ final class SimClient {
             }
             case NotServed.NoLeader _, NotServed.Stopping _ -> {
                 asked.call().returned(new Outcome.NothingDone());
-                target = agenda.pick(cluster.size());
+                target = scheduler.pick(cluster.size());
             }
-            case NotServed.Indeterminate _ -> target = agenda.pick(cluster.size());
+            case NotServed.Indeterminate _ -> target = scheduler.pick(cluster.size());
         }
         tryAgain(asked);
     }
 
     private void hold(Request.Acquire held, long token) {
-        int habit = agenda.pick(20);
+        int habit = scheduler.pick(20);
         if (habit == 0) {
             goOn();
         } else if (habit == 1) {
             releaseAfter(0, new Request.Release(someKeys(), token), 1);
         } else {
-            releaseAfter(agenda.between(0, held.leaseNanos() * 6 / 5), new Request.Release(held.keys(), token), 6);
+            releaseAfter(scheduler.between(0, held.leaseNanos() * 6 / 5), new Request.Release(held.keys(), token), 6);
         }
     }
 
     private void releaseAfter(long nanos, Request.Release release, int tries) {
-        agenda.in(nanos, () -> ask(release, tries));
+        scheduler.in(nanos, () -> ask(release, tries));
     }
 
     private void tryAgain(Open asked) {
         if (asked.triesLeft() > 1) {
-            long pause = agenda.between(10 * Agenda.MILLI, 200 * Agenda.MILLI);
-            agenda.in(pause, () -> ask(asked.request(), asked.triesLeft() - 1));
+            long pause = scheduler.between(10 * SimScheduler.MILLI, 200 * SimScheduler.MILLI);
+            scheduler.in(pause, () -> ask(asked.request(), asked.triesLeft() - 1));
         } else {
             goOn();
         }
     }
 
     private void goOn() {
-        agenda.in(agenda.between(Agenda.MILLI, 150 * Agenda.MILLI), this::begin);
+        scheduler.in(scheduler.between(SimScheduler.MILLI, 150 * SimScheduler.MILLI), this::begin);
     }
 }

@@ -8,30 +8,30 @@ import org.jspecify.annotations.Nullable;
 
 /** The simulated nodes, their connections, and the faults that are injected into them. */
 final class SimCluster {
-    static final long LONGEST_LEASE = 3 * Agenda.SECOND;
+    static final long MAX_LEASE = 3 * SimScheduler.SECOND;
 
-    private final Agenda agenda;
-    private final Truth truth;
+    private final SimScheduler scheduler;
+    private final CommittedLogModel model;
     private final Flaw flaw;
     private final SimLog log;
     private final List<@Nullable SimProcess> processes = new ArrayList<>();
     private final List<byte @Nullable []> snapshots = new ArrayList<>();
     private final List<SimConnection> connections = new ArrayList<>();
-    private final Set<Trouble> troubles = EnumSet.noneOf(Trouble.class);
+    private final Set<SimFault> troubles = EnumSet.noneOf(SimFault.class);
     private boolean faultsStopped;
 
-    SimCluster(int size, Agenda agenda, Truth truth, Flaw flaw) {
-        this.agenda = agenda;
-        this.truth = truth;
+    SimCluster(int size, SimScheduler scheduler, CommittedLogModel model, Flaw flaw) {
+        this.scheduler = scheduler;
+        this.model = model;
         this.flaw = flaw;
-        this.log = new SimLog(agenda, truth, flaw, this::pump);
+        this.log = new SimLog(scheduler, model, flaw, this::pump);
         for (int slot = 0; slot < size; slot++) {
             processes.add(null);
             snapshots.add(null);
             start(slot);
         }
-        lead(agenda.pick(size));
-        agenda.in(agenda.between(0, Agenda.SECOND), this::disturb);
+        lead(scheduler.pick(size));
+        scheduler.in(scheduler.between(0, SimScheduler.SECOND), this::disturb);
     }
 
     int size() {
@@ -59,7 +59,7 @@ final class SimCluster {
         if (node == null) {
             return null;
         }
-        SimConnection connection = new SimConnection(client, node, agenda, truth);
+        SimConnection connection = new SimConnection(client, node, scheduler, model);
         connections.add(connection);
         return connection;
     }
@@ -67,7 +67,7 @@ final class SimCluster {
     // ---- faults
 
     /** Returns the kinds of fault that have actually affected a node so far. */
-    Set<Trouble> troubles() {
+    Set<SimFault> troubles() {
         return Set.copyOf(troubles);
     }
 
@@ -75,14 +75,14 @@ final class SimCluster {
         if (faultsStopped) {
             return;
         }
-        int slot = agenda.pick(size());
-        switch (agenda.pick(12)) {
+        int slot = scheduler.pick(size());
+        switch (scheduler.pick(12)) {
             case 0 -> kill(slot);
             case 1, 2 -> stop(slot);
             case 3 -> snapshots.set(slot, snapshotOf(slot));
             case 4 -> install(slot);
             case 5 -> loseTheLeader();
-            case 6 -> log.stick();
+            case 6 -> log.dropRepliesToLeader();
             case 7, 8 -> cutFromPeers(leaderOr(slot));
             case 9 -> cutFromClients(leaderOr(slot));
             case 10 -> {
@@ -91,11 +91,11 @@ final class SimCluster {
             }
             default -> lead(slot);
         }
-        agenda.in(agenda.between(20 * Agenda.MILLI, 1_500 * Agenda.MILLI), this::disturb);
+        scheduler.in(scheduler.between(20 * SimScheduler.MILLI, 1_500 * SimScheduler.MILLI), this::disturb);
     }
 
     private void start(int slot) {
-        SimProcess process = new SimProcess(slot, agenda, log, truth, flaw);
+        SimProcess process = new SimProcess(slot, scheduler, log, model, flaw);
         processes.set(slot, process);
         byte[] snapshot = snapshots.get(slot);
         if (snapshot != null) {
@@ -109,20 +109,20 @@ final class SimCluster {
         if (process == null || isNeeded(process)) {
             return;
         }
-        troubles.add(Trouble.KILLED);
+        troubles.add(SimFault.KILLED);
         processes.set(slot, null);
         process.thread.kill();
         connections.stream().filter(connection -> connection.node == process).forEach(SimConnection::lost);
         if (log.leader() == process) {
             loseTheLeader();
         }
-        agenda.in(agenda.between(50 * Agenda.MILLI, 3 * Agenda.SECOND), () -> startAgain(slot));
+        scheduler.in(scheduler.between(50 * SimScheduler.MILLI, 3 * SimScheduler.SECOND), () -> startAgain(slot));
     }
 
     /** Returns whether there would be no majority without this process. */
     private boolean isNeeded(SimProcess process) {
         long others = alive().stream()
-                .filter(other -> other != process && other.canHear() && other.canSend())
+                .filter(other -> other != process && other.canReceive() && other.canSend())
                 .count();
         return others * 2 <= size();
     }
@@ -139,12 +139,12 @@ final class SimCluster {
         if (process == null) {
             return;
         }
-        troubles.add(Trouble.STOPPED);
+        troubles.add(SimFault.STOPPED);
         process.thread.stop();
-        agenda.in(agenda.between(0, 4 * Agenda.SECOND), process.thread::goOn);
-        agenda.in(agenda.between(300 * Agenda.MILLI, Agenda.SECOND), () -> {
+        scheduler.in(scheduler.between(0, 4 * SimScheduler.SECOND), process.thread::goOn);
+        scheduler.in(scheduler.between(300 * SimScheduler.MILLI, SimScheduler.SECOND), () -> {
             if (log.leader() == process && !process.thread.isRunning()) {
-                lead(agenda.pick(size()));
+                lead(scheduler.pick(size()));
             }
         });
     }
@@ -153,7 +153,7 @@ final class SimCluster {
 
     private int leaderOr(int slot) {
         SimProcess leader = log.leader();
-        return leader == null || agenda.chance(0.3) ? slot : leader.slot;
+        return leader == null || scheduler.chance(0.3) ? slot : leader.slot;
     }
 
     /** Cuts a node off from its peers, in one direction or both. */
@@ -162,17 +162,17 @@ final class SimCluster {
         if (process == null || isNeeded(process)) {
             return;
         }
-        int ways = agenda.pick(4);
+        int ways = scheduler.pick(4);
         if (ways != 0) {
-            process.cutHearing();
+            process.cutIncoming();
         }
         if (ways != 1) {
-            process.cutSending();
+            process.cutOutgoing();
         }
-        agenda.in(howLong(), process::heal);
-        agenda.in(agenda.between(300 * Agenda.MILLI, 1_500 * Agenda.MILLI), () -> {
+        scheduler.in(howLong(), process::heal);
+        scheduler.in(scheduler.between(300 * SimScheduler.MILLI, 1_500 * SimScheduler.MILLI), () -> {
             if (log.leader() == process && !process.isReached()) {
-                troubles.add(process.canHear() ? Trouble.LEADER_UNHEARD : Trouble.LEADER_DEAF);
+                troubles.add(process.canReceive() ? SimFault.LEADER_UNHEARD : SimFault.LEADER_DEAF);
                 leadAnother();
             }
         });
@@ -180,10 +180,10 @@ final class SimCluster {
 
     /** Changes the leader. A leader that hears from no majority steps down, and one that no node hears is replaced. */
     private void leadAnother() {
-        if (agenda.chance(0.3)) {
+        if (scheduler.chance(0.3)) {
             loseTheLeader();
         } else {
-            lead(agenda.pick(size()));
+            lead(scheduler.pick(size()));
         }
     }
 
@@ -192,24 +192,24 @@ final class SimCluster {
         if (process == null) {
             return;
         }
-        troubles.add(log.leader() == process ? Trouble.LEADER_WITHOUT_CLIENTS : Trouble.FOLLOWER_WITHOUT_CLIENTS);
-        int ways = agenda.pick(4);
+        troubles.add(log.leader() == process ? SimFault.LEADER_WITHOUT_CLIENTS : SimFault.FOLLOWER_WITHOUT_CLIENTS);
+        int ways = scheduler.pick(4);
         if (ways != 0) {
             process.fromClients.cut();
         }
         if (ways != 1) {
             process.toClients.cut();
         }
-        agenda.in(howLong(), process::heal);
+        scheduler.in(howLong(), process::heal);
     }
 
     /**
      * Returns a random fault duration, which sometimes exceeds the time that a client waits for an in-doubt request.
      */
     private long howLong() {
-        return agenda.chance(0.1)
-                ? agenda.between(10 * Agenda.SECOND, 15 * Agenda.SECOND)
-                : agenda.between(100 * Agenda.MILLI, 5 * Agenda.SECOND);
+        return scheduler.chance(0.1)
+                ? scheduler.between(10 * SimScheduler.SECOND, 15 * SimScheduler.SECOND)
+                : scheduler.between(100 * SimScheduler.MILLI, 5 * SimScheduler.SECOND);
     }
 
     private byte @Nullable [] snapshotOf(int slot) {
@@ -225,7 +225,7 @@ final class SimCluster {
         }
         for (SimProcess other : alive()) {
             if (other.isReached() && other.applied() > behind.applied()) {
-                troubles.add(Trouble.GIVEN_A_SNAPSHOT);
+                troubles.add(SimFault.GIVEN_A_SNAPSHOT);
                 behind.install(other.snapshot());
                 return;
             }
@@ -235,9 +235,9 @@ final class SimCluster {
     private void loseTheLeader() {
         log.lead(null);
         alive().forEach(process -> process.hear(-1));
-        agenda.in(agenda.between(100 * Agenda.MILLI, Agenda.SECOND), () -> {
+        scheduler.in(scheduler.between(100 * SimScheduler.MILLI, SimScheduler.SECOND), () -> {
             if (log.leader() == null) {
-                lead(agenda.pick(size()));
+                lead(scheduler.pick(size()));
             }
         });
     }
@@ -252,7 +252,7 @@ final class SimCluster {
                 return;
             }
         }
-        agenda.in(100 * Agenda.MILLI, () -> lead(slot));
+        scheduler.in(100 * SimScheduler.MILLI, () -> lead(slot));
     }
 
     // ---- the end of a run
@@ -269,12 +269,12 @@ final class SimCluster {
 
     /** Asserts the state that must hold long after the last fault and the last request. */
     void isSettled() {
-        truth.nobodyHolds();
+        model.nobodyHolds();
         for (SimProcess process : alive()) {
-            Truth.require(
+            CommittedLogModel.require(
                     process.applied() == log.lastIndex(),
                     "A node applies all: " + process.applied() + " of " + log.lastIndex());
-            truth.isTold(process.copy());
+            model.checkReplica(process.copy());
         }
     }
 }

@@ -24,11 +24,11 @@ final class SimConnection implements ReplySink {
 
     final SimProcess node;
 
-    private final Agenda agenda;
-    private final Truth truth;
+    private final SimScheduler scheduler;
+    private final CommittedLogModel model;
     private final SimClient client;
-    private final Ordered toNode;
-    private final Ordered toClient;
+    private final FifoDelivery toNode;
+    private final FifoDelivery toClient;
     private final Set<Long> asked = new HashSet<>();
     private final List<Effect.Granted> unsentGrants = new ArrayList<>();
     private final List<Message> unsent = new ArrayList<>();
@@ -37,18 +37,20 @@ final class SimConnection implements ReplySink {
     private boolean knownAsClosed;
     private long lastRequest;
 
-    SimConnection(SimClient client, SimProcess node, Agenda agenda, Truth truth) {
+    SimConnection(SimClient client, SimProcess node, SimScheduler scheduler, CommittedLogModel model) {
         this.client = client;
         this.node = node;
-        this.agenda = agenda;
-        this.truth = truth;
-        this.toNode = new Ordered(agenda);
-        this.toClient = new Ordered(agenda);
+        this.scheduler = scheduler;
+        this.model = model;
+        this.toNode = new FifoDelivery(scheduler);
+        this.toClient = new FifoDelivery(scheduler);
         atNode(() -> info = node.loop.connect(SOMEWHERE, WireVersion.V0_4, this));
     }
 
     private long latency() {
-        return agenda.chance(0.03) ? agenda.between(0, 200 * Agenda.MILLI) : agenda.between(0, 2 * Agenda.MILLI);
+        return scheduler.chance(0.03)
+                ? scheduler.between(0, 200 * SimScheduler.MILLI)
+                : scheduler.between(0, 2 * SimScheduler.MILLI);
     }
 
     private void atNode(Runnable task) {
@@ -104,13 +106,13 @@ final class SimConnection implements ReplySink {
         answers(reply.requester());
         switch (reply) {
             case Effect.Granted granted -> {
-                truth.acknowledgedGrant(granted.fencingToken());
+                model.acknowledgedGrant(granted.fencingToken());
                 if (granted.isReclaim()) {
-                    truth.reclaimed(granted.previousToken());
+                    model.reclaimed(granted.previousToken());
                 }
                 unsentGrants.add(granted);
             }
-            case Effect.Released released -> truth.acknowledgedRelease(released.fencingToken());
+            case Effect.Released released -> model.acknowledgedRelease(released.fencingToken());
             default -> {}
         }
         unsent.add(new Message.Answered(reply.requester().correlation(), reply));
@@ -123,17 +125,17 @@ final class SimConnection implements ReplySink {
     }
 
     private void answers(Requester requester) {
-        Truth.require(asked.remove(requester.correlation()), "A request is answered once: " + requester);
+        CommittedLogModel.require(asked.remove(requester.correlation()), "A request is answered once: " + requester);
     }
 
     @Override
-    public void leaderIs(int slot) {
+    public void leaderChanged(int slot) {
         unsent.add(new Message.Leader(slot));
     }
 
     @Override
     public void flush() {
-        if (closedByClient && agenda.chance(0.5)) {
+        if (closedByClient && scheduler.chance(0.5)) {
             giveUp();
         } else {
             unsent.forEach(message -> toClient.in(latency(), () -> node.toClients.pass(() -> deliver(message))));

@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
  * lost entry, and sometimes gets a failure for an entry that was not lost.
  */
 final class SimLog {
-    private final Agenda agenda;
-    private final Truth truth;
+    private final SimScheduler scheduler;
+    private final CommittedLogModel model;
     private final Flaw flaw;
     private final List<LogEntry> committed = new ArrayList<>();
     private final ArrayDeque<Appended> appended = new ArrayDeque<>();
     private final Runnable told;
     private @Nullable SimProcess leader;
-    private Ordered commits;
+    private FifoDelivery commits;
     private boolean stuck;
     private boolean unheard;
 
@@ -38,12 +38,12 @@ final class SimLog {
      *
      * @param told called after each commit
      */
-    SimLog(Agenda agenda, Truth truth, Flaw flaw, Runnable told) {
-        this.agenda = agenda;
-        this.truth = truth;
+    SimLog(SimScheduler scheduler, CommittedLogModel model, Flaw flaw, Runnable told) {
+        this.scheduler = scheduler;
+        this.model = model;
         this.flaw = flaw;
         this.told = told;
-        this.commits = new Ordered(agenda);
+        this.commits = new FifoDelivery(scheduler);
     }
 
     long lastIndex() {
@@ -60,7 +60,7 @@ final class SimLog {
     }
 
     void propose(SimProcess from, LogEntry entry, Consumer<DecisionLog.Failure> failed) {
-        if (from == leader && agenda.chance(0.02)) {
+        if (from == leader && scheduler.chance(0.02)) {
             fail(() -> failed.accept(DecisionLog.Failure.REFUSED));
             return;
         }
@@ -71,7 +71,7 @@ final class SimLog {
             return;
         }
         appended.add(new Appended(entry, inDoubt, !unheard));
-        if (agenda.chance(0.03)) {
+        if (scheduler.chance(0.03)) {
             fail(inDoubt);
         }
         SimProcess by = from;
@@ -80,17 +80,19 @@ final class SimLog {
 
     /** Sometimes commits an old leader's entry late. Replicas must ignore such an entry. */
     private void comeLate(SimProcess from, LogEntry entry) {
-        if (from.canSend() && entry instanceof LogEntry.Decisions && agenda.chance(0.2)) {
-            agenda.in(agenda.between(0, Agenda.SECOND), () -> commit(entry));
+        if (from.canSend() && entry instanceof LogEntry.Decisions && scheduler.chance(0.2)) {
+            scheduler.in(scheduler.between(0, SimScheduler.SECOND), () -> commit(entry));
         }
     }
 
     private long delay() {
-        return agenda.chance(0.02) ? agenda.between(0, 300 * Agenda.MILLI) : agenda.between(0, 4 * Agenda.MILLI);
+        return scheduler.chance(0.02)
+                ? scheduler.between(0, 300 * SimScheduler.MILLI)
+                : scheduler.between(0, 4 * SimScheduler.MILLI);
     }
 
     private void fail(Runnable failed) {
-        agenda.in(agenda.between(0, 200 * Agenda.MILLI), failed);
+        scheduler.in(scheduler.between(0, 200 * SimScheduler.MILLI), failed);
     }
 
     private void commitNext(SimProcess by) {
@@ -101,7 +103,7 @@ final class SimLog {
 
     private void commit(LogEntry entry) {
         committed.add(entry);
-        truth.committed(entry, committed.size());
+        model.committed(entry, committed.size());
         told.run();
     }
 
@@ -109,12 +111,12 @@ final class SimLog {
      * Stops replies to the leader. Nothing is committed until the next leader, but the other nodes may keep the
      * entries.
      */
-    void stick() {
+    void dropRepliesToLeader() {
         stuck = true;
     }
 
     /** Stops the leader's messages, so that everything it appends from now on is lost. */
-    void unhear() {
+    void dropMessagesFromLeader() {
         stuck = true;
         unheard = true;
     }
@@ -123,17 +125,17 @@ final class SimLog {
     void lead(@Nullable SimProcess next) {
         SimProcess before = leader;
         int heard = (int) appended.stream().filter(Appended::isHeard).count();
-        int survivors = heard == 0 ? 0 : agenda.pick(heard + 1);
+        int survivors = heard == 0 ? 0 : scheduler.pick(heard + 1);
         for (int i = 0; i < survivors; i++) {
             Appended survivor = appended.remove();
             commit(survivor.entry());
-            if (agenda.chance(0.5)) {
+            if (scheduler.chance(0.5)) {
                 fail(survivor.failed());
             }
         }
         appended.forEach(lost -> fail(lost.failed()));
         appended.clear();
-        commits = new Ordered(agenda);
+        commits = new FifoDelivery(scheduler);
         stuck = false;
         unheard = false;
         leader = next;

@@ -24,19 +24,19 @@ final class SimProcess {
     final int slot;
     final SimThread thread;
     final ClusterLoop loop;
-    final SimWay fromClients = new SimWay();
-    final SimWay toClients = new SimWay();
+    final SimLink fromClients = new SimLink();
+    final SimLink toClients = new SimLink();
     /** Carries the messages from other nodes, except for log entries, which are held back separately. */
-    private final SimWay fromPeers = new SimWay();
+    private final SimLink fromPeers = new SimLink();
 
-    private final SimWay toPeers = new SimWay();
+    private final SimLink toPeers = new SimLink();
 
-    private final Agenda agenda;
+    private final SimScheduler scheduler;
     private final SimLog log;
-    private final Truth truth;
+    private final CommittedLogModel model;
     private final Flaw flaw;
     private final Replica replica = new Replica();
-    private final Ordered raftEvents;
+    private final FifoDelivery raftEvents;
     private boolean pumping;
     private boolean leads;
     private long hearsUpTo = Long.MAX_VALUE;
@@ -50,16 +50,16 @@ final class SimProcess {
     private boolean saidElected;
     private boolean saidReady;
 
-    SimProcess(int slot, Agenda agenda, SimLog log, Truth truth, Flaw flaw) {
+    SimProcess(int slot, SimScheduler scheduler, SimLog log, CommittedLogModel model, Flaw flaw) {
         this.slot = slot;
-        this.agenda = agenda;
+        this.scheduler = scheduler;
         this.log = log;
-        this.truth = truth;
+        this.model = model;
         this.flaw = flaw;
-        this.thread = new SimThread(agenda, flaw == Flaw.CLOCKS_RACE && slot % 2 == 0);
-        this.raftEvents = new Ordered(agenda);
+        this.thread = new SimThread(scheduler, flaw == Flaw.CLOCKS_RACE && slot % 2 == 0);
+        this.raftEvents = new FifoDelivery(scheduler);
         this.loop = new ClusterLoop(LIMITS, TokenFloor.NONE, slot, replica, this::propose, thread, thread);
-        loop.watch(new QueueOrder(LIMITS, thread));
+        loop.watch(new ReferenceModelWatcher(LIMITS, thread));
     }
 
     long applied() {
@@ -73,23 +73,23 @@ final class SimProcess {
     // ---- the network
 
     /** Blocks messages from the other nodes. The node gets the entries that they commit after the network heals. */
-    void cutHearing() {
+    void cutIncoming() {
         fromPeers.cut();
         hearsUpTo = Math.min(hearsUpTo, log.lastIndex());
         if (log.leader() == this) {
-            log.stick();
+            log.dropRepliesToLeader();
         }
     }
 
     /** Blocks messages to the other nodes. */
-    void cutSending() {
+    void cutOutgoing() {
         toPeers.cut();
         if (log.leader() == this) {
-            log.unhear();
+            log.dropMessagesFromLeader();
         }
     }
 
-    boolean canHear() {
+    boolean canReceive() {
         return fromPeers.isOpen();
     }
 
@@ -99,7 +99,7 @@ final class SimProcess {
 
     /** Returns whether the process is running and can communicate in both directions. */
     boolean isReached() {
-        return thread.isRunning() && canHear() && canSend();
+        return thread.isRunning() && canReceive() && canSend();
     }
 
     void heal() {
@@ -140,9 +140,11 @@ final class SimProcess {
 
     private long applyDelay() {
         if (log.lastIndex() - applied() > 4) {
-            return 20 * Agenda.MICRO;
+            return 20 * SimScheduler.MICRO;
         }
-        return agenda.chance(0.03) ? agenda.between(0, 500 * Agenda.MILLI) : agenda.between(0, 2 * Agenda.MILLI);
+        return scheduler.chance(0.03)
+                ? scheduler.between(0, 500 * SimScheduler.MILLI)
+                : scheduler.between(0, 2 * SimScheduler.MILLI);
     }
 
     private void applyNext() {
@@ -152,7 +154,7 @@ final class SimProcess {
         }
         LogEntry entry = throughBytes(log.entry(index));
         boolean counted = replica.apply(entry, index, thread.getAsLong());
-        truth.checksum(replica.mark());
+        model.checksum(replica.indexedChecksum());
         if (flaw != Flaw.ANSWERS_BEFORE_COMMIT || entry instanceof LogEntry.Takeover) {
             loop.execute(() -> loop.applied(entry, index, counted));
         }
@@ -184,13 +186,13 @@ final class SimProcess {
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
-        truth.checksum(replica.mark());
+        model.checksum(replica.indexedChecksum());
     }
 
     /** Installs a snapshot from another node, as a follower that is far behind does. */
     void install(byte[] snapshot) {
         load(snapshot);
-        loop.execute(loop::replaced);
+        loop.execute(loop::snapshotInstalled);
     }
 
     // ---- leadership
@@ -220,8 +222,8 @@ final class SimProcess {
     void deposed(long index) {
         leads = false;
         readyAt = Long.MAX_VALUE;
-        knowsUpTo = agenda.chance(0.1) ? Long.MAX_VALUE - 1 : index;
-        thread.later(agenda.between(0, 2 * Agenda.SECOND), this::learnDeposed);
+        knowsUpTo = scheduler.chance(0.1) ? Long.MAX_VALUE - 1 : index;
+        thread.later(scheduler.between(0, 2 * SimScheduler.SECOND), this::learnDeposed);
     }
 
     private void learnDeposed() {
@@ -233,7 +235,7 @@ final class SimProcess {
             saidReady = false;
             loop.execute(loop::notLeader);
         } else if (saidElected) {
-            loop.execute(() -> loop.leaderIs(-1));
+            loop.execute(() -> loop.leaderChanged(-1));
         }
         saidElected = false;
         pump();
@@ -242,11 +244,11 @@ final class SimProcess {
     /** Tells the process who the leader is. The leader itself already knows. */
     void hear(int leaderSlot) {
         raftEvents.in(
-                agenda.between(0, 300 * Agenda.MILLI),
+                scheduler.between(0, 300 * SimScheduler.MILLI),
                 () -> fromPeers.pass(() -> thread.later(0, () -> {
                     if (!saidReady && leaderSlot != slot) {
                         saidElected = false;
-                        loop.execute(() -> loop.leaderIs(leaderSlot));
+                        loop.execute(() -> loop.leaderChanged(leaderSlot));
                     }
                 })));
     }

@@ -12,10 +12,10 @@ import java.util.function.LongSupplier;
  */
 final class SimThread implements LoopThread, LongSupplier {
     private static final double CLOCK_ERROR = 0.000_5;
-    private static final long HOUR = 3_600 * Agenda.SECOND;
+    private static final long HOUR = 3_600 * SimScheduler.SECOND;
 
-    private final Agenda agenda;
-    private final Ordered tasks;
+    private final SimScheduler scheduler;
+    private final FifoDelivery tasks;
     private final double speed;
     private final long offsetNanos;
     private final long bornNanos;
@@ -28,30 +28,30 @@ final class SimThread implements LoopThread, LongSupplier {
      *
      * @param races whether the clock runs far too fast
      */
-    SimThread(Agenda agenda, boolean races) {
-        this.agenda = agenda;
-        this.tasks = new Ordered(agenda);
-        this.speed = races ? 2 : 1 + agenda.spread(CLOCK_ERROR);
-        this.offsetNanos = agenda.between(0, 5 * HOUR);
-        this.bornNanos = agenda.now();
+    SimThread(SimScheduler scheduler, boolean races) {
+        this.scheduler = scheduler;
+        this.tasks = new FifoDelivery(scheduler);
+        this.speed = races ? 2 : 1 + scheduler.spread(CLOCK_ERROR);
+        this.offsetNanos = scheduler.between(0, 5 * HOUR);
+        this.bornNanos = scheduler.now();
     }
 
     @Override
     public long getAsLong() {
-        return offsetNanos + (long) ((agenda.now() - bornNanos) * speed);
+        return offsetNanos + (long) ((scheduler.now() - bornNanos) * speed);
     }
 
     @Override
     public void execute(Runnable task) {
-        long busy = agenda.chance(0.01) ? 100 * Agenda.MILLI : 100 * Agenda.MICRO;
-        tasks.in(agenda.between(0, busy), () -> run(task));
+        long busy = scheduler.chance(0.01) ? 100 * SimScheduler.MILLI : 100 * SimScheduler.MICRO;
+        tasks.in(scheduler.between(0, busy), () -> run(task));
     }
 
     @Override
     public Scheduled schedule(Runnable task, long delayNanos) {
         boolean[] cancelled = {false};
-        long delay = (long) Math.ceil(delayNanos / speed) + agenda.between(0, Agenda.MILLI);
-        agenda.in(
+        long delay = (long) Math.ceil(delayNanos / speed) + scheduler.between(0, SimScheduler.MILLI);
+        scheduler.in(
                 delay,
                 () -> run(() -> {
                     if (!cancelled[0]) {
@@ -63,7 +63,7 @@ final class SimThread implements LoopThread, LongSupplier {
 
     /** Runs the task after the delay, as if on another thread of the process. */
     void later(long delayNanos, Runnable task) {
-        agenda.in(delayNanos, () -> run(task));
+        scheduler.in(delayNanos, () -> run(task));
     }
 
     private void run(Runnable task) {

@@ -16,14 +16,14 @@ import java.util.stream.Collectors;
  * determines everything.
  */
 final class Simulation {
-    private static final long TROUBLE = 8 * Agenda.SECOND;
+    private static final long TROUBLE = 8 * SimScheduler.SECOND;
     /** The recovery phase is longer than any wait, lease or in-doubt period. */
-    private static final long RECOVERY = 40 * Agenda.SECOND;
+    private static final long RECOVERY = 40 * SimScheduler.SECOND;
     /** The tolerance for clock drift. Each node's clock is off by at most 1 in 2,000, and two clocks are involved. */
-    private static final long SLACK = SimCluster.LONGEST_LEASE / 1_000;
+    private static final long SLACK = SimCluster.MAX_LEASE / 1_000;
 
-    private final Agenda agenda;
-    private final Truth truth;
+    private final SimScheduler scheduler;
+    private final CommittedLogModel model;
     private final SimCluster cluster;
     private final List<SimClient> clients = new ArrayList<>();
     private final BoundedHistory history = new BoundedHistory(10_000);
@@ -42,21 +42,21 @@ final class Simulation {
     }
 
     private Simulation(long seed, Flaw flaw, Retries retries) {
-        agenda = new Agenda(seed);
-        truth = new Truth(flaw != Flaw.NONE);
-        cluster = new SimCluster(agenda.chance(0.3) ? 5 : 3, agenda, truth, flaw);
-        HistoryRecorder recorder = new HistoryRecorder(agenda::now, history);
-        int number = 2 + agenda.pick(5);
+        scheduler = new SimScheduler(seed);
+        model = new CommittedLogModel(flaw != Flaw.NONE);
+        cluster = new SimCluster(scheduler.chance(0.3) ? 5 : 3, scheduler, model, flaw);
+        HistoryRecorder recorder = new HistoryRecorder(scheduler::now, history);
+        int number = 2 + scheduler.pick(5);
         for (int i = 1; i <= number; i++) {
-            clients.add(new SimClient(i, 20, retries, cluster, agenda, recorder));
+            clients.add(new SimClient(i, 20, retries, cluster, scheduler, recorder));
         }
     }
 
     /** Runs the simulation, and throws an {@link AssertionError} if an invariant is violated. */
     BoundedHistory run() {
-        agenda.runUntil(TROUBLE);
+        scheduler.runUntil(TROUBLE);
         cluster.stopFaults();
-        agenda.runUntil(TROUBLE + RECOVERY);
+        scheduler.runUntil(TROUBLE + RECOVERY);
         clients.forEach(SimClient::isAnswered);
         cluster.isSettled();
         checkHistory();
@@ -65,11 +65,11 @@ final class Simulation {
 
     /** Returns the number of reclaims that were answered. */
     int reclaimCount() {
-        return truth.reclaimCount();
+        return model.reclaimCount();
     }
 
     /** Returns the kinds of fault that affected the nodes. */
-    Set<Trouble> troubles() {
+    Set<SimFault> troubles() {
         return cluster.troubles();
     }
 
@@ -79,7 +79,7 @@ final class Simulation {
      */
     Verdict verdictOfClients() {
         try {
-            agenda.runUntil(TROUBLE);
+            scheduler.runUntil(TROUBLE);
         } catch (IllegalStateException broken) {
             // The requests that were answered so far are still a valid history to check.
         }
@@ -96,7 +96,7 @@ final class Simulation {
             throw new AssertionError(
                     broken.violations().stream().map(Simulation::words).collect(Collectors.joining("\n")));
         }
-        Truth.require(verdict instanceof Verdict.Possible, "A short history can be judged: " + verdict);
+        CommittedLogModel.require(verdict instanceof Verdict.Possible, "A short history can be judged: " + verdict);
     }
 
     private static String words(Violation violation) {

@@ -61,8 +61,8 @@ public final class FakeNode implements Closeable {
     private static void serve(Socket socket, Function<RaftNettyServerRequestProto, RaftNettyServerReplyProto> replies) {
         try (socket) {
             while (true) {
-                var request = RaftNettyServerRequestProto.parseFrom(Envelopes.read(socket.getInputStream()));
-                Envelopes.write(replies.apply(request), socket.getOutputStream());
+                var request = RaftNettyServerRequestProto.parseFrom(MessageFraming.read(socket.getInputStream()));
+                MessageFraming.write(replies.apply(request), socket.getOutputStream());
             }
         } catch (IOException ended) {
             // The client has closed the connection.

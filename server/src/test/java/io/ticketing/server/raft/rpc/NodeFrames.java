@@ -19,27 +19,27 @@ public final class NodeFrames {
 
     public static byte[] write(MessageLite message) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Envelopes.write(message, out);
+        MessageFraming.write(message, out);
         return out.toByteArray();
     }
 
     /** Reads the bytes of the next message. */
     public static byte[] next(InputStream in) throws IOException {
-        return Envelopes.read(in);
+        return MessageFraming.read(in);
     }
 
     public static RaftNettyServerRequestProto readRequest(byte[] bytes) throws IOException {
-        return RaftNettyServerRequestProto.parseFrom(Envelopes.read(new ByteArrayInputStream(bytes)));
+        return RaftNettyServerRequestProto.parseFrom(MessageFraming.read(new ByteArrayInputStream(bytes)));
     }
 
     public static RaftNettyServerReplyProto answer(
-            RaftNettyServerRequestProto request, RaftServer server, PeerRules rules) {
-        return new RpcHandler(server, rules, new FollowerWrites(server))
-                .to(request)
+            RaftNettyServerRequestProto request, RaftServer server, RpcHooks hooks) {
+        return new RpcHandler(server, hooks, new FollowerWriteLock(server))
+                .handle(request)
                 .join();
     }
 
     public static NodeInfo read(byte[] bytes) throws IOException {
-        return NodeInfo.of(RaftNettyServerReplyProto.parseFrom(Envelopes.read(new ByteArrayInputStream(bytes))));
+        return NodeInfo.of(RaftNettyServerReplyProto.parseFrom(MessageFraming.read(new ByteArrayInputStream(bytes))));
     }
 }

@@ -1,10 +1,10 @@
 package io.ticketing.app.ui.actions;
 
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.export.Exportable;
-import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.ui.audit.AuditView;
-import io.ticketing.app.ui.kit.Choice;
+import io.ticketing.app.ui.kit.EnumToggleBar;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.View;
@@ -33,9 +33,10 @@ public final class ActionsView extends BorderPane implements View {
     public ActionsView(RequestsView requests, AuditView audit) {
         this.requests = requests;
         this.audit = audit;
-        Texts texts = Texts.beside(ActionsView.class);
+        Texts texts = Texts.forPackageOf(ActionsView.class);
         setTop(Panes.bar(
-                Labels.title(texts.text("title")), new Choice<>("actions", one -> texts.text("part." + one), part)));
+                Labels.title(texts.text("title")),
+                new EnumToggleBar<>("actions", one -> texts.text("part." + one), part)));
         StackPane both = new StackPane(requests, audit);
         both.setMinSize(0, 0);
         both.setAlignment(Pos.TOP_LEFT);
@@ -60,7 +61,7 @@ public final class ActionsView extends BorderPane implements View {
     }
 
     @Override
-    public List<Exportable> exports(Supplier<Instants> now) {
+    public List<Exportable> exports(Supplier<ClockMapping> now) {
         List<View> views = audit.isVisible() ? List.of(audit, requests) : List.of(requests, audit);
         return views.stream().flatMap(view -> view.exports(now).stream()).toList();
     }

@@ -1,25 +1,25 @@
 package io.ticketing.app.ui.alarms;
 
 import io.ticketing.app.export.Cell;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.table.Columns;
 import io.ticketing.app.threshold.Alarm;
+import io.ticketing.app.threshold.AlarmFormatter;
 import io.ticketing.app.threshold.AlarmSubject;
-import io.ticketing.app.threshold.AlarmWords;
-import io.ticketing.app.threshold.Moment;
+import io.ticketing.app.threshold.ClockReading;
 import io.ticketing.protocol.HostPort;
 
 /** The columns of the alarm table. */
 public final class AlarmColumns extends Columns<Alarm> {
 
-    public AlarmColumns(Names names) {
-        AlarmWords words = new AlarmWords();
-        shown("ABOUT", 210, (alarm, _) -> words.about(alarm, names)).styled("subject-cell");
+    public AlarmColumns(NameLookup lookup) {
+        AlarmFormatter formatter = new AlarmFormatter();
+        shown("ABOUT", 210, (alarm, _) -> formatter.subject(alarm, lookup)).styled("subject-cell");
         field("started", alarm -> time(alarm.start()))
-                .shown("STARTED", 110, (alarm, now) -> words.when(alarm.start(), now));
+                .shown("STARTED", 110, (alarm, now) -> formatter.timestamp(alarm.start(), now));
         field("ended", alarm -> alarm.end().map(AlarmColumns::time).orElse(Cell.NOTHING))
                 .shown("ENDED", 110, (alarm, now) -> alarm.end()
-                        .map(end -> words.when(end, now))
+                        .map(end -> formatter.timestamp(end, now))
                         .orElseGet(() -> texts().text("state.going")));
         field("threshold", alarm -> new Cell.Text(alarm.threshold().text())).shown("THRESHOLD", 110);
         field("key", alarm -> alarm.about() instanceof AlarmSubject.OfKey of ? new Cell.OfKey(of.key()) : Cell.NOTHING);
@@ -29,12 +29,12 @@ public final class AlarmColumns extends Columns<Alarm> {
                         ? new Cell.Text(client.toString())
                         : Cell.NOTHING);
         field("worst", alarm -> new Cell.Fraction(alarm.worstInSeconds()))
-                .shown("WORST", 100, (alarm, _) -> words.worst(alarm));
-        shown("LASTED", 90, words::lasted).figure();
+                .shown("WORST", 100, (alarm, _) -> formatter.worst(alarm));
+        shown("LASTED", 90, formatter::duration).alignedRight();
         screenOrder("ABOUT", "WORST", "THRESHOLD");
     }
 
-    private static Cell time(Moment moment) {
-        return new Cell.Time(moment.wallMillis());
+    private static Cell time(ClockReading reading) {
+        return new Cell.Time(reading.wallMillis());
     }
 }

@@ -1,10 +1,10 @@
 package io.ticketing.app.ui.alarms;
 
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.export.Exportable;
-import io.ticketing.app.export.Instants;
-import io.ticketing.app.export.Rows;
+import io.ticketing.app.export.RowSource;
 import io.ticketing.app.fx.Frame;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.threshold.Alarm;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveRow;
@@ -25,7 +25,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /** The part of the overview that lists the alarms. */
 public final class AlarmsView extends VBox implements View {
-    private final Texts texts = Texts.beside(AlarmsView.class);
+    private final Texts texts = Texts.forPackageOf(AlarmsView.class);
     private final AlarmsViewModel model;
     private final ThresholdsForm form;
     private final AlarmColumns columns;
@@ -39,8 +39,12 @@ public final class AlarmsView extends VBox implements View {
      * @param open navigates to the subject of an alarm
      */
     public AlarmsView(
-            AlarmsViewModel model, ThresholdsForm form, LongSupplier nanoTime, Consumer<Alarm> open, Names names) {
-        this.columns = new AlarmColumns(names);
+            AlarmsViewModel model,
+            ThresholdsForm form,
+            LongSupplier nanoTime,
+            Consumer<Alarm> open,
+            NameLookup lookup) {
+        this.columns = new AlarmColumns(lookup);
         this.model = model;
         this.form = form;
         this.table = new LiveTable<>("alarms-table", columns, model.shown(), LiveRow::value, nanoTime);
@@ -48,7 +52,7 @@ public final class AlarmsView extends VBox implements View {
         table.fillWidth(0.58);
         table.onOpen(row -> open.accept(row.value()));
         table.decorate("ABOUT", (cell, row) -> {
-            boolean stands = row.value().stands();
+            boolean stands = row.value().isActive();
             cell.icon(stands ? MaterialDesignB.BELL_RING : MaterialDesignC.CHECK, stands ? "mark-alarm" : "plain");
         });
         table.setPlaceholder(empty);
@@ -58,8 +62,9 @@ public final class AlarmsView extends VBox implements View {
     }
 
     @Override
-    public List<Exportable> exports(Supplier<Instants> now) {
-        return List.of(new Exportable.Table("alarms", () -> columns.sheet(Rows.of(LiveRow.values(model.shown())))));
+    public List<Exportable> exports(Supplier<ClockMapping> now) {
+        return List.of(
+                new Exportable.Table("alarms", () -> columns.sheet(RowSource.of(LiveRow.values(model.shown())))));
     }
 
     @Override
@@ -71,7 +76,7 @@ public final class AlarmsView extends VBox implements View {
     /** Updates the list of alarms and their durations. */
     @Override
     public void tick(long nowNanos) {
-        form.follow();
+        form.syncWithSettings();
         LiveRow<Alarm> chosen = table.getSelectionModel().getSelectedItem();
         model.tick();
         if (table.getSelectionModel().getSelectedItem() != chosen) {

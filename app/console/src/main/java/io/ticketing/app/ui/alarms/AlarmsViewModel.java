@@ -1,10 +1,10 @@
 package io.ticketing.app.ui.alarms;
 
 import io.ticketing.app.threshold.Alarm;
-import io.ticketing.app.threshold.Alarms;
+import io.ticketing.app.threshold.AlarmSource;
 import io.ticketing.app.threshold.AlarmsSnapshot;
+import io.ticketing.app.ui.kit.ItemLists;
 import io.ticketing.app.ui.kit.LiveRow;
-import io.ticketing.app.ui.kit.ShownLists;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -15,13 +15,13 @@ import javafx.collections.ObservableList;
  * Sorts the alarms for display: active alarms before ended ones, each newest first. Use it only on the JavaFX thread.
  */
 public final class AlarmsViewModel {
-    private final Alarms alarms;
+    private final AlarmSource source;
     private final ObservableList<LiveRow<Alarm>> shown = FXCollections.observableArrayList();
 
     private AlarmsSnapshot newest = AlarmsSnapshot.NONE;
 
-    public AlarmsViewModel(Alarms alarms) {
-        this.alarms = alarms;
+    public AlarmsViewModel(AlarmSource source) {
+        this.source = source;
     }
 
     /** Returns the rows in display order. An alarm keeps the same row object for as long as the alarm is known. */
@@ -37,7 +37,7 @@ public final class AlarmsViewModel {
     /** Updates the rows if there is a new snapshot. */
     @SuppressWarnings("ReferenceEquality") // The snapshot is large, and is the same object while unchanged.
     public void tick() {
-        AlarmsSnapshot next = alarms.newest();
+        AlarmsSnapshot next = source.newest();
         if (next != newest) {
             newest = next;
             take(next);
@@ -48,6 +48,6 @@ public final class AlarmsViewModel {
         List<Alarm> ordered = new ArrayList<>(next.current());
         ordered.sort(Comparator.comparingLong(Alarm::number).reversed());
         ordered.addAll(next.ended());
-        ShownLists.update(shown, LiveRow.updated(shown, ordered, Alarm::number));
+        ItemLists.update(shown, LiveRow.updated(shown, ordered, Alarm::number));
     }
 }

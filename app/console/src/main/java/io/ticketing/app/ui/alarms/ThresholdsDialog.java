@@ -20,12 +20,12 @@ public final class ThresholdsDialog {
     private ThresholdsDialog() {}
 
     public static void show(@Nullable Window owner, ThresholdsForm form) {
-        Texts texts = Texts.beside(ThresholdsDialog.class);
-        form.follow();
+        Texts texts = Texts.forPackageOf(ThresholdsDialog.class);
+        form.syncWithSettings();
         ThresholdsEditor editor = new ThresholdsEditor(form);
         Ems.prefWidth(editor, WIDTH);
         Dialog<ButtonType> dialog = new Dialog<>();
-        Dialogs.adopt(dialog, owner);
+        Dialogs.setOwner(dialog, owner);
         dialog.setTitle(texts.text("thresholds"));
         DialogPane pane = dialog.getDialogPane();
         pane.setContent(editor);

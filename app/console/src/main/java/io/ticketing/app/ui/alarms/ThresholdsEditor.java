@@ -1,9 +1,9 @@
 package io.ticketing.app.ui.alarms;
 
-import io.ticketing.app.threshold.AlarmWords;
-import io.ticketing.app.threshold.ThresholdReader;
-import io.ticketing.app.threshold.ThresholdReader.Reading;
-import io.ticketing.app.ui.kit.Choice;
+import io.ticketing.app.threshold.AlarmFormatter;
+import io.ticketing.app.threshold.ThresholdParser;
+import io.ticketing.app.threshold.ThresholdParser.Reading;
+import io.ticketing.app.ui.kit.EnumToggleBar;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
@@ -31,37 +31,44 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 final class ThresholdsEditor extends VBox {
     private static final PseudoClass PROBLEM = PseudoClass.getPseudoClass("problem");
 
-    private final Texts texts = Texts.beside(ThresholdsEditor.class);
-    private final AlarmWords words = new AlarmWords();
+    private final Texts texts = Texts.forPackageOf(ThresholdsEditor.class);
+    private final AlarmFormatter formatter = new AlarmFormatter();
     private final ThresholdsForm form;
     private final FlowPane line = new FlowPane(6, 6);
     private final ObjectProperty<ThresholdsForm.Scope> scope = new SimpleObjectProperty<>();
     private final TextField field = new TextField();
     private final Button add = new Button(texts.text("add"));
-    private final CheckBox tell = new CheckBox(texts.text("tell"));
-    private final Label said = Labels.paragraph("");
+    private final CheckBox notifyBox = new CheckBox(texts.text("tell"));
+    private final Label feedback = Labels.paragraph("");
 
     ThresholdsEditor(ThresholdsForm form) {
         super(10);
         this.form = form;
         scope.set(form.scopeProperty().get());
         scope.addListener((_, _, next) -> form.scopeProperty().set(next));
-        Choice<ThresholdsForm.Scope> scopes = new Choice<>("alarms", this::nameOf, scope);
+        EnumToggleBar<ThresholdsForm.Scope> scopes = new EnumToggleBar<>("alarms", this::nameOf, scope);
         // Server-specific thresholds can only be edited while a server is shown.
         scopes.setDisable(form.target().isEmpty());
         getStyleClass().add("thresholds");
         line.setAlignment(Pos.CENTER_LEFT);
-        said.setId("threshold-said");
+        feedback.setId("threshold-said");
         prepareField();
-        tell.setId("alarms-tell");
-        tell.setSelected(!form.isQuiet());
-        tell.selectedProperty().addListener((_, _, told) -> form.keepQuiet(!told));
-        tell.setWrapText(true);
-        tell.setMinHeight(USE_PREF_SIZE);
+        notifyBox.setId("alarms-tell");
+        notifyBox.setSelected(!form.isQuiet());
+        notifyBox.selectedProperty().addListener((_, _, told) -> form.setQuiet(!told));
+        notifyBox.setWrapText(true);
+        notifyBox.setMinHeight(USE_PREF_SIZE);
         add.setMinWidth(USE_PREF_SIZE);
         HBox.setHgrow(field, Priority.ALWAYS);
-        getChildren().addAll(Labels.paragraph(texts.text("intro")), scopes, line, Panes.row(6, field, add), said, tell);
-        lay();
+        getChildren()
+                .addAll(
+                        Labels.paragraph(texts.text("intro")),
+                        scopes,
+                        line,
+                        Panes.row(6, field, add),
+                        feedback,
+                        notifyBox);
+        showChips();
     }
 
     /**
@@ -70,15 +77,15 @@ final class ThresholdsEditor extends VBox {
      */
     Subscription follow(Runnable resized) {
         return Subscription.combine(
-                form.written().subscribe(() -> {
-                    lay();
+                form.thresholdTexts().subscribe(() -> {
+                    showChips();
                     resized.run();
                 }),
                 form.typedProperty().subscribe(typed -> {
                     if (!typed.equals(field.getText())) {
                         field.setText(typed);
                     }
-                    judge();
+                    validate();
                     resized.run();
                 }));
     }
@@ -104,23 +111,23 @@ final class ThresholdsEditor extends VBox {
         };
     }
 
-    private void lay() {
-        line.getChildren().setAll(form.written().stream().map(this::chip).toList());
-        judge();
+    private void showChips() {
+        line.getChildren().setAll(form.thresholdTexts().stream().map(this::chip).toList());
+        validate();
     }
 
     private Node chip(String written) {
         Button chip = new Button(written, Icons.of(MaterialDesignC.CLOSE));
         chip.setContentDisplay(ContentDisplay.RIGHT);
         chip.getStyleClass().add("threshold");
-        Optional<String> problem = ThresholdReader.read(written) instanceof Reading.Unreadable unreadable
-                ? Optional.of(words.problem(unreadable))
+        Optional<String> problem = ThresholdParser.read(written) instanceof Reading.Unreadable unreadable
+                ? Optional.of(formatter.problem(unreadable))
                 : Optional.empty();
         chip.pseudoClassStateChanged(PROBLEM, problem.isPresent());
         chip.setTooltip(new Tooltip(problem.orElseGet(() -> meaning(written))));
         chip.setAccessibleText(texts.text("takeback", written));
         chip.setOnAction(_ -> {
-            form.takeBack(written);
+            form.removeForEditing(written);
             field.requestFocus();
             field.end();
         });
@@ -128,26 +135,27 @@ final class ThresholdsEditor extends VBox {
     }
 
     private String meaning(String written) {
-        return ThresholdReader.read(written) instanceof Reading.Valid readable
-                ? texts.text("takeback.hint", words.meaning(readable.threshold()))
+        return ThresholdParser.read(written) instanceof Reading.Valid readable
+                ? texts.text("takeback.hint", formatter.meaning(readable.threshold()))
                 : "";
     }
 
-    private void judge() {
+    private void validate() {
         Optional<Reading> reading = form.reading();
         boolean isReadable = reading.orElse(null) instanceof Reading.Valid;
         boolean isWrong = reading.isPresent() && !isReadable;
         add.setDisable(!isReadable || form.isFull());
         field.pseudoClassStateChanged(PROBLEM, isWrong);
-        said.getStyleClass().setAll("label", isWrong ? "problem" : "hint");
-        said.setText(reading.map(this::say).orElseGet(() -> texts.text("examples", ThresholdReader.examples())));
+        feedback.getStyleClass().setAll("label", isWrong ? "problem" : "hint");
+        feedback.setText(
+                reading.map(this::describe).orElseGet(() -> texts.text("examples", ThresholdParser.examples())));
     }
 
-    private String say(Reading reading) {
+    private String describe(Reading reading) {
         return switch (reading) {
-            case Reading.Valid readable when !form.isFull() -> words.meaning(readable.threshold());
+            case Reading.Valid readable when !form.isFull() -> formatter.meaning(readable.threshold());
             case Reading.Valid _ -> texts.text("full", ThresholdsForm.MAX);
-            case Reading.Unreadable unreadable -> words.problem(unreadable);
+            case Reading.Unreadable unreadable -> formatter.problem(unreadable);
         };
     }
 }

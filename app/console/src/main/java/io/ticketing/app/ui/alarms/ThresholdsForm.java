@@ -3,12 +3,12 @@ package io.ticketing.app.ui.alarms;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.settings.AlarmSettings;
 import io.ticketing.app.settings.SavedThresholds;
-import io.ticketing.app.settings.SettingsKeeper;
+import io.ticketing.app.settings.SettingsStore;
 import io.ticketing.app.state.Target;
-import io.ticketing.app.threshold.Alarms;
+import io.ticketing.app.threshold.AlarmSource;
 import io.ticketing.app.threshold.Threshold;
-import io.ticketing.app.threshold.ThresholdReader;
-import io.ticketing.app.threshold.ThresholdReader.Reading;
+import io.ticketing.app.threshold.ThresholdParser;
+import io.ticketing.app.threshold.ThresholdParser.Reading;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -27,14 +27,14 @@ public final class ThresholdsForm {
     /** The maximum number of thresholds, which is more than a person can keep track of. */
     static final int MAX = 30;
 
-    private final Alarms alarms;
-    private final SettingsKeeper settings;
-    private final ObservableList<String> written = FXCollections.observableArrayList();
+    private final AlarmSource source;
+    private final SettingsStore settings;
+    private final ObservableList<String> thresholdTexts = FXCollections.observableArrayList();
     private final StringProperty typed = new SimpleStringProperty("");
     private final ObjectProperty<Scope> scope = new SimpleObjectProperty<>(Scope.EVERYWHERE);
     private List<Threshold> watched = List.of();
     private Optional<Target> target = Optional.empty();
-    private AlarmSettings shown = AlarmSettings.FIRST;
+    private AlarmSettings shown = AlarmSettings.DEFAULT;
 
     /** Selects which list of thresholds applies. */
     public enum Scope {
@@ -45,16 +45,16 @@ public final class ThresholdsForm {
     }
 
     /** Creates the form and starts to watch the thresholds from the settings. */
-    public ThresholdsForm(Alarms alarms, SettingsKeeper settings) {
-        this.alarms = alarms;
+    public ThresholdsForm(AlarmSource source, SettingsStore settings) {
+        this.source = source;
         this.settings = settings;
         scope.addListener((_, _, next) -> choose(next));
         refresh();
     }
 
     /** Returns the text of each threshold that applies. */
-    public ObservableList<String> written() {
-        return written;
+    public ObservableList<String> thresholdTexts() {
+        return thresholdTexts;
     }
 
     /** Returns the thresholds that apply and can be parsed. */
@@ -78,38 +78,39 @@ public final class ThresholdsForm {
     }
 
     public boolean isFull() {
-        return written.size() >= MAX;
+        return thresholdTexts.size() >= MAX;
     }
 
     /** Parses the typed text. Returns empty if the text is blank. */
     public Optional<Reading> reading() {
-        return Optional.of(typed.get()).filter(text -> !text.isBlank()).map(ThresholdReader::read);
+        return Optional.of(typed.get()).filter(text -> !text.isBlank()).map(ThresholdParser::read);
     }
 
     /** Adds the typed threshold if it is valid and the list is not full. */
     public void add() {
-        follow();
+        syncWithSettings();
         if (!isFull() && reading().orElse(null) instanceof Reading.Valid(Threshold threshold)) {
-            save(Stream.concat(written.stream(), Stream.of(threshold.text())).toList());
+            save(Stream.concat(thresholdTexts.stream(), Stream.of(threshold.text()))
+                    .toList());
             typed.set("");
         }
     }
 
     /** Removes a threshold and puts its text into the input field, so that the user can edit it and add it again. */
-    public void takeBack(String text) {
-        follow();
-        save(written.stream().filter(each -> !each.equals(text)).toList());
+    public void removeForEditing(String text) {
+        syncWithSettings();
+        save(thresholdTexts.stream().filter(each -> !each.equals(text)).toList());
         typed.set(text);
     }
 
     /** Returns whether notifications about alarms are turned off. */
     public boolean isQuiet() {
-        return settings.now().alarms().quiet();
+        return settings.current().alarms().quiet();
     }
 
     /** Turns notifications about alarms off (true) or on (false). */
-    public void keepQuiet(boolean quiet) {
-        change(settings.now().alarms().withQuiet(quiet));
+    public void setQuiet(boolean quiet) {
+        change(settings.current().alarms().withQuiet(quiet));
     }
 
     /** Switches to the thresholds of the server that the frame shows. */
@@ -118,56 +119,59 @@ public final class ThresholdsForm {
             target = frame.state().target();
             refresh();
         }
-        follow();
+        syncWithSettings();
     }
 
     /**
      * Reloads the alarm settings if they have changed. A recording's window shares the settings and may have changed
      * them.
      */
-    void follow() {
-        if (!settings.now().alarms().equals(shown)) {
+    void syncWithSettings() {
+        if (!settings.current().alarms().equals(shown)) {
             refresh();
         }
     }
 
-    private Optional<AlarmSettings.Own> own() {
-        return target.flatMap(server -> settings.now().alarms().of(server.clientText()));
+    private Optional<AlarmSettings.ServerThresholds> own() {
+        return target.flatMap(server -> settings.current().alarms().of(server.clientText()));
     }
 
     private void refresh() {
-        shown = settings.now().alarms();
-        boolean here = own().filter(AlarmSettings.Own::inUse).isPresent();
+        shown = settings.current().alarms();
+        boolean here = own().filter(AlarmSettings.ServerThresholds::inUse).isPresent();
         scope.set(here ? Scope.HERE : Scope.EVERYWHERE);
-        written.setAll(counting());
-        watched = SavedThresholds.read(written);
-        alarms.watch(watched);
+        thresholdTexts.setAll(effectiveThresholds());
+        watched = SavedThresholds.read(thresholdTexts);
+        source.watch(watched);
     }
 
-    private List<String> counting() {
-        return own().filter(AlarmSettings.Own::inUse)
-                .map(AlarmSettings.Own::thresholds)
-                .orElseGet(() -> settings.now().alarms().everywhere());
+    private List<String> effectiveThresholds() {
+        return own().filter(AlarmSettings.ServerThresholds::inUse)
+                .map(AlarmSettings.ServerThresholds::thresholds)
+                .orElseGet(() -> settings.current().alarms().everywhere());
     }
 
     /**
      * Switches the scope. A server's own list starts as a copy of the shared list, and is kept while it is not in use.
      */
     private void choose(Scope next) {
-        AlarmSettings now = settings.now().alarms();
+        AlarmSettings now = settings.current().alarms();
         target.map(Target::clientText).ifPresent(client -> {
-            AlarmSettings.Own own = now.of(client).orElse(new AlarmSettings.Own(client, now.everywhere(), false));
-            if (own.inUse() != (next == Scope.HERE)) {
-                change(now.with(new AlarmSettings.Own(client, own.thresholds(), next == Scope.HERE)));
+            AlarmSettings.ServerThresholds thresholds =
+                    now.of(client).orElse(new AlarmSettings.ServerThresholds(client, now.everywhere(), false));
+            if (thresholds.inUse() != (next == Scope.HERE)) {
+                change(now.with(
+                        new AlarmSettings.ServerThresholds(client, thresholds.thresholds(), next == Scope.HERE)));
             }
         });
     }
 
     private void save(List<String> thresholds) {
-        AlarmSettings now = settings.now().alarms();
+        AlarmSettings now = settings.current().alarms();
         change(
                 scope.get() == Scope.HERE && target.isPresent()
-                        ? now.with(new AlarmSettings.Own(target.get().clientText(), thresholds, true))
+                        ? now.with(
+                                new AlarmSettings.ServerThresholds(target.get().clientText(), thresholds, true))
                         : now.withEverywhere(thresholds));
     }
 

@@ -34,15 +34,18 @@ public final class AuditColumns extends Columns<AuditRow> {
                 .shown("after", 110)
                 .neverCut();
         field("reason", asked(AuditLine::reason)).shown("reason", 160);
-        field("outcome", row -> Cell.text(row.isOpen() ? "unknown" : row.last().outcome()))
+        field(
+                        "outcome",
+                        row -> Cell.text(
+                                row.hasNoOutcome() ? "unknown" : row.last().outcome()))
                 .shown("outcome", 120, (row, _) -> outcome(row));
         field("detail", row -> Cell.text(row.last().detail()))
-                .shown("detail", 220, (row, _) -> Texts.said(row.last().detailAsProblem()));
+                .shown("detail", 220, (row, _) -> Texts.localized(row.last().detailAsProblem()));
         screenOrder("time", "operator", "profile", "node", "action", "key", "seen", "after", "outcome");
     }
 
     private String outcome(AuditRow row) {
-        return row.isOpen()
+        return row.hasNoOutcome()
                 ? texts().text("open")
                 : texts().ofStored("stored.", row.last().outcome());
     }

@@ -25,7 +25,7 @@ public record AuditRow(AuditLine asked, AuditLine last) {
     }
 
     /** Returns whether no outcome was recorded for the request. */
-    boolean isOpen() {
+    boolean hasNoOutcome() {
         return last.stage() == AuditLine.Stage.INTENT;
     }
 }

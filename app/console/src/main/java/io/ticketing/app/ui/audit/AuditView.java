@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.audit;
 
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.export.Exportable;
-import io.ticketing.app.export.Instants;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Labels;
@@ -24,7 +24,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
 
 /** Shows the audit file: who did what, when, and with which outcome. */
 public final class AuditView extends BorderPane implements View {
-    private final Texts texts = Texts.beside(AuditView.class);
+    private final Texts texts = Texts.forPackageOf(AuditView.class);
     private final AuditViewModel model;
     private final Runnable export;
     private final Label note = Labels.note("audit-note");
@@ -40,9 +40,9 @@ public final class AuditView extends BorderPane implements View {
         getStyleClass().add("audit-view");
         setTop(head());
         setCenter(table());
-        model.noteProperty().addListener((_, _, said) -> note.setText(words(said)));
-        Retranslation.whenDone(
-                this, () -> note.setText(words(model.noteProperty().get())));
+        model.noteProperty().addListener((_, _, said) -> note.setText(describe(said)));
+        Retranslation.onLanguageChange(
+                this, () -> note.setText(describe(model.noteProperty().get())));
         sceneProperty().addListener((_, _, _) -> readIfShown());
         visibleProperty().addListener((_, _, _) -> readIfShown());
     }
@@ -54,7 +54,7 @@ public final class AuditView extends BorderPane implements View {
     }
 
     @Override
-    public List<Exportable> exports(Supplier<Instants> now) {
+    public List<Exportable> exports(Supplier<ClockMapping> now) {
         return List.of(new Exportable.Table("audit", model::captured));
     }
 
@@ -76,11 +76,11 @@ public final class AuditView extends BorderPane implements View {
         return table;
     }
 
-    private String words(AuditViewModel.Note said) {
+    private String describe(AuditViewModel.Note said) {
         return switch (said) {
             case AuditViewModel.Note.Nothing _ -> "";
             case AuditViewModel.Note.Unreadable unreadable -> texts.text("unreadable", unreadable.lines());
-            case AuditViewModel.Note.Longer _ -> texts.text("longer");
+            case AuditViewModel.Note.FileTruncated _ -> texts.text("longer");
             case AuditViewModel.Note.Failed failed -> texts.text("failed", failed.cause());
         };
     }

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.audit;
 
 import io.ticketing.app.audit.AuditFile;
-import io.ticketing.app.export.Rows;
+import io.ticketing.app.export.RowSource;
 import io.ticketing.app.export.TableSnapshot;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
@@ -32,7 +32,7 @@ public final class AuditViewModel {
         record Unreadable(int lines) implements Note {}
 
         /** The file is longer than the part that is shown, so older requests are only in the file. */
-        record Longer() implements Note {}
+        record FileTruncated() implements Note {}
 
         /** The file could not be read. */
         record Failed(String cause) implements Note {}
@@ -71,7 +71,7 @@ public final class AuditViewModel {
                 List<AuditRow> read = AuditRow.of(trail.lines());
                 fx.execute(() -> show(read, trail));
             } catch (IOException failed) {
-                say(new Note.Failed(failed.toString()));
+                showNote(new Note.Failed(failed.toString()));
             }
         });
     }
@@ -79,7 +79,7 @@ public final class AuditViewModel {
     /** Returns the table for export. The file is read when the export is written. */
     TableSnapshot captured() {
         return new AuditColumns()
-                .sheet(taker -> Rows.of(rowsOr(taker::leaveOut)).forEach(taker));
+                .sheet(consumer -> RowSource.of(rowsOr(consumer::leaveOut)).forEach(consumer));
     }
 
     private List<AuditRow> rowsOr(Consumer<Problem> problem) {
@@ -100,10 +100,10 @@ public final class AuditViewModel {
         if (trail.unreadable() > 0) {
             return new Note.Unreadable(trail.unreadable());
         }
-        return trail.cut() ? new Note.Longer() : new Note.Nothing();
+        return trail.cut() ? new Note.FileTruncated() : new Note.Nothing();
     }
 
-    private void say(Note what) {
+    private void showNote(Note what) {
         fx.execute(() -> note.set(what));
     }
 }

@@ -1,9 +1,9 @@
 package io.ticketing.app.ui.blocking;
 
 import io.ticketing.app.export.Cell;
-import io.ticketing.app.export.Instants;
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.insight.blocking.Blocker;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.table.Column;
 import io.ticketing.app.table.Columns;
 import io.ticketing.app.words.Formats;
@@ -13,36 +13,36 @@ import java.util.function.Supplier;
 
 /** The columns of the table of blockers and their victims. */
 final class BlockerColumns extends Columns<BlockerRow> {
-    private final Names names;
+    private final NameLookup lookup;
 
     /**
      * Creates the columns.
      *
      * @param shown supplies the displayed time
      */
-    BlockerColumns(Names names, Supplier<Instants> shown) {
-        this.names = names;
+    BlockerColumns(NameLookup lookup, Supplier<ClockMapping> shown) {
+        this.lookup = lookup;
         field("kind", row -> new Cell.Text(row.kind().name()));
         field("depth", row -> new Cell.Whole(row.depth()));
         listed(
                         "client",
-                        (row, _) -> row.isOfPassingHolder()
+                        (row, _) -> row.isConvoyHolder()
                                 ? Cell.NOTHING
-                                : Cell.text(row.party().name(names)))
+                                : Cell.text(row.snapshot().name(lookup)))
                 .shown("WHO", 256, (row, _) -> who(row))
                 .styled("who-cell")
-                .hinted(this::who);
+                .withTooltip(this::who);
         listed(
                 "owner",
-                (row, _) -> row.isOfPassingHolder()
+                (row, _) -> row.isConvoyHolder()
                         ? Cell.NOTHING
-                        : new Cell.Unsigned(row.party().owner()));
+                        : new Cell.Unsigned(row.snapshot().owner()));
         field("key", row -> new Cell.OfKey(row.key()))
                 .shown("KEYS", 270, (row, _) -> keys(row))
-                .hinted(this::keys);
+                .withTooltip(this::keys);
         field("waiting", row -> new Cell.Whole(row.waiting()))
                 .shown("DIRECT", 76)
-                .figure();
+                .alignedRight();
         ofBlocker("waitingBehind", blocker -> new Cell.Whole(blocker.indirect()))
                 .shown(
                         "INDIRECT",
@@ -50,7 +50,7 @@ final class BlockerColumns extends Columns<BlockerRow> {
                         (row, _) -> row.isRoot() && row.blocker().indirect() > 0
                                 ? Formats.count(row.blocker().indirect())
                                 : "")
-                .figure();
+                .alignedRight();
         listed("causedMillis", (row, _) -> new Cell.Span(row.causedNanos()))
                 .shown("CAUSED", 124)
                 .styled("figure", "caused-cell");
@@ -61,7 +61,7 @@ final class BlockerColumns extends Columns<BlockerRow> {
                         (row, _) -> row.kind() == BlockerRow.Kind.UNLISTED
                                 ? ""
                                 : Formats.clockTime(shown.get().wallMillisAt(row.sinceNanos())))
-                .figure();
+                .alignedRight();
         ofBlocker("growing", blocker -> new Cell.Flag(blocker.isGrowing()))
                 .shown(
                         "TREND",
@@ -71,7 +71,7 @@ final class BlockerColumns extends Columns<BlockerRow> {
                         "presence",
                         blocker -> new Cell.Text(blocker.holder().presence().name()))
                 .shown("PRESENCE", 104, (row, _) -> presence("presence.", row))
-                .hinted(row -> presence("presence.hint.", row));
+                .withTooltip(row -> presence("presence.hint.", row));
         ofHolder("heldKeys", blocker -> new Cell.Whole(blocker.heldKeys()));
         ofBlocker("turns", blocker -> blocker.convoy()
                 .<Cell>map(convoy -> new Cell.Whole(convoy.turns()))
@@ -89,14 +89,14 @@ final class BlockerColumns extends Columns<BlockerRow> {
         return field(name, row -> row.isHolder() ? value.apply(row.blocker()) : Cell.NOTHING);
     }
 
-    private Column<BlockerRow> listed(String name, BiFunction<BlockerRow, Instants, Cell> value) {
+    private Column<BlockerRow> listed(String name, BiFunction<BlockerRow, ClockMapping, Cell> value) {
         return field(name, (row, now) -> row.kind() == BlockerRow.Kind.UNLISTED ? Cell.NOTHING : value.apply(row, now));
     }
 
     private String who(BlockerRow row) {
         return switch (row.kind()) {
-            case HOLDER, VICTIM -> row.party().name(names);
-            case CONVOY, KEY -> names.key(row.key());
+            case HOLDER, VICTIM -> row.snapshot().name(lookup);
+            case CONVOY, KEY -> lookup.key(row.key());
             case UNLISTED -> texts().text("unlisted");
         };
     }
@@ -104,7 +104,7 @@ final class BlockerColumns extends Columns<BlockerRow> {
     private String keys(BlockerRow row) {
         int held = row.blocker().heldKeys();
         return switch (row.kind()) {
-            case HOLDER -> held <= 1 ? names.key(row.key()) : texts().text("keys", held, names.key(row.key()));
+            case HOLDER -> held <= 1 ? lookup.key(row.key()) : texts().text("keys", held, lookup.key(row.key()));
             case CONVOY -> texts().text("convoy");
             case KEY, VICTIM, UNLISTED -> "";
         };

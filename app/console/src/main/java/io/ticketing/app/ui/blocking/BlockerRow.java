@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.blocking;
 
 import io.ticketing.app.insight.blocking.Blocker;
-import io.ticketing.app.insight.client.Party;
+import io.ticketing.app.insight.client.ClientSnapshot;
 import io.ticketing.app.insight.client.Subject;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
@@ -12,12 +12,19 @@ import java.util.List;
  * An immutable row in the tree of a blocker. Times come from the local monotonic clock.
  *
  * @param depth the depth in the tree; 0 for the blocker itself
- * @param party the victim in a victim's row; otherwise the party that holds or has reserved the key
+ * @param snapshot the victim in a victim's row; otherwise the party that holds or has reserved the key
  * @param key the key being waited for; in the blocker's own row, its worst key
  * @param waiting the number of waiting requests
  */
 record BlockerRow(
-        Kind kind, int depth, Blocker blocker, Party party, Key key, int waiting, long causedNanos, long sinceNanos) {
+        Kind kind,
+        int depth,
+        Blocker blocker,
+        ClientSnapshot snapshot,
+        Key key,
+        int waiting,
+        long causedNanos,
+        long sinceNanos) {
     enum Kind {
         HOLDER,
         /** A key whose holders take turns. Such a key is the root of a tree, instead of a holder. */
@@ -33,7 +40,7 @@ record BlockerRow(
                 blocker.convoy().isPresent() ? Kind.CONVOY : Kind.HOLDER,
                 0,
                 blocker,
-                blocker.party(),
+                blocker.client(),
                 blocker.keys().getFirst().key(),
                 blocker.direct(),
                 blocker.causedNanos(),
@@ -58,31 +65,31 @@ record BlockerRow(
                     Kind.KEY,
                     depth + 1,
                     blocker,
-                    party,
+                    snapshot,
                     blocked.key(),
                     blocked.waiting(),
                     blocked.causedNanos(),
                     blocked.sinceNanos()));
             blocked.victims().stream()
-                    .sorted(Comparator.comparing(victim -> victim.keys().isEmpty()))
+                    .sorted(Comparator.comparing(client -> client.keys().isEmpty()))
                     .forEachOrdered(victim -> below(blocked, victim).addWith(victim.keys(), rows));
             if (blocked.unlisted() > 0) {
                 rows.add(new BlockerRow(
-                        Kind.UNLISTED, depth + 2, blocker, party, blocked.key(), blocked.unlisted(), 0, 0));
+                        Kind.UNLISTED, depth + 2, blocker, snapshot, blocked.key(), blocked.unlisted(), 0, 0));
             }
         }
     }
 
-    private BlockerRow below(Blocker.BlockedKey blocked, Blocker.Victim victim) {
+    private BlockerRow below(Blocker.BlockedKey blocked, Blocker.BlockedClient client) {
         return new BlockerRow(
                 Kind.VICTIM,
                 depth + 2,
                 blocker,
-                victim.party(),
+                client.client(),
                 blocked.key(),
-                victim.requests(),
-                victim.waitedNanos(),
-                victim.sinceNanos());
+                client.requests(),
+                client.waitedNanos(),
+                client.sinceNanos());
     }
 
     /** Returns whether this is the blocker's own row. */
@@ -93,8 +100,8 @@ record BlockerRow(
     /**
      * Returns whether the party is merely the current holder in a convoy. Such a holder must not be named as the cause.
      */
-    boolean isOfPassingHolder() {
-        return blocker.convoy().isPresent() && party.equals(blocker.party()) && kind != Kind.VICTIM;
+    boolean isConvoyHolder() {
+        return blocker.convoy().isPresent() && snapshot.equals(blocker.client()) && kind != Kind.VICTIM;
     }
 
     boolean isHolder() {
@@ -103,7 +110,7 @@ record BlockerRow(
 
     /** Returns a value that identifies this row across updates. */
     Object identity() {
-        Subject root = blocker.party().subject();
-        return isRoot() ? root : List.of(root, kind, key, party.subject());
+        Subject root = blocker.client().subject();
+        return isRoot() ? root : List.of(root, kind, key, snapshot.subject());
     }
 }

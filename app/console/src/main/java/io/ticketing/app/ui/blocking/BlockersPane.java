@@ -1,12 +1,12 @@
 package io.ticketing.app.ui.blocking;
 
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.export.Exportable;
-import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.insight.blocking.Blocker;
 import io.ticketing.app.insight.client.Subject;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.names.NameTable;
-import io.ticketing.app.names.Names;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.EmptyReason;
 import io.ticketing.app.ui.kit.EmptyView;
@@ -49,7 +49,7 @@ final class BlockersPane extends BorderPane implements View {
     /** Limits the indentation, which would otherwise push the deep rows of a chain out of their column. */
     private static final int MAX_INDENTS = 8;
 
-    private final Texts texts = Texts.beside(BlockersPane.class);
+    private final Texts texts = Texts.forPackageOf(BlockersPane.class);
     private final BlockersViewModel model;
     private final WindowClocks clocks;
     private final BlockingRoutes routes;
@@ -60,21 +60,25 @@ final class BlockersPane extends BorderPane implements View {
     private final Label client = new Label();
     private final Button release =
             Buttons.of("blocker-release", "", MaterialDesignL.LOCK_OPEN_ALERT_OUTLINE, this::release);
-    private final HBox ofSelected;
+    private final HBox selectionBar;
     private final Label leftOut = Labels.paragraph("", "muted", "left-out");
     private boolean mayRelease;
 
     BlockersPane(
-            BlockersViewModel model, Names names, WindowClocks clocks, Supplier<Instants> now, BlockingRoutes routes) {
+            BlockersViewModel model,
+            NameLookup lookup,
+            WindowClocks clocks,
+            Supplier<ClockMapping> now,
+            BlockingRoutes routes) {
         this.model = model;
         this.clocks = clocks;
         this.routes = routes;
-        this.columns = new BlockerColumns(names, now);
+        this.columns = new BlockerColumns(lookup, now);
         this.table = new LiveTable<>("blockers-table", columns, model.shown(), LiveRow::value, clocks.shown());
-        this.contact = new ContactPane(names);
-        this.ofSelected = Panes.bar(
+        this.contact = new ContactPane(lookup);
+        this.selectionBar = Panes.bar(
                 Buttons.of("blocker-timeline", texts.text("timeline"), MaterialDesignC.CHART_TIMELINE, () -> selected()
-                        .ifPresent(row -> routes.open().accept(row.party().subject()))),
+                        .ifPresent(row -> routes.open().accept(row.snapshot().subject()))),
                 release,
                 client,
                 contact);
@@ -84,15 +88,15 @@ final class BlockersPane extends BorderPane implements View {
         Ems.prefWidth(contact, 400);
         HBox.setHgrow(contact, Priority.ALWAYS);
         contact.setAlignment(Pos.CENTER_LEFT);
-        ofSelected.getStyleClass().add("selected-blocker");
-        ofSelected.managedProperty().bind(ofSelected.visibleProperty());
-        ofSelected
+        selectionBar.getStyleClass().add("selected-blocker");
+        selectionBar.managedProperty().bind(selectionBar.visibleProperty());
+        selectionBar
                 .visibleProperty()
                 .bind(table.getSelectionModel().selectedItemProperty().isNotNull());
         prepareTable();
         setMinHeight(0);
         setCenter(table);
-        setBottom(new VBox(leftOut, ofSelected));
+        setBottom(new VBox(leftOut, selectionBar));
         explain(EmptyReason.NONE);
     }
 
@@ -102,7 +106,7 @@ final class BlockersPane extends BorderPane implements View {
         table.fillWidth(0.8);
         table.setMinHeight(0);
         table.onOpen(row -> open(row.value()));
-        table.onTouch(() -> model.touch(clocks.paceNanos()));
+        table.onInteraction(() -> model.touch(clocks.paceNanos()));
         table.rowState("holder", row -> row.value().isRoot());
         table.decorate("WHO", (cell, row) -> indent(cell, row.value()));
         table.decorate(
@@ -147,7 +151,7 @@ final class BlockersPane extends BorderPane implements View {
         switch (row.kind()) {
             case HOLDER, CONVOY -> keepingSelection(() -> model.setOpen(row.blocker(), !model.isOpen(row.blocker())));
             case KEY, UNLISTED -> routes.open().accept(new Subject.OfKey(row.key()));
-            case VICTIM -> routes.open().accept(row.party().subject());
+            case VICTIM -> routes.open().accept(row.snapshot().subject());
         }
     }
 
@@ -185,8 +189,8 @@ final class BlockersPane extends BorderPane implements View {
     }
 
     private void explain(EmptyReason reason) {
-        empty.say("empty." + reason.id());
-        empty.offer(reason == EmptyReason.NONE ? texts.text("empty.button") : "", routes.connect());
+        empty.showMessage("empty." + reason.id());
+        empty.setButton(reason == EmptyReason.NONE ? texts.text("empty.button") : "", routes.connect());
     }
 
     @Override
@@ -198,17 +202,17 @@ final class BlockersPane extends BorderPane implements View {
     }
 
     private void describe(BlockerRow row) {
-        Optional<Blocker.Convoy> convoy = row.blocker().convoy().filter(_ -> row.isOfPassingHolder());
+        Optional<Blocker.Convoy> convoy = row.blocker().convoy().filter(_ -> row.isConvoyHolder());
         client.setText(
                 convoy.map(turns -> texts.text("convoy.why", turns.turns(), Formats.duration(turns.meanTurnNanos())))
-                        .orElseGet(() -> row.party().name(NameTable.EMPTY)));
-        contact.show(convoy.isPresent() ? "" : row.party().address(), row.key());
+                        .orElseGet(() -> row.snapshot().name(NameTable.EMPTY)));
+        contact.show(convoy.isPresent() ? "" : row.snapshot().address(), row.key());
         release.setText(texts.text("release", row.blocker().heldKeys()));
         release.setVisible(mayRelease && row.isHolder());
     }
 
     @Override
-    public List<Exportable> exports(Supplier<Instants> now) {
+    public List<Exportable> exports(Supplier<ClockMapping> now) {
         return List.of(new Exportable.Table("blockers", () -> columns.sheet(model.all(), now.get())));
     }
 }

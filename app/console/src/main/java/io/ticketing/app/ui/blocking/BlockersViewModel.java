@@ -1,13 +1,13 @@
 package io.ticketing.app.ui.blocking;
 
 import io.ticketing.app.insight.InsightSnapshot;
-import io.ticketing.app.insight.Insights;
+import io.ticketing.app.insight.InsightSource;
 import io.ticketing.app.insight.blocking.Blocker;
 import io.ticketing.app.insight.blocking.Blockers;
 import io.ticketing.app.insight.client.Subject;
+import io.ticketing.app.ui.kit.ItemLists;
 import io.ticketing.app.ui.kit.LiveRow;
-import io.ticketing.app.ui.kit.RecentTouch;
-import io.ticketing.app.ui.kit.ShownLists;
+import io.ticketing.app.ui.kit.RecentInteraction;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -20,15 +20,15 @@ import javafx.collections.ObservableList;
  * them. Use this class only on the JavaFX thread.
  */
 final class BlockersViewModel {
-    private final Insights insights;
+    private final InsightSource source;
     private final ObservableList<LiveRow<BlockerRow>> shown = FXCollections.observableArrayList();
     private final Set<Subject> opened = new HashSet<>();
-    private final RecentTouch touch = new RecentTouch();
+    private final RecentInteraction interaction = new RecentInteraction();
     private Blockers blockers = InsightSnapshot.NONE.blockers();
     private Blockers newest = blockers;
 
-    BlockersViewModel(Insights insights) {
-        this.insights = insights;
+    BlockersViewModel(InsightSource source) {
+        this.source = source;
     }
 
     ObservableList<LiveRow<BlockerRow>> shown() {
@@ -47,31 +47,31 @@ final class BlockersViewModel {
     }
 
     boolean isOpen(Blocker blocker) {
-        return opened.contains(blocker.party().subject());
+        return opened.contains(blocker.client().subject());
     }
 
     void setOpen(Blocker blocker, boolean isOpen) {
         if (isOpen) {
-            opened.add(blocker.party().subject());
+            opened.add(blocker.client().subject());
         } else {
-            opened.remove(blocker.party().subject());
+            opened.remove(blocker.client().subject());
         }
-        ShownLists.update(shown, updatedRows(blockers));
+        ItemLists.update(shown, updatedRows(blockers));
     }
 
     void touch(long paceNanos) {
-        touch.note(paceNanos);
+        interaction.note(paceNanos);
     }
 
     @SuppressWarnings("ReferenceEquality") // The value is large, and is the same object while unchanged.
     void tick(long paceNanos) {
-        Blockers next = insights.newest().blockers();
-        if (next != blockers && (shown.isEmpty() || !touch.lasts(paceNanos))) {
+        Blockers next = source.newest().blockers();
+        if (next != blockers && (shown.isEmpty() || !interaction.isRecent(paceNanos))) {
             blockers = next;
             opened.retainAll(next.worst().stream()
-                    .map(blocker -> blocker.party().subject())
+                    .map(blocker -> blocker.client().subject())
                     .toList());
-            ShownLists.update(shown, updatedRows(next));
+            ItemLists.update(shown, updatedRows(next));
         } else if (next != newest) {
             // Update the values in the existing rows without reordering them.
             var _ = updatedRows(next);

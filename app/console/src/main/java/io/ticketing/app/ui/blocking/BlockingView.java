@@ -1,13 +1,13 @@
 package io.ticketing.app.ui.blocking;
 
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.export.Exportable;
-import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
-import io.ticketing.app.insight.Insights;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.insight.InsightSource;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.ui.contention.ContentionView;
 import io.ticketing.app.ui.contention.ContentionViewModel;
-import io.ticketing.app.ui.kit.Choice;
+import io.ticketing.app.ui.kit.EnumToggleBar;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.View;
@@ -33,7 +33,7 @@ import javafx.scene.layout.VBox;
  * map, the contention statistics and the wait graph.
  */
 public final class BlockingView extends BorderPane implements View {
-    private final Texts texts = Texts.beside(BlockingView.class);
+    private final Texts texts = Texts.forPackageOf(BlockingView.class);
     private final ObjectProperty<Part> part = new SimpleObjectProperty<>(Part.BLOCKERS);
     private final Map<Part, List<View>> views = new EnumMap<>(Part.class);
     private final StackPane parts = new StackPane();
@@ -51,17 +51,21 @@ public final class BlockingView extends BorderPane implements View {
      * @param now supplies the displayed time
      */
     public BlockingView(
-            Insights insights, Names names, WindowClocks clocks, Supplier<Instants> now, BlockingRoutes routes) {
-        ContentionViewModel contention = new ContentionViewModel(insights, names);
-        BlockersPane blockers = new BlockersPane(new BlockersViewModel(insights), names, clocks, now, routes);
-        HeatMapPane heatMap = new HeatMapPane(insights, contention.windowProperty(), names, clocks.pace(), now, routes);
+            InsightSource source,
+            NameLookup lookup,
+            WindowClocks clocks,
+            Supplier<ClockMapping> now,
+            BlockingRoutes routes) {
+        ContentionViewModel contention = new ContentionViewModel(source, lookup);
+        BlockersPane blockers = new BlockersPane(new BlockersViewModel(source), lookup, clocks, now, routes);
+        HeatMapPane heatMap = new HeatMapPane(source, contention.windowProperty(), lookup, clocks.pace(), now, routes);
         ContentionView figures = new ContentionView(contention, clocks, routes.open(), routes.connect());
         WaitGraphView graph =
-                new WaitGraphView(new WaitGraphViewModel(insights), names, clocks, routes.open(), routes.connect());
+                new WaitGraphView(new WaitGraphViewModel(source), lookup, clocks, routes.open(), routes.connect());
         add(Part.BLOCKERS, Panes.split(0.56, blockers, heatMap), blockers, heatMap);
         add(Part.FIGURES, figures, figures);
         add(Part.GRAPH, graph, graph);
-        cycles = new CyclesPane(insights, names, routes.open(), routes.forceRelease());
+        cycles = new CyclesPane(source, lookup, routes.open(), routes.forceRelease());
         cycles.maxHeightProperty().bind(heightProperty().divide(3));
         getStyleClass().add("blocking-view");
         parts.setMinSize(0, 0);
@@ -70,7 +74,7 @@ public final class BlockingView extends BorderPane implements View {
                 Panes.bar(
                         Labels.title(texts.text("title")),
                         Panes.spacer(),
-                        new Choice<>("blocking", one -> texts.text("part." + one), part)),
+                        new EnumToggleBar<>("blocking", one -> texts.text("part." + one), part)),
                 cycles));
         setCenter(parts);
     }
@@ -109,7 +113,7 @@ public final class BlockingView extends BorderPane implements View {
      * is exported.
      */
     @Override
-    public List<Exportable> exports(Supplier<Instants> now) {
+    public List<Exportable> exports(Supplier<ClockMapping> now) {
         return Stream.concat(shown(), views.values().stream().flatMap(List::stream))
                 .distinct()
                 .flatMap(view -> view.exports(now).stream()

@@ -1,21 +1,21 @@
 package io.ticketing.app.ui.blocking;
 
-import io.ticketing.app.drawing.Ink;
-import io.ticketing.app.drawing.Sketch;
+import io.ticketing.app.drawing.DrawingBuilder;
+import io.ticketing.app.drawing.ThemeColour;
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.export.Exportable;
-import io.ticketing.app.export.Instants;
 import io.ticketing.app.insight.InsightSnapshot;
-import io.ticketing.app.insight.Insights;
+import io.ticketing.app.insight.InsightSource;
 import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.insight.contention.HeatMap;
 import io.ticketing.app.insight.series.TimeWindow;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.ui.kit.Charts;
-import io.ticketing.app.ui.kit.Choice;
 import io.ticketing.app.ui.kit.DrawingPane;
+import io.ticketing.app.ui.kit.EnumToggleBar;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
-import io.ticketing.app.ui.kit.RecentTouch;
+import io.ticketing.app.ui.kit.RecentInteraction;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.ui.kit.ThemeColours;
 import io.ticketing.app.ui.kit.View;
@@ -37,30 +37,30 @@ import javafx.scene.layout.BorderPane;
  * cell's key at the cell's time.
  */
 final class HeatMapPane extends BorderPane implements View {
-    private final Texts texts = Texts.beside(HeatMapPane.class);
-    private final Insights insights;
-    private final Names names;
+    private final Texts texts = Texts.forPackageOf(HeatMapPane.class);
+    private final InsightSource source;
+    private final NameLookup lookup;
     private final LongSupplier pace;
-    private final Supplier<Instants> now;
+    private final Supplier<ClockMapping> now;
     private final BlockingRoutes routes;
     private final ThemeColours colours = new ThemeColours();
     private final DrawingPane canvas = new DrawingPane(colours, this::draw);
     private final ScrollPane scroll = Panes.scrolling(canvas);
     private final Label reading = Labels.of("", "muted");
-    private final RecentTouch touch = new RecentTouch();
+    private final RecentInteraction interaction = new RecentInteraction();
     private HeatMap map = InsightSnapshot.NONE.heatMap();
-    private Optional<HeatMapArtist.Place> cursor = Optional.empty();
+    private Optional<HeatMapRenderer.CellIndex> cursor = Optional.empty();
     private Object drawn = List.of();
 
     HeatMapPane(
-            Insights insights,
+            InsightSource source,
             ObjectProperty<TimeWindow> window,
-            Names names,
+            NameLookup lookup,
             LongSupplier pace,
-            Supplier<Instants> now,
+            Supplier<ClockMapping> now,
             BlockingRoutes routes) {
-        this.insights = insights;
-        this.names = names;
+        this.source = source;
+        this.lookup = lookup;
         this.pace = pace;
         this.now = now;
         this.routes = routes;
@@ -72,11 +72,11 @@ final class HeatMapPane extends BorderPane implements View {
                 Labels.uncut(texts.text("heat"), "strip-title"),
                 reading,
                 Panes.spacer(),
-                new Choice<>("heat", one -> texts.text("window", one.seconds() / 60), window),
+                new EnumToggleBar<>("heat", one -> texts.text("window", one.seconds() / 60), window),
                 colours.node()));
         setCenter(scroll);
         handleInput();
-        Retranslation.whenDone(this, () -> drawn = List.of());
+        Retranslation.onLanguageChange(this, () -> drawn = List.of());
     }
 
     private void handleInput() {
@@ -92,7 +92,7 @@ final class HeatMapPane extends BorderPane implements View {
         });
         canvas.focusVisibleProperty()
                 .addListener((_, _, isFocused) ->
-                        cursor = isFocused ? artist().nearest(0, Integer.MAX_VALUE) : Optional.empty());
+                        cursor = isFocused ? renderer().nearest(0, Integer.MAX_VALUE) : Optional.empty());
         canvas.setOnKeyPressed(event -> {
             switch (event.getCode()) {
                 case LEFT -> move(0, -1);
@@ -109,60 +109,64 @@ final class HeatMapPane extends BorderPane implements View {
     }
 
     private void point(MouseEvent event) {
-        touch.note(pace.getAsLong());
-        cursor = artist().at(
-                        new Sketch(canvas.getWidth(), canvas.getHeight(), colours.em()), event.getX(), event.getY());
-        canvas.setCursor(cursor.flatMap(artist()::keyAt).isPresent() ? Cursor.HAND : Cursor.DEFAULT);
+        interaction.note(pace.getAsLong());
+        cursor = renderer()
+                .at(
+                        new DrawingBuilder(canvas.getWidth(), canvas.getHeight(), colours.em()),
+                        event.getX(),
+                        event.getY());
+        canvas.setCursor(cursor.flatMap(renderer()::keyAt).isPresent() ? Cursor.HAND : Cursor.DEFAULT);
     }
 
     private void move(int rows, int slots) {
-        touch.note(pace.getAsLong());
-        cursor = cursor.flatMap(place -> artist().nearest(place.row() + rows, place.slot() + slots))
-                .or(() -> artist().nearest(0, Integer.MAX_VALUE));
+        interaction.note(pace.getAsLong());
+        cursor = cursor.flatMap(index -> renderer().nearest(index.row() + rows, index.slot() + slots))
+                .or(() -> renderer().nearest(0, Integer.MAX_VALUE));
         cursor.ifPresent(
                 place -> scroll.setVvalue(place.row() / Math.max(1.0, map.rows().size() - 1)));
     }
 
-    private void open(HeatMapArtist.Place place) {
-        artist().keyAt(place).ifPresent(key -> artist().momentOf(place)
+    private void open(HeatMapRenderer.CellIndex index) {
+        renderer().keyAt(index).ifPresent(key -> renderer()
+                .momentOf(index)
                 .ifPresentOrElse(nanos -> routes.openAt().accept(key, nanos), () -> routes.open()
                         .accept(new Subject.OfKey(key))));
     }
 
-    private HeatMapArtist artist() {
-        return new HeatMapArtist(map, names, now.get());
+    private HeatMapRenderer renderer() {
+        return new HeatMapRenderer(map, lookup, now.get());
     }
 
-    private void draw(Sketch sketch) {
-        artist().draw(sketch);
-        cursor.ifPresent(place -> artist().outline(sketch, place));
+    private void draw(DrawingBuilder builder) {
+        renderer().draw(builder);
+        cursor.ifPresent(index -> renderer().outline(builder, index));
     }
 
     @Override
     public void tick(long nowNanos) {
-        if (!touch.lasts(pace.getAsLong())) {
-            map = insights.newest().heatMap();
-            cursor = cursor.flatMap(place -> artist().nearest(place.row(), place.slot()));
+        if (!interaction.isRecent(pace.getAsLong())) {
+            map = source.newest().heatMap();
+            cursor = cursor.flatMap(index -> renderer().nearest(index.row(), index.slot()));
         }
-        List<?> next = List.of(map, cursor, colours.of(Ink.SURFACE), colours.em());
+        List<?> next = List.of(map, cursor, colours.of(ThemeColour.SURFACE), colours.em());
         if (!next.equals(drawn)) {
             drawn = next;
-            reading.setText(cursor.map(artist()::words)
+            reading.setText(cursor.map(renderer()::describe)
                     .orElseGet(() -> texts.text(map.rows().isEmpty() ? "heat.empty" : "heat.hint")));
-            canvas.setMinHeight(artist().height(colours.em()));
+            canvas.setMinHeight(renderer().height(colours.em()));
             canvas.draw();
         }
     }
 
     @Override
-    public List<Exportable> exports(Supplier<Instants> moment) {
+    public List<Exportable> exports(Supplier<ClockMapping> moment) {
         return List.of(new Exportable.Chart(
                 "heat-map",
                 () -> Charts.at(
                         texts.text("heat"),
                         moment.get().nowWallMillis(),
                         Charts.WIDTH,
-                        artist().height(Charts.EM),
-                        artist()::draw)));
+                        renderer().height(Charts.EM),
+                        renderer()::draw)));
     }
 }

@@ -49,7 +49,7 @@ final class ClusterTimeline {
     /** Gaps between two grants of a busy cluster. A gap counts as an outage only if the leader changed during it. */
     private final List<Downtime> pauses = new ArrayList<>();
     /** Gaps between two grants under our own load. That load never pauses, so each gap is an outage. */
-    private final List<Downtime> certain = new ArrayList<>();
+    private final List<Downtime> certainOutages = new ArrayList<>();
 
     private final Set<Injection> faults = new HashSet<>();
     private Nodes nodes = Nodes.NONE;
@@ -67,7 +67,7 @@ final class ClusterTimeline {
         // There may have been grants that the console did not see, so the gap must not count as an outage.
         boolean missed =
                 frame.missedEvents() > 0 && leaderless().noneMatch(time -> time.toNanos() > lastGrant.orElse(nowNanos));
-        if (missed || (loadedSince.isEmpty() && isBlind())) {
+        if (missed || (loadedSince.isEmpty() && hasNoLiveNode())) {
             lastGrant = OptionalLong.empty();
         }
         for (ReportedEvent event : frame.events()) {
@@ -78,11 +78,11 @@ final class ClusterTimeline {
         long oldest = nowNanos - KEPT_NANOS;
         grantsByTenth.headMap(tenthOf(oldest)).clear();
         pauses.removeIf(pause -> pause.toNanos() < oldest);
-        certain.removeIf(outage -> outage.toNanos() < oldest);
+        certainOutages.removeIf(outage -> outage.toNanos() < oldest);
         faults.removeIf(fault -> fault.atNanos() < oldest);
     }
 
-    private boolean isBlind() {
+    private boolean hasNoLiveNode() {
         return nodes.all().stream().noneMatch(NodeState::isLive);
     }
 
@@ -93,7 +93,7 @@ final class ClusterTimeline {
             return;
         }
         if (atNanos - before > PAUSE_NANOS && (wasLoadedAt(before) || wasBusyAt(before))) {
-            (wasLoadedAt(before) ? certain : pauses).add(new Downtime(Downtime.Kind.GRANT, before, atNanos));
+            (wasLoadedAt(before) ? certainOutages : pauses).add(new Downtime(Downtime.Kind.GRANT, before, atNanos));
         }
         grantsByTenth.merge(tenthOf(atNanos), 1, Integer::sum);
         lastGrant = OptionalLong.of(Math.max(before, atNanos));
@@ -123,14 +123,14 @@ final class ClusterTimeline {
             long endNanos = result.injection().atNanos() + TimeUnit.MILLISECONDS.toNanos(millis);
             Downtime outage =
                     new Downtime(Downtime.Kind.GRANT, endNanos - Math.round(result.outageMillis() * 1e6), endNanos);
-            certain.removeIf(outage::overlaps);
-            certain.add(outage);
+            certainOutages.removeIf(outage::overlaps);
+            certainOutages.add(outage);
         });
     }
 
     /** Returns the outages that have ended, oldest first. */
     List<Downtime> outages(long nowNanos) {
-        List<Downtime> all = new ArrayList<>(certain);
+        List<Downtime> all = new ArrayList<>(certainOutages);
         Optional<Downtime> ongoing = ongoing(nowNanos);
         leaderless()
                 .filter(time -> time.toNanos() > nowNanos - KEPT_NANOS
@@ -149,15 +149,15 @@ final class ClusterTimeline {
 
     private Stream<Downtime> leaderless() {
         return nodes.leadership().changes().stream()
-                .filter(change -> change.withoutNanos() > 0)
-                .map(change ->
-                        new Downtime(Downtime.Kind.LEADER, change.atNanos() - change.withoutNanos(), change.atNanos()));
+                .filter(change -> change.leaderlessNanos() > 0)
+                .map(change -> new Downtime(
+                        Downtime.Kind.LEADER, change.atNanos() - change.leaderlessNanos(), change.atNanos()));
     }
 
     /** Returns the outage that is still in progress, if any. */
     Optional<Downtime> ongoing(long nowNanos) {
         ObservedLeadership leadership = nodes.leadership();
-        boolean isLeaderless = !leadership.hasLeader() && leadership.slot() != NodeState.NO_SLOT && !isBlind();
+        boolean isLeaderless = !leadership.hasLeader() && leadership.slot() != NodeState.NO_SLOT && !hasNoLiveNode();
         if (lastGrant.isPresent()) {
             long last = lastGrant.getAsLong();
             boolean endedWithLeader = isLeaderless && wasBusyAt(last) && leadership.seenNanos() - last < PAUSE_NANOS;

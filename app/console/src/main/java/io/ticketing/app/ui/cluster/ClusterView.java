@@ -1,12 +1,12 @@
 package io.ticketing.app.ui.cluster;
 
-import io.ticketing.app.drill.DrillMoment;
 import io.ticketing.app.drill.DrillPhase;
+import io.ticketing.app.drill.DrillProgress;
 import io.ticketing.app.drill.DrillRecord;
 import io.ticketing.app.drill.Lab;
 import io.ticketing.app.drill.LabStatus;
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.export.Exportable;
-import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.state.ConsoleState;
@@ -55,10 +55,10 @@ public final class ClusterView extends BorderPane implements View {
     private static final int TABS_EMS = 21;
     private static final int NODE_ROW_EMS = 3;
 
-    private final Texts texts = Texts.beside(ClusterView.class);
+    private final Texts texts = Texts.forPackageOf(ClusterView.class);
     private final NodesViewModel nodes;
     private final Optional<DrillViewModel> drills;
-    private final Supplier<Instants> now;
+    private final Supplier<ClockMapping> now;
     private final Consumer<Intent> intents;
     private final EmptyView nothing = new EmptyView(MaterialDesignS.SERVER_NETWORK, texts, "empty.none");
     private final FlowPane starts = new FlowPane(8, 8);
@@ -83,7 +83,7 @@ public final class ClusterView extends BorderPane implements View {
     public ClusterView(
             NodesViewModel nodes,
             Optional<DrillViewModel> drills,
-            Supplier<Instants> now,
+            Supplier<ClockMapping> now,
             Consumer<Intent> intents,
             Runnable connect) {
         this.nodes = nodes;
@@ -112,7 +112,7 @@ public final class ClusterView extends BorderPane implements View {
         setCenter(scroll);
         banner.ifPresent(this::setTop);
         getStyleClass().add("cluster-view");
-        Retranslation.whenDone(this, () -> tick(now.get().nowNanos()));
+        Retranslation.onLanguageChange(this, () -> tick(now.get().nowNanos()));
         tick(now.get().nowNanos());
     }
 
@@ -178,13 +178,13 @@ public final class ClusterView extends BorderPane implements View {
     }
 
     private void followDrills(long nowNanos) {
-        Optional<DrillMoment> drill = drills.flatMap(DrillViewModel::running);
+        Optional<DrillProgress> drill = drills.flatMap(DrillViewModel::running);
         timeline.setLoaded(
                 lab().isPresent()
-                        || drill.filter(moment -> moment.grants() > 0 && moment.phase() != DrillPhase.CHECKING)
+                        || drill.filter(progress -> progress.grants() > 0 && progress.phase() != DrillPhase.CHECKING)
                                 .isPresent(),
                 nowNanos);
-        drill.flatMap(DrillMoment::injection).ifPresent(timeline::mark);
+        drill.flatMap(DrillProgress::injection).ifPresent(timeline::mark);
         lab().ifPresent(there -> there.status().injections().forEach(timeline::mark));
         if (!newest.equals(newestResult())) {
             newest = newestResult();
@@ -218,11 +218,12 @@ public final class ClusterView extends BorderPane implements View {
         stop.setVisible(lab().isPresent());
         faults.setDisable(drills.filter(DrillViewModel::allowsClicks).isEmpty());
         if (state.problem().isPresent()) {
-            nothing.say(texts.text("failed"), Texts.said(state.problem().get()));
+            nothing.showMessage(
+                    texts.text("failed"), Texts.localized(state.problem().get()));
         } else if (state.isStarting()) {
-            nothing.say("empty.starting");
+            nothing.showMessage("empty.starting");
         } else {
-            nothing.say(nodes.isConnected() ? "empty.single" : "empty.none");
+            nothing.showMessage(nodes.isConnected() ? "empty.single" : "empty.none");
         }
         if (!isCluster && tabs.isVisible()) {
             showPart("drill");
@@ -230,7 +231,7 @@ public final class ClusterView extends BorderPane implements View {
     }
 
     @Override
-    public List<Exportable> exports(Supplier<Instants> moment) {
+    public List<Exportable> exports(Supplier<ClockMapping> moment) {
         return Stream.concat(
                         Stream.of(new Exportable.Chart("cluster-lanes", lanes::drawing)),
                         parts.stream().flatMap(part -> part.exports(moment).stream()))

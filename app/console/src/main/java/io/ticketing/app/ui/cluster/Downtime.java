@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.cluster;
 
-import io.ticketing.app.drill.ReportText;
+import io.ticketing.app.drill.DrillReportFormatter;
 
 /** A period in which clients were not served. Times come from the local monotonic clock. */
 record Downtime(Kind kind, long fromNanos, long toNanos) {
@@ -21,6 +21,6 @@ record Downtime(Kind kind, long fromNanos, long toNanos) {
 
     /** Formats the duration in the same way as a drill's result. */
     String length() {
-        return ReportText.SPOKEN.millis((toNanos - fromNanos) / 1e6);
+        return DrillReportFormatter.LOCALIZED.millis((toNanos - fromNanos) / 1e6);
     }
 }

@@ -1,9 +1,9 @@
 package io.ticketing.app.ui.cluster;
 
+import io.ticketing.app.drill.DrillReportFormatter;
 import io.ticketing.app.drill.Fault;
 import io.ticketing.app.drill.Lab;
 import io.ticketing.app.drill.LabStatus;
-import io.ticketing.app.drill.ReportText;
 import io.ticketing.app.state.NodeState;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Retranslation;
@@ -35,7 +35,7 @@ final class FaultButtons extends VBox {
             Fault.SLOW_DISK,
             Fault.FULL_DISK);
 
-    private final Texts texts = Texts.beside(FaultButtons.class);
+    private final Texts texts = Texts.forPackageOf(FaultButtons.class);
     private final List<FaultButton> buttons = new ArrayList<>();
     private final Supplier<Optional<Lab>> lab;
     private final Label problem = Labels.note("lab-problem", "problem");
@@ -57,7 +57,7 @@ final class FaultButtons extends VBox {
             getChildren().setAll(IntStream.range(0, nodes).mapToObj(this::row).toList());
             getChildren().add(problem);
         }
-        problem.setText(status.problem().map(Texts::said).orElse(""));
+        problem.setText(status.problem().map(Texts::localized).orElse(""));
         for (FaultButton each : buttons) {
             Set<Fault> faults = status.faults().get(each.slot);
             boolean isPossible = each.fault == Fault.TRANSFER
@@ -71,11 +71,12 @@ final class FaultButtons extends VBox {
     private Node row(int slot) {
         FlowPane row = new FlowPane(4, 3, Labels.uncut(NodeState.nameOf(slot), "strip-title"));
         for (Fault fault : OFFERED) {
-            ToggleButton button = new ToggleButton(ReportText.SPOKEN.action(fault));
+            ToggleButton button = new ToggleButton(DrillReportFormatter.LOCALIZED.action(fault));
             button.setId("fault-" + fault.label() + "-" + slot);
             Retranslation.bind(
                     button.accessibleTextProperty(),
-                    () -> texts.text("mark.fault", NodeState.nameOf(slot), ReportText.SPOKEN.action(fault)));
+                    () -> texts.text(
+                            "mark.fault", NodeState.nameOf(slot), DrillReportFormatter.LOCALIZED.action(fault)));
             button.setOnAction(_ -> lab.get().ifPresent(there -> {
                 if (button.isSelected()) {
                     there.inject(fault, slot);

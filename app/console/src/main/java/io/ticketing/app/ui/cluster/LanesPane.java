@@ -1,17 +1,17 @@
 package io.ticketing.app.ui.cluster;
 
 import io.ticketing.app.drawing.Drawing;
-import io.ticketing.app.drawing.Sketch;
+import io.ticketing.app.drawing.DrawingBuilder;
 import io.ticketing.app.drill.LabStatus;
-import io.ticketing.app.export.Instants;
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.state.NodeState;
 import io.ticketing.app.ui.kit.Charts;
 import io.ticketing.app.ui.kit.DrawingPane;
 import io.ticketing.app.ui.kit.Inputs;
+import io.ticketing.app.ui.kit.ItemLists;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveRow;
 import io.ticketing.app.ui.kit.Panes;
-import io.ticketing.app.ui.kit.ShownLists;
 import io.ticketing.app.ui.nodes.NodesViewModel;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
@@ -32,9 +32,9 @@ final class LanesPane extends VBox {
     private static final List<Duration> SPANS =
             List.of(Duration.ofSeconds(30), Duration.ofMinutes(2), Duration.ofMinutes(10));
 
-    private final Texts texts = Texts.beside(LanesPane.class);
+    private final Texts texts = Texts.forPackageOf(LanesPane.class);
     private final NodesViewModel nodes;
-    private final Supplier<Instants> now;
+    private final Supplier<ClockMapping> now;
     private final Label headline = Labels.note("cluster-headline");
     private final Label measuring = Labels.uncut(texts.text("measuring"), "muted");
     private final ComboBox<Duration> span =
@@ -48,7 +48,7 @@ final class LanesPane extends VBox {
      *
      * @param tool a control to put at the end of the toolbar
      */
-    LanesPane(NodesViewModel nodes, Supplier<Instants> now, Node tool) {
+    LanesPane(NodesViewModel nodes, Supplier<ClockMapping> now, Node tool) {
         this.nodes = nodes;
         this.now = now;
         span.setAccessibleText(texts.text("span"));
@@ -66,8 +66,8 @@ final class LanesPane extends VBox {
         Optional<Downtime> ongoing = timeline.ongoing(nowNanos);
         headline.setText(ongoing.map(outage -> explained(
                         texts.text("ongoing." + outage.kind(), Formats.seconds(nowNanos - outage.fromNanos()))))
-                .orElseGet(() -> calm(nowNanos)));
-        ShownLists.update(
+                .orElseGet(() -> normalHeadline(nowNanos)));
+        ItemLists.update(
                 headline.getStyleClass(),
                 List.of("label", "cluster-headline", ongoing.isPresent() ? "problem" : "plain"));
         measuring.setVisible(lab.isMeasuring());
@@ -76,7 +76,7 @@ final class LanesPane extends VBox {
                 .map(node -> texts.text(
                         "lane",
                         node.name(),
-                        texts.text("standing." + timeline.lane(node).standing())))
+                        texts.text("standing." + timeline.lane(node).currentCondition())))
                 .collect(Collectors.joining(", ")));
         chart.draw();
     }
@@ -88,13 +88,13 @@ final class LanesPane extends VBox {
                 .orElse(outage);
     }
 
-    private String calm(long nowNanos) {
+    private String normalHeadline(long nowNanos) {
         List<NodeState> all = timeline.nodes().all();
         long heard = all.stream().filter(NodeState::isLive).count();
         String leader = timeline.nodes()
                 .leader()
                 .map(node -> texts.text("calm", node.name(), heard, all.size()))
-                .or(() -> timeline.nodes().missingLeader().map(missing -> Texts.said(missing.problem())))
+                .or(() -> timeline.nodes().missingLeader().map(missing -> Texts.localized(missing.problem())))
                 .orElseGet(() -> texts.text("calm.leaderless", heard, all.size()));
         List<Downtime> outages = timeline.outages(nowNanos);
         return outages.isEmpty()
@@ -106,16 +106,18 @@ final class LanesPane extends VBox {
     }
 
     private double heightEms() {
-        return LanesArtist.height(nodes.lines().size(), lab.clients().size());
+        return LanesRenderer.height(nodes.lines().size(), lab.clients().size());
     }
 
     /**
      * Draws the chart with the largest text that its height allows, which matches the size of the surrounding labels.
      */
-    private void draw(Sketch sketch) {
-        Sketch sized = new Sketch(sketch.width(), sketch.height(), Math.max(1, sketch.height() / heightEms()));
-        new LanesArtist(sized, timeline, now.get(), span.getValue()).draw(LiveRow.values(nodes.lines()), lab.clients());
-        sketch.put(sized.done(), 0, 0);
+    private void draw(DrawingBuilder builder) {
+        DrawingBuilder sized =
+                new DrawingBuilder(builder.width(), builder.height(), Math.max(1, builder.height() / heightEms()));
+        new LanesRenderer(sized, timeline, now.get(), span.getValue())
+                .draw(LiveRow.values(nodes.lines()), lab.clients());
+        builder.put(sized.build(), 0, 0);
     }
 
     /** Returns the chart for export. */

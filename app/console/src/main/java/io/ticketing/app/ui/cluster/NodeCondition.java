@@ -14,7 +14,7 @@ enum NodeCondition {
     UNSEEN;
 
     static NodeCondition of(NodeState node) {
-        if (!node.hasFigures() || node.isRefused() || node.link() instanceof Link.Silent) {
+        if (!node.hasStatistics() || node.isRefused() || node.link() instanceof Link.Silent) {
             return UNSEEN;
         }
         if (!node.isLive()) {

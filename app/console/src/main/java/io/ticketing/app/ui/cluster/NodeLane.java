@@ -10,7 +10,7 @@ import java.util.TreeMap;
 
 /** Records a bounded history of one node's conditions and restarts. Times come from the local monotonic clock. */
 final class NodeLane {
-    private static final int KEPT = 500;
+    private static final int MAX_ENTRIES = 500;
 
     private final NavigableMap<Long, NodeCondition> changes = new TreeMap<>();
     private final ArrayDeque<Long> restarts = new ArrayDeque<>();
@@ -27,23 +27,24 @@ final class NodeLane {
             changes.put(nowNanos, now);
         }
         // When the console gives up on a silent link, it learns nothing new about the node.
-        else if (now != standing() && (node.isLive() || standing() != NodeCondition.UNSEEN)) {
-            boolean isNewClaim = node.isLive() && (now == NodeCondition.LEADS || standing() == NodeCondition.LEADS);
+        else if (now != currentCondition() && (node.isLive() || currentCondition() != NodeCondition.UNSEEN)) {
+            boolean isNewClaim =
+                    node.isLive() && (now == NodeCondition.LEADS || currentCondition() == NodeCondition.LEADS);
             changes.put(
                     Math.max(
                             changes.lastKey() + 1,
-                            isNewClaim ? node.claimedSinceNanos() : node.facts().figuresNanos()),
+                            isNewClaim ? node.claimedSinceNanos() : node.facts().statisticsNanos()),
                     now);
         }
-        if (changes.size() > KEPT) {
+        if (changes.size() > MAX_ENTRIES) {
             changes.pollFirstEntry();
         }
-        if (restarts.size() > KEPT) {
+        if (restarts.size() > MAX_ENTRIES) {
             restarts.removeFirst();
         }
     }
 
-    NodeCondition standing() {
+    NodeCondition currentCondition() {
         return at(Long.MAX_VALUE);
     }
 

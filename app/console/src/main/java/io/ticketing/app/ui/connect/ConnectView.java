@@ -12,7 +12,7 @@ import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.View;
-import io.ticketing.app.ui.status.LinkWords;
+import io.ticketing.app.ui.status.LinkFormatter;
 import io.ticketing.app.words.Texts;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -28,8 +28,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
 /** Lets the user choose a saved server or type an address, and shows the status of the connection. */
 public final class ConnectView extends ScrollPane implements View {
-    private final Texts texts = Texts.beside(ConnectView.class);
-    private final LinkWords words = new LinkWords();
+    private final Texts texts = Texts.forPackageOf(ConnectView.class);
+    private final LinkFormatter formatter = new LinkFormatter();
     private final ConnectViewModel model;
     private final Consumer<Intent> intents;
     private final ServerFields fields;
@@ -84,7 +84,7 @@ public final class ConnectView extends ScrollPane implements View {
     }
 
     /** Cancels any connection attempt in progress and submits the intent. */
-    private void wish(Intent intent) {
+    private void submit(Intent intent) {
         model.cancel();
         intents.accept(intent);
     }
@@ -100,7 +100,7 @@ public final class ConnectView extends ScrollPane implements View {
                 .ifPresent(profile -> model.save(profile, model.typedTokens().take())));
         connect.disableProperty().bind(fields.completeProperty().not());
         save.disableProperty().bind(fields.completeProperty().not());
-        disconnect.setOnAction(_ -> wish(new Intent.Disconnect()));
+        disconnect.setOnAction(_ -> submit(new Intent.Disconnect()));
         return Panes.column("card", 0, fields, new FlowPane(8, 6, connect, save, disconnect));
     }
 
@@ -116,7 +116,7 @@ public final class ConnectView extends ScrollPane implements View {
 
     private Node linkCard() {
         link.setId("link-words");
-        tryNow.setOnAction(_ -> state.target().ifPresent(target -> wish(new Intent.Connect(target))));
+        tryNow.setOnAction(_ -> state.target().ifPresent(target -> submit(new Intent.Connect(target))));
         return Panes.column("card", 0, Labels.title(texts.text("link.title")), link, client, tryNow);
     }
 
@@ -127,12 +127,12 @@ public final class ConnectView extends ScrollPane implements View {
         boolean connected = state.target().isPresent();
         disconnect.setDisable(!connected);
         tryNow.setDisable(!(state.link() instanceof Link.Lost || state.link() instanceof Link.Refused) || !connected);
-        client.setText(connected ? words.client(state.client()) : "");
+        client.setText(connected ? formatter.client(state.client()) : "");
     }
 
     /** Updates the countdown to the next connection attempt. */
     @Override
     public void tick(long nowNanos) {
-        link.setText(words.link(state, nowNanos));
+        link.setText(formatter.link(state, nowNanos));
     }
 }

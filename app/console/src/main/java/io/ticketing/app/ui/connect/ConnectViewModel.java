@@ -5,8 +5,8 @@ import io.ticketing.app.keyring.TokenStore;
 import io.ticketing.app.keyring.TokenStore.Lookup;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.Profiles;
-import io.ticketing.app.settings.SettingsKeeper;
-import io.ticketing.app.settings.TokenPlace;
+import io.ticketing.app.settings.SettingsStore;
+import io.ticketing.app.settings.TokenStorage;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
 import io.ticketing.app.words.AppProblem;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * another attempt has started in the meantime.
  */
 public final class ConnectViewModel {
-    private final SettingsKeeper settings;
+    private final SettingsStore settings;
     private final TokenStore tokenStore;
     private final Tokens environment;
     private final Consumer<Intent> intents;
@@ -44,26 +44,26 @@ public final class ConnectViewModel {
     /** A message or question for the user about a connection attempt or its tokens. */
     public sealed interface Prompt {
         /** Returns whether the user must see this prompt before a connection can be made. */
-        default boolean isInTheWay() {
-            return !(this instanceof None || isAfterwards());
+        default boolean blocksConnection() {
+            return !(this instanceof None || isNotice());
         }
 
         /** Returns whether this prompt blocks no connection, so that a passing notice is enough. */
-        default boolean isAfterwards() {
-            return this instanceof NotKept || this instanceof NotForgotten;
+        default boolean isNotice() {
+            return this instanceof TokensNotStored || this instanceof TokensNotDeleted;
         }
 
         /** There is nothing to show. */
         record None() implements Prompt {}
 
         /** The tokens are being looked up. The keyring may be showing its own prompt. */
-        record Asking(String server) implements Prompt {}
+        record LookingUpTokens(String server) implements Prompt {}
 
         /** The server requires tokens, and none are stored. */
         record TokensWanted(Profile server) implements Prompt {}
 
         /** The user must confirm that this server is to be forgotten, which cannot be undone. */
-        record ForgettingAsked(Profile server) implements Prompt {}
+        record ConfirmForget(Profile server) implements Prompt {}
 
         /** The token file needs its passphrase, or a new passphrase if the file does not exist yet. */
         record PassphraseWanted(boolean isNew, Optional<Problem> problem) implements Prompt {}
@@ -72,15 +72,15 @@ public final class ConnectViewModel {
         record NotFound(Profile server, Problem problem) implements Prompt {}
 
         /** The typed tokens are in use, but could not be stored. */
-        record NotKept(Problem problem) implements Prompt {}
+        record TokensNotStored(Problem problem) implements Prompt {}
 
         /** The tokens of a forgotten server could not be deleted, and may still be stored. */
-        record NotForgotten(Problem problem) implements Prompt {}
+        record TokensNotDeleted(Problem problem) implements Prompt {}
     }
 
     /** A connection attempt in progress. */
     private record Attempt(Profile profile, Target target, Tokens typed) {
-        TokenPlace place() {
+        TokenStorage place() {
             return profile.tokens();
         }
     }
@@ -93,7 +93,7 @@ public final class ConnectViewModel {
      * @param fx runs tasks on the JavaFX thread
      */
     public ConnectViewModel(
-            SettingsKeeper settings,
+            SettingsStore settings,
             TokenStore tokenStore,
             Tokens environment,
             Consumer<Intent> intents,
@@ -107,7 +107,7 @@ public final class ConnectViewModel {
         this.slowWork = slowWork;
         this.fx = fx;
         this.clock = clock;
-        this.profiles = new ReadOnlyObjectWrapper<>(settings.now().profiles());
+        this.profiles = new ReadOnlyObjectWrapper<>(settings.current().profiles());
     }
 
     /** Returns the saved servers. */
@@ -147,7 +147,7 @@ public final class ConnectViewModel {
     }
 
     /** Returns another saved server that already has the target's name, which would make the name ambiguous. */
-    Optional<Profile> namesake(Target target) {
+    Optional<Profile> otherServerWithName(Target target) {
         return profiles.get()
                 .named(target.name())
                 .filter(other -> !other.client().equals(target.clientText())
@@ -157,7 +157,7 @@ public final class ConnectViewModel {
     /** Saves a server, and stores the typed tokens in the place that its profile specifies. */
     public void save(Profile profile, Tokens typed) {
         Profile saved = put(profile);
-        keep(saved.tokens(), saved.client(), typed);
+        storeTokens(saved.tokens(), saved.client(), typed);
     }
 
     /**
@@ -183,7 +183,7 @@ public final class ConnectViewModel {
 
     /** Reloads the saved servers from the settings. */
     public void refresh() {
-        profiles.set(settings.now().profiles());
+        profiles.set(settings.current().profiles());
     }
 
     /**
@@ -196,7 +196,7 @@ public final class ConnectViewModel {
                 .filter(target -> typed.isNone() && shown.isAsRecognized(form))
                 .filter(target -> profiles.get().of(target).isPresent())
                 .ifPresentOrElse(
-                        target -> connect(profiles.get().leadingTo(target), Tokens.NONE), () -> connect(form, typed));
+                        target -> connect(profiles.get().resolve(target), Tokens.NONE), () -> connect(form, typed));
     }
 
     /** Connects to a saved server, regardless of what the form shows. */
@@ -206,8 +206,8 @@ public final class ConnectViewModel {
 
     /** Saves the server and connects to it. Typed tokens take precedence over all others. */
     public void connect(Profile profile, Tokens typed) {
-        boolean asks = profile.tokens() == TokenPlace.NONE && !typed.isNone();
-        Profile form = asks ? profile.with(TokenPlace.ASKED) : profile;
+        boolean asks = profile.tokens() == TokenStorage.NONE && !typed.isNone();
+        Profile form = asks ? profile.with(TokenStorage.ASKED) : profile;
         Profile saved = put(form.usedAt(clock.instant()));
         saved.target().ifPresent(target -> begin(new Attempt(saved, target, typed)));
     }
@@ -235,17 +235,18 @@ public final class ConnectViewModel {
 
     private void begin(Attempt next) {
         attempt = next;
-        boolean isEnough = next.place() != TokenPlace.FILE && next.typed().isBoth();
-        if (next.place().isKept() && !isEnough) {
-            look(next);
+        boolean isEnough = next.place() != TokenStorage.FILE && next.typed().isBoth();
+        if (next.place().isStored() && !isEnough) {
+            lookUpTokens(next);
         } else {
             proceed(next, environment);
         }
     }
 
-    private void look(Attempt now) {
-        prompt.set(new Prompt.Asking(now.target().name()));
-        whileCurrent(now, () -> tokenStore.find(now.place(), now.profile().client()), found -> looked(now, found));
+    private void lookUpTokens(Attempt now) {
+        prompt.set(new Prompt.LookingUpTokens(now.target().name()));
+        whileCurrent(
+                now, () -> tokenStore.find(now.place(), now.profile().client()), found -> onLookupResult(now, found));
     }
 
     @SuppressWarnings("ReferenceEquality")
@@ -260,10 +261,11 @@ public final class ConnectViewModel {
         });
     }
 
-    private void looked(Attempt now, Lookup found) {
+    private void onLookupResult(Attempt now, Lookup found) {
         switch (found) {
             case Lookup.Found(Tokens kept) -> proceed(now, environment.overriddenBy(kept));
-            case Lookup.Sealed(boolean isNew) -> prompt.set(new Prompt.PassphraseWanted(isNew, Optional.empty()));
+            case Lookup.NeedsPassphrase(boolean isNew) ->
+                prompt.set(new Prompt.PassphraseWanted(isNew, Optional.empty()));
             case Lookup.Failed(Problem problem) -> proceedWithout(now, problem);
         }
     }
@@ -283,23 +285,23 @@ public final class ConnectViewModel {
 
     private void proceed(Attempt now, Tokens known) {
         Tokens all = known.overriddenBy(now.typed());
-        if (now.place() != TokenPlace.NONE && all.isNone()) {
+        if (now.place() != TokenStorage.NONE && all.isNone()) {
             attempt = null;
             prompt.set(new Prompt.TokensWanted(now.profile()));
             return;
         }
         cancel();
         intents.accept(new Intent.Connect(now.target().with(all)));
-        keep(now.place(), now.profile().client(), now.typed());
+        storeTokens(now.place(), now.profile().client(), now.typed());
     }
 
-    private void keep(TokenPlace place, String server, Tokens typed) {
-        if (place.isKept() && !typed.isNone()) {
-            tell(() -> tokenStore.keep(place, server, typed), Prompt.NotKept::new);
+    private void storeTokens(TokenStorage storage, String server, Tokens typed) {
+        if (storage.isStored() && !typed.isNone()) {
+            runAndReportProblem(() -> tokenStore.store(storage, server, typed), Prompt.TokensNotStored::new);
         }
     }
 
-    private void tell(Supplier<Optional<Problem>> work, Function<Problem, Prompt> words) {
+    private void runAndReportProblem(Supplier<Optional<Problem>> work, Function<Problem, Prompt> words) {
         slowWork.execute(() -> work.get().ifPresent(problem -> fx.execute(() -> prompt.set(words.apply(problem)))));
     }
 
@@ -309,12 +311,12 @@ public final class ConnectViewModel {
         if (now == null || !(prompt.get() instanceof Prompt.PassphraseWanted wanted)) {
             return;
         }
-        prompt.set(new Prompt.Asking(now.target().name()));
+        prompt.set(new Prompt.LookingUpTokens(now.target().name()));
         whileCurrent(now, () -> tokenStore.open(passphrase), problem -> {
             if (problem.isPresent()) {
                 prompt.set(new Prompt.PassphraseWanted(wanted.isNew(), problem));
             } else {
-                look(now);
+                lookUpTokens(now);
             }
         });
     }
@@ -322,12 +324,12 @@ public final class ConnectViewModel {
     /** Asks for confirmation before a server is forgotten, so that an accidental key press cannot delete it. */
     void askToForget(Profile profile) {
         cancel();
-        prompt.set(new Prompt.ForgettingAsked(profile));
+        prompt.set(new Prompt.ConfirmForget(profile));
     }
 
     /** Forgets the server that the prompt asked about, and deletes its stored tokens. */
     void forget() {
-        if (prompt.get() instanceof Prompt.ForgettingAsked(Profile server)) {
+        if (prompt.get() instanceof Prompt.ConfirmForget(Profile server)) {
             cancel();
             forget(server);
         }
@@ -335,14 +337,15 @@ public final class ConnectViewModel {
 
     private void forget(Profile profile) {
         change(now -> now.without(profile.client()));
-        if (profile.tokens().isKept()) {
-            tell(() -> tokenStore.forget(profile.tokens(), profile.client()), Prompt.NotForgotten::new);
+        if (profile.tokens().isStored()) {
+            runAndReportProblem(
+                    () -> tokenStore.delete(profile.tokens(), profile.client()), Prompt.TokensNotDeleted::new);
         }
     }
 
     /** Imports all the given profiles, or imports none and returns the reason. */
-    Optional<Problem> take(List<Profile> more) {
-        if (!settings.now().profiles().hasRoomFor(more)) {
+    Optional<Problem> importProfiles(List<Profile> more) {
+        if (!settings.current().profiles().hasRoomFor(more)) {
             return Optional.of(AppProblem.of("profiles.many", Profiles.MAX));
         }
         change(now -> now.withImported(more));

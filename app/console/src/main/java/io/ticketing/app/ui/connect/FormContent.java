@@ -1,10 +1,10 @@
 package io.ticketing.app.ui.connect;
 
-import io.ticketing.app.settings.Access;
+import io.ticketing.app.settings.ConnectionSettings;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.TlsText;
-import io.ticketing.app.settings.TokenPlace;
+import io.ticketing.app.settings.TokenStorage;
 import io.ticketing.protocol.WireVersion;
 import java.util.function.Function;
 
@@ -14,20 +14,26 @@ import java.util.function.Function;
  */
 final class FormContent {
     private static final Profile BLANK = new Profile(
-            "", "", new Access("", "", "off", Access.DETECT), ProfileMarks.NONE, TokenPlace.NONE, null, null);
+            "",
+            "",
+            new ConnectionSettings("", "", "off", ConnectionSettings.DETECT),
+            ProfileMarks.NONE,
+            TokenStorage.NONE,
+            null,
+            null);
 
     private FormContent() {}
 
     static Profile of(Profile saved) {
-        Access access = saved.access();
+        ConnectionSettings settings = saved.settings();
         return new Profile(
                 saved.name().equals(saved.client()) ? "" : saved.name(),
                 saved.folder(),
-                new Access(
-                        access.client(),
-                        access.observerToType(),
-                        TlsText.of(TlsText.parse(access.tls())),
-                        access.wireVersion().map(WireVersion::label).orElse(Access.DETECT)),
+                new ConnectionSettings(
+                        settings.client(),
+                        settings.observerForForm(),
+                        TlsText.of(TlsText.parse(settings.tls())),
+                        settings.wireVersion().map(WireVersion::label).orElse(ConnectionSettings.DETECT)),
                 saved.marks(),
                 saved.tokens(),
                 null,
@@ -36,11 +42,11 @@ final class FormContent {
 
     /** Returns the form with an empty observer field. */
     static Profile withoutObserver(Profile form) {
-        Access access = form.access();
+        ConnectionSettings settings = form.settings();
         return new Profile(
                 form.name(),
                 form.folder(),
-                new Access(access.client(), "", access.tls(), access.wire()),
+                new ConnectionSettings(settings.client(), "", settings.tls(), settings.wire()),
                 form.marks(),
                 form.tokens(),
                 null,
@@ -56,12 +62,12 @@ final class FormContent {
         return new Profile(
                 typed.orBlank(Profile::name),
                 typed.orBlank(Profile::folder),
-                new Access(
+                new ConnectionSettings(
                         now.client(),
-                        typed.orBlank(form -> form.access().observer()),
+                        typed.orBlank(form -> form.settings().observer()),
                         typed.orBlank(
-                                form -> TlsText.of(TlsText.parse(form.access().tls()))),
-                        typed.orBlank(form -> form.access().wire())),
+                                form -> TlsText.of(TlsText.parse(form.settings().tls()))),
+                        typed.orBlank(form -> form.settings().wire())),
                 typed.orBlank(Profile::marks),
                 typed.orBlank(Profile::tokens),
                 null,

@@ -35,13 +35,13 @@ final class ProfileFilesPane extends VBox {
         this.worker = worker;
         this.fx = fx;
         Button take = new Button(texts.text("saved.import"));
-        take.setOnAction(_ -> take());
+        take.setOnAction(_ -> importProfiles());
         Button give = new Button(texts.text("saved.export"));
-        give.setOnAction(_ -> give());
+        give.setOnAction(_ -> exportProfiles());
         getChildren().addAll(new FlowPane(8, 6, take, give), note);
     }
 
-    private void give() {
+    private void exportProfiles() {
         FileChooser chooser = new FileChooser();
         chooser.setInitialFileName("ticketing-profiles.json");
         File to = chooser.showSaveDialog(getScene().getWindow());
@@ -51,7 +51,7 @@ final class ProfileFilesPane extends VBox {
         }
     }
 
-    private void take() {
+    private void importProfiles() {
         File from = new FileChooser().showOpenDialog(getScene().getWindow());
         if (from != null) {
             worker.execute(() -> read(from.toPath()));
@@ -61,9 +61,9 @@ final class ProfileFilesPane extends VBox {
     private void write(List<Profile> profiles, Path to) {
         try {
             WholeFile.writeDocument(to, out -> out.write(ProfileExchange.write(profiles)));
-            tell(texts.text("saved.exported", to));
+            showNote(texts.text("saved.exported", to));
         } catch (IOException failed) {
-            tell(texts.text("saved.failed", AppProblem.ofWriting(failed)));
+            showNote(texts.text("saved.failed", AppProblem.ofWriting(failed)));
         }
     }
 
@@ -71,17 +71,18 @@ final class ProfileFilesPane extends VBox {
         try {
             switch (ProfileExchange.read(TextFile.bytes(from, ProfileExchange.MAX_BYTES))) {
                 case ProfileExchange.Read.Found(List<Profile> profiles) ->
-                    fx.execute(() -> note.setText(model.take(profiles)
+                    fx.execute(() -> note.setText(model.importProfiles(profiles)
                             .map(why -> texts.text("saved.unreadable", from, why))
                             .orElseGet(() -> texts.text("saved.imported", profiles.size()))));
-                case ProfileExchange.Read.Unreadable(Problem why) -> tell(texts.text("saved.unreadable", from, why));
+                case ProfileExchange.Read.Unreadable(Problem why) ->
+                    showNote(texts.text("saved.unreadable", from, why));
             }
         } catch (UnreadableText unreadable) {
-            tell(texts.text("saved.unreadable", from, unreadable.problem()));
+            showNote(texts.text("saved.unreadable", from, unreadable.problem()));
         }
     }
 
-    private void tell(String words) {
+    private void showNote(String words) {
         fx.execute(() -> note.setText(words));
     }
 }

@@ -14,8 +14,8 @@ import javafx.scene.layout.VBox;
 final class PromptPane extends VBox {
     private final Texts texts;
     private final ConnectViewModel model;
-    private final PromptWords sentences = new PromptWords();
-    private final Label words = Labels.wrapped("");
+    private final PromptFormatter formatter = new PromptFormatter();
+    private final Label message = Labels.wrapped("");
     private final PasswordField passphrase = new PasswordField();
     private final PasswordField again = new PasswordField();
     private final Button open;
@@ -32,7 +32,7 @@ final class PromptPane extends VBox {
         setId("connect-standing");
         getStyleClass().addAll("card", "standing");
         managedProperty().bind(visibleProperty());
-        words.setId("connect-standing-words");
+        message.setId("connect-standing-words");
         prepare(passphrase, "connect-passphrase", "passphrase");
         prepare(again, "connect-passphrase-again", "passphrase.again");
         open.setId("connect-unseal");
@@ -43,9 +43,9 @@ final class PromptPane extends VBox {
         forget.setOnAction(_ -> model.forget());
         cancel.setId("connect-cancel");
         cancel.setOnAction(_ -> model.cancel());
-        getChildren().addAll(words, passphrase, again, new FlowPane(8, 6, open, forget, cancel));
+        getChildren().addAll(message, passphrase, again, new FlowPane(8, 6, open, forget, cancel));
         model.promptProperty().addListener(_ -> show());
-        Retranslation.whenDone(this, this::say);
+        Retranslation.onLanguageChange(this, this::updateMessage);
         show();
     }
 
@@ -80,8 +80,8 @@ final class PromptPane extends VBox {
         again.setVisible(now instanceof Prompt.PassphraseWanted wanted && wanted.isNew());
         open.setVisible(asks);
         open.setDisable(!isReady());
-        forget.setVisible(now instanceof Prompt.ForgettingAsked);
-        say();
+        forget.setVisible(now instanceof Prompt.ConfirmForget);
+        updateMessage();
         if (asks) {
             passphrase.requestFocus();
         } else if (forget.isVisible()) {
@@ -89,7 +89,7 @@ final class PromptPane extends VBox {
         }
     }
 
-    private void say() {
-        words.setText(sentences.of(model.promptProperty().get()));
+    private void updateMessage() {
+        message.setText(formatter.of(model.promptProperty().get()));
     }
 }

@@ -1,17 +1,17 @@
 package io.ticketing.app.ui.connect;
 
-import io.ticketing.app.settings.Access;
 import io.ticketing.app.settings.ConnectForm;
+import io.ticketing.app.settings.ConnectionSettings;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.TlsText;
-import io.ticketing.app.settings.TokenPlace;
+import io.ticketing.app.settings.TokenStorage;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.kit.Ems;
-import io.ticketing.app.ui.kit.FieldChecks;
+import io.ticketing.app.ui.kit.EnumChoiceBox;
+import io.ticketing.app.ui.kit.FieldValidator;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Retranslation;
-import io.ticketing.app.ui.kit.WordBox;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.tls.ClientTls;
@@ -34,17 +34,17 @@ import javafx.scene.layout.Priority;
 final class ServerFields extends GridPane {
     private final Texts texts;
     private final ConnectViewModel model;
-    private final FieldChecks checks = new FieldChecks();
+    private final FieldValidator validator = new FieldValidator();
     private final TextField address = new TextField("127.0.0.1:5225");
     private final TextField observer = new TextField();
     private final TextField name = new TextField();
     private final TextField folder = new TextField();
     private final PasswordField clientToken = new PasswordField();
     private final PasswordField observerToken = new PasswordField();
-    private final WordBox<TokenPlace> place;
+    private final EnumChoiceBox<TokenStorage> tokenStorage;
     private final TlsChoice tls;
-    private final WordBox<Wire> wire;
-    private final WordBox<ProfileMarks.Colour> colour;
+    private final EnumChoiceBox<Wire> wire;
+    private final EnumChoiceBox<ProfileMarks.Colour> colour;
     private final CheckBox production;
     private final CheckBox readOnly;
     private final Label addressProblem = problemLabel();
@@ -69,17 +69,17 @@ final class ServerFields extends GridPane {
         this.texts = texts;
         this.model = model;
         this.tls = new TlsChoice(texts);
-        this.place = new WordBox<>(shown -> texts.text("place." + lower(shown)), TokenPlace.values());
-        this.wire = new WordBox<>(this::words, Wire.values());
-        this.colour = new WordBox<>(shown -> texts.text("colour." + lower(shown)), ProfileMarks.Colour.values());
+        this.tokenStorage = new EnumChoiceBox<>(shown -> texts.text("place." + lower(shown)), TokenStorage.values());
+        this.wire = new EnumChoiceBox<>(this::wireLabel, Wire.values());
+        this.colour = new EnumChoiceBox<>(shown -> texts.text("colour." + lower(shown)), ProfileMarks.Colour.values());
         this.production = new CheckBox(texts.text("production"));
         this.readOnly = new CheckBox(texts.text("readonly"));
         getStyleClass().add("form-grid");
         nameFields();
         layOut();
-        checks.check(address, () -> typed().addressProblem().map(Texts::said));
-        checks.check(observer, () -> typed().observerProblem().map(Texts::said));
-        checks.check(name, this::nameProblem);
+        validator.check(address, () -> typed().addressProblem().map(Texts::localized));
+        validator.check(observer, () -> typed().observerProblem().map(Texts::localized));
+        validator.check(name, this::nameProblem);
         tls.onChange(this::validate);
         clientToken.textProperty().bindBidirectional(model.typedTokens().clientProperty());
         observerToken.textProperty().bindBidirectional(model.typedTokens().observerProperty());
@@ -89,7 +89,7 @@ final class ServerFields extends GridPane {
             }
         });
         List.of(address, observer, name).forEach(field -> field.textProperty().addListener(_ -> validate()));
-        Retranslation.whenDone(this, this::validate);
+        Retranslation.onLanguageChange(this, this::validate);
         validate();
     }
 
@@ -97,7 +97,7 @@ final class ServerFields extends GridPane {
         return value.name().toLowerCase(Locale.ROOT);
     }
 
-    private String words(Wire shown) {
+    private String wireLabel(Wire shown) {
         return shown.only.map(WireVersion::label).orElseGet(() -> texts.text("wire.detect"));
     }
 
@@ -112,7 +112,7 @@ final class ServerFields extends GridPane {
         folder.setId("connect-folder");
         clientToken.setId("connect-client-token");
         observerToken.setId("connect-observer-token");
-        place.setId("connect-token-place");
+        tokenStorage.setId("connect-token-place");
         wire.setId("connect-wire");
         colour.setId("connect-colour");
         production.setId("connect-production");
@@ -139,7 +139,7 @@ final class ServerFields extends GridPane {
         addRow(4, "name", name, new HBox(8, name, folder), nameProblem);
         addRow(6, "token.client", clientToken, clientToken, problemLabel());
         addRow(8, "token.observer", observerToken, observerToken, problemLabel());
-        addRow(10, "place", place, place, problemLabel());
+        addRow(10, "place", tokenStorage, tokenStorage, problemLabel());
         addRow(12, "tls", tls, tls, problemLabel());
         addRow(14, "wire", wire, wire, problemLabel());
         FlowPane marks = new FlowPane(16, 6, colour, production, readOnly);
@@ -163,10 +163,10 @@ final class ServerFields extends GridPane {
 
     private void validate() {
         ConnectForm form = typed();
-        addressProblem.setText(form.addressProblem().map(Texts::said).orElse(""));
-        observerProblem.setText(form.observerProblem().map(Texts::said).orElse(""));
+        addressProblem.setText(form.addressProblem().map(Texts::localized).orElse(""));
+        observerProblem.setText(form.observerProblem().map(Texts::localized).orElse(""));
         nameProblem.setText(nameProblem().orElse(""));
-        checks.again(observer);
+        validator.revalidate(observer);
         observer.setPromptText(form.observerByConvention()
                 .map(found -> texts.text("observer.prompt", found))
                 .orElse(""));
@@ -177,7 +177,7 @@ final class ServerFields extends GridPane {
 
     private Optional<String> nameProblem() {
         return typed().target()
-                .flatMap(model::namesake)
+                .flatMap(model::otherServerWithName)
                 .map(other -> texts.text("problem.name.taken", other.name(), other.client()));
     }
 
@@ -191,12 +191,12 @@ final class ServerFields extends GridPane {
 
     /** Returns the content of the fields, whether or not it is valid. */
     private Profile fields() {
-        Access access = new Access(
+        ConnectionSettings settings = new ConnectionSettings(
                 address.getText(),
                 observer.getText(),
                 TlsText.of(tls.value().orElseGet(ClientTls.SystemRoots::new)),
-                wire.getValue().only.map(WireVersion::label).orElse(Access.DETECT));
-        return new Profile(name.getText(), folder.getText(), access, marks(), place.getValue(), null, null);
+                wire.getValue().only.map(WireVersion::label).orElse(ConnectionSettings.DETECT));
+        return new Profile(name.getText(), folder.getText(), settings, marks(), tokenStorage.getValue(), null, null);
     }
 
     private ProfileMarks marks() {
@@ -229,7 +229,7 @@ final class ServerFields extends GridPane {
                         target.with(choice).with(wire.getValue().only),
                         folder.getText().strip(),
                         marks(),
-                        place.getValue()));
+                        tokenStorage.getValue()));
     }
 
     /** Moves the focus to the client token field. */
@@ -241,15 +241,15 @@ final class ServerFields extends GridPane {
     void show(Profile saved) {
         Profile content = FormContent.of(saved);
         address.setText(content.client());
-        observer.setText(content.access().observer());
+        observer.setText(content.settings().observer());
         name.setText(content.name());
         folder.setText(content.folder());
-        tls.show(TlsText.parse(content.access().tls()));
-        wire.setValue(content.access()
+        tls.show(TlsText.parse(content.settings().tls()));
+        wire.setValue(content.settings()
                 .wireVersion()
                 .map(version -> Wire.valueOf(version.name()))
                 .orElse(Wire.DETECT));
         show(content.marks());
-        place.setValue(content.tokens());
+        tokenStorage.setValue(content.tokens());
     }
 }

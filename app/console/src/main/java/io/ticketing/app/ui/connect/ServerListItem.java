@@ -16,10 +16,10 @@ sealed interface ServerListItem {
      * The number of recent servers to list. A list of at most this many servers without folders is neither grouped nor
      * sorted.
      */
-    int FEW = 5;
+    int MAX_RECENT = 5;
 
     /** The maximum folder depth. Servers in deeper folders are listed at this depth. */
-    int DEEPEST = 8;
+    int MAX_DEPTH = 8;
 
     /** A saved server. */
     record Server(Profile profile) implements ServerListItem {}
@@ -49,11 +49,12 @@ sealed interface ServerListItem {
         }
         boolean isFlat =
                 profiles.all().stream().allMatch(profile -> path(profile).isEmpty());
-        if (isFlat && profiles.all().size() <= FEW) {
+        if (isFlat && profiles.all().size() <= MAX_RECENT) {
             return profiles.all().stream().<ServerListItem>map(Server::new).toList();
         }
-        ServerListItem recent = new Recent(
-                profiles.recent(FEW).stream().<ServerListItem>map(Server::new).toList());
+        ServerListItem recent = new Recent(profiles.recent(MAX_RECENT).stream()
+                .<ServerListItem>map(Server::new)
+                .toList());
         return Stream.concat(Stream.of(recent), inFolder("", profiles.all()).stream())
                 .toList();
     }
@@ -89,7 +90,7 @@ sealed interface ServerListItem {
         return Stream.of(profile.folder().split("/"))
                 .map(String::strip)
                 .filter(part -> !part.isEmpty())
-                .limit(DEEPEST)
+                .limit(MAX_DEPTH)
                 .collect(Collectors.joining("/"));
     }
 

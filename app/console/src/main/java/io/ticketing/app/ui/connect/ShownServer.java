@@ -67,7 +67,7 @@ final class ShownServer {
         }
         lookedUp = form.client();
         List<HostPort> addresses = new ConnectForm(form.client(), "", "").addresses();
-        return saved.known(addresses)
+        return saved.settingsFor(addresses)
                 .map(known -> isBeingMoved(known, addresses, saved) ? Optional.<Profile>empty() : fillWith(known))
                 .orElseGet(() -> clear(form));
     }
@@ -112,7 +112,7 @@ final class ShownServer {
      */
     private boolean hasObserverOfAnother(Profile form) {
         Profile before = filled;
-        String observer = form.access().observer();
+        String observer = form.settings().observer();
         if (before == null
                 || observer.isBlank()
                 || before.hasAnyOf(new ConnectForm(form.client(), "", "").addresses())) {

@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.connect;
 
-import io.ticketing.app.ui.kit.WordBox;
+import io.ticketing.app.ui.kit.EnumChoiceBox;
 import io.ticketing.app.words.Texts;
 import io.ticketing.file.PathText;
 import io.ticketing.tls.ClientTls;
@@ -16,7 +16,7 @@ import javafx.scene.layout.Priority;
  * when needed.
  */
 final class TlsChoice extends HBox {
-    private final WordBox<Kind> kind;
+    private final EnumChoiceBox<Kind> kind;
     private final TextField caFile = new TextField();
 
     private enum Kind {
@@ -34,7 +34,7 @@ final class TlsChoice extends HBox {
 
     TlsChoice(Texts texts) {
         super(8);
-        kind = new WordBox<>(shown -> texts.text(shown.text), Kind.values());
+        kind = new EnumChoiceBox<>(shown -> texts.text(shown.text), Kind.values());
         kind.setId("connect-tls");
         caFile.setId("connect-ca-file");
         kind.setAccessibleText(texts.text("tls"));

@@ -1,17 +1,17 @@
 package io.ticketing.app.ui.contention;
 
 import io.ticketing.app.drawing.Drawing;
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.export.Exportable;
-import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.insight.client.Grouping;
 import io.ticketing.app.insight.client.Subject;
-import io.ticketing.app.insight.contention.Figures;
+import io.ticketing.app.insight.contention.ContentionStatistics;
 import io.ticketing.app.insight.series.TimeWindow;
 import io.ticketing.app.ui.kit.Charts;
-import io.ticketing.app.ui.kit.Choice;
 import io.ticketing.app.ui.kit.EmptyReason;
 import io.ticketing.app.ui.kit.EmptyView;
+import io.ticketing.app.ui.kit.EnumToggleBar;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveRow;
 import io.ticketing.app.ui.kit.LiveTable;
@@ -32,10 +32,10 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 /** Shows the table of contention statistics, which reveals the contended keys and the affected clients. */
 public final class ContentionView extends BorderPane implements View {
 
-    private final Texts texts = Texts.beside(ContentionView.class);
-    private final ContentionWords words = new ContentionWords(texts);
+    private final Texts texts = Texts.forPackageOf(ContentionView.class);
+    private final ContentionFormatter formatter = new ContentionFormatter(texts);
     private final ContentionViewModel model;
-    private final LiveTable<LiveRow<Figures>> table;
+    private final LiveTable<LiveRow<ContentionStatistics>> table;
     private final ThemeColours colours = new ThemeColours();
     private final Label leftOut = Labels.of("", "warning-text");
     private final EmptyView empty;
@@ -68,7 +68,7 @@ public final class ContentionView extends BorderPane implements View {
         table.fillWidth(0.75);
         table.sortBy(model::sortBy, "WAITING", false);
         table.onOpen(row -> open.accept(row.value().subject()));
-        table.onTouch(() -> model.touch(clocks.paceNanos()));
+        table.onInteraction(() -> model.touch(clocks.paceNanos()));
         table.draw("TREND", cell -> {
             Sparkline sparkline = new Sparkline(colours);
             return (row, _) -> {
@@ -89,24 +89,24 @@ public final class ContentionView extends BorderPane implements View {
         return Panes.flowingBar(title, groupings(), windows(), leftOut, colours.node());
     }
 
-    private Choice<Grouping> groupings() {
-        return new Choice<>("contention", by -> texts.text("by." + by), model.groupingProperty());
+    private EnumToggleBar<Grouping> groupings() {
+        return new EnumToggleBar<>("contention", by -> texts.text("by." + by), model.groupingProperty());
     }
 
-    private Choice<TimeWindow> windows() {
-        return new Choice<>(
+    private EnumToggleBar<TimeWindow> windows() {
+        return new EnumToggleBar<>(
                 "contention", window -> texts.text("window", window.seconds() / 60), model.windowProperty());
     }
 
     @Override
-    public List<Exportable> exports(Supplier<Instants> now) {
+    public List<Exportable> exports(Supplier<ClockMapping> now) {
         return List.of(
                 new Exportable.Table(
                         "contention", () -> model.columns().sheet(LiveRow.values(model.shown()), now.get())),
                 new Exportable.Chart("contention-chart", () -> drawing(now.get())));
     }
 
-    private Drawing drawing(Instants now) {
+    private Drawing drawing(ClockMapping now) {
         ContentionChart chart = new ContentionChart(model.columns(), LiveRow.values(model.shown()), now.nowNanos());
         return Charts.at(texts.text("title"), now.nowWallMillis(), Charts.WIDTH, chart.height(Charts.EM), chart::draw);
     }
@@ -118,14 +118,14 @@ public final class ContentionView extends BorderPane implements View {
     }
 
     private void explain(EmptyReason reason) {
-        empty.say("empty." + reason.id());
-        empty.offer(reason == EmptyReason.NONE ? texts.text("empty.button") : "", connect);
+        empty.showMessage("empty." + reason.id());
+        empty.setButton(reason == EmptyReason.NONE ? texts.text("empty.button") : "", connect);
     }
 
     @Override
     public void tick(long nowNanos) {
         model.tick(clocks.paceNanos());
         table.render(nowNanos);
-        leftOut.setText(words.leftOut(model.newest()));
+        leftOut.setText(formatter.leftOut(model.newest()));
     }
 }

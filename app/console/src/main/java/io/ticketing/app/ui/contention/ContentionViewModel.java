@@ -1,16 +1,16 @@
 package io.ticketing.app.ui.contention;
 
 import io.ticketing.app.insight.InsightSnapshot;
-import io.ticketing.app.insight.Insights;
+import io.ticketing.app.insight.InsightSource;
 import io.ticketing.app.insight.client.Grouping;
 import io.ticketing.app.insight.client.Subject;
-import io.ticketing.app.insight.client.Subjects;
-import io.ticketing.app.insight.contention.Figures;
+import io.ticketing.app.insight.client.SubjectNames;
+import io.ticketing.app.insight.contention.ContentionStatistics;
 import io.ticketing.app.insight.series.TimeWindow;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.names.NameLookup;
+import io.ticketing.app.ui.kit.ItemLists;
 import io.ticketing.app.ui.kit.LiveRow;
-import io.ticketing.app.ui.kit.RecentTouch;
-import io.ticketing.app.ui.kit.ShownLists;
+import io.ticketing.app.ui.kit.RecentInteraction;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -27,26 +27,26 @@ import javafx.collections.ObservableList;
  */
 public final class ContentionViewModel {
 
-    private final Insights insights;
-    private final ObservableList<LiveRow<Figures>> shown = FXCollections.observableArrayList();
+    private final InsightSource source;
+    private final ObservableList<LiveRow<ContentionStatistics>> shown = FXCollections.observableArrayList();
     private final ContentionColumns columns;
-    private final RecentTouch touch = new RecentTouch();
+    private final RecentInteraction interaction = new RecentInteraction();
     private final ObjectProperty<Grouping> grouping = new SimpleObjectProperty<>(Grouping.KEY);
     private final ObjectProperty<TimeWindow> window = new SimpleObjectProperty<>(TimeWindow.FIVE_MINUTES);
     private InsightSnapshot newest = InsightSnapshot.NONE;
-    private List<LiveRow<Figures>> rows = List.of();
+    private List<LiveRow<ContentionStatistics>> rows = List.of();
     private String column = "WAITING";
     private boolean ascending;
 
-    public ContentionViewModel(Insights insights, Names names) {
-        this.insights = insights;
-        this.columns = new ContentionColumns(names, () -> newest().query().window());
-        grouping.addListener((_, _, next) -> insights.query(query -> query.by(next)));
-        window.addListener((_, _, next) -> insights.query(query -> query.over(next)));
+    public ContentionViewModel(InsightSource source, NameLookup lookup) {
+        this.source = source;
+        this.columns = new ContentionColumns(lookup, () -> newest().query().window());
+        grouping.addListener((_, _, next) -> source.query(query -> query.withGrouping(next)));
+        window.addListener((_, _, next) -> source.query(query -> query.withWindow(next)));
     }
 
     /** Returns the rows in display order. */
-    public ObservableList<LiveRow<Figures>> shown() {
+    public ObservableList<LiveRow<ContentionStatistics>> shown() {
         return shown;
     }
 
@@ -77,15 +77,15 @@ public final class ContentionViewModel {
 
     /** Records a user interaction with the table, which suspends sorting for a second. */
     public void touch(long nowNanos) {
-        touch.note(nowNanos);
+        interaction.note(nowNanos);
     }
 
     /** Takes the newest statistics if they match the selected grouping and time window. */
     public void tick(long nowNanos) {
-        InsightSnapshot next = insights.newest();
+        InsightSnapshot next = source.newest();
         boolean answers =
                 next.query().grouping() == grouping.get() && next.query().window() == window.get();
-        boolean anew = next.figuresNanos() != newest.figuresNanos()
+        boolean anew = next.statisticsNanos() != newest.statisticsNanos()
                 || next.query().grouping() != newest.query().grouping();
         if (answers && anew) {
             newest = next;
@@ -95,21 +95,21 @@ public final class ContentionViewModel {
         }
     }
 
-    private void take(List<Figures> figures, long nowNanos) {
-        rows = LiveRow.updated(rows, figures, Figures::subject);
-        if (!touch.lasts(nowNanos)) {
+    private void take(List<ContentionStatistics> figures, long nowNanos) {
+        rows = LiveRow.updated(rows, figures, ContentionStatistics::subject);
+        if (!interaction.isRecent(nowNanos)) {
             order();
         }
     }
 
     /** Sorts the rows. Ties are broken by name, so that equal rows keep their positions. */
     private void order() {
-        List<LiveRow<Figures>> next = new ArrayList<>(rows);
+        List<LiveRow<ContentionStatistics>> next = new ArrayList<>(rows);
         Map<Subject, String> names = new HashMap<>();
-        Comparator<Figures> order = columns.get(column)
-                .order(ascending, newest.figuresNanos())
-                .thenComparing(row -> names.computeIfAbsent(row.subject(), Subjects::name));
+        Comparator<ContentionStatistics> order = columns.get(column)
+                .order(ascending, newest.statisticsNanos())
+                .thenComparing(row -> names.computeIfAbsent(row.subject(), SubjectNames::name));
         next.sort(Comparator.comparing(LiveRow::value, order));
-        ShownLists.update(shown, next);
+        ItemLists.update(shown, next);
     }
 }

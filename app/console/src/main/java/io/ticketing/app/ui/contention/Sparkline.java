@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.contention;
 
-import io.ticketing.app.drawing.Ink;
+import io.ticketing.app.drawing.ThemeColour;
 import io.ticketing.app.ui.kit.DrawingPane;
 import io.ticketing.app.ui.kit.ThemeColours;
 import java.util.List;
@@ -20,7 +20,7 @@ final class Sparkline extends StackPane {
     /** Creates the chart with the theme colors of its table. */
     Sparkline(ThemeColours colours) {
         this.colours = colours;
-        this.drawing = new DrawingPane(colours, sketch -> Trend.draw(values, sketch));
+        this.drawing = new DrawingPane(colours, builder -> TrendRenderer.draw(values, builder));
         getStyleClass().add("sparkline");
         getChildren().add(drawing);
         setMinSize(24, HEIGHT);
@@ -30,7 +30,7 @@ final class Sparkline extends StackPane {
 
     /** Redraws the chart only if its values or its color have changed. */
     void show(List<Integer> next) {
-        Paint colour = colours.of(Ink.WAITING);
+        Paint colour = colours.of(ThemeColour.WAITING);
         if (!next.equals(values) || !colour.equals(drawnWith)) {
             values = next;
             drawnWith = colour;

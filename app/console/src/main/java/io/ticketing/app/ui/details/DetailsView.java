@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.details;
 
-import io.ticketing.app.export.Instants;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.export.ClockMapping;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.CopyLabel;
 import io.ticketing.app.ui.kit.EmptyView;
@@ -31,18 +31,18 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
  * available actions.
  */
 public final class DetailsView extends StackPane {
-    private final Texts texts = Texts.beside(DetailsView.class);
+    private final Texts texts = Texts.forPackageOf(DetailsView.class);
     private final DetailsViewModel model;
     private final EmptyView nothing = new EmptyView(MaterialDesignC.CURSOR_DEFAULT_CLICK_OUTLINE, texts, "none");
     private final BorderPane pane = new BorderPane();
     private final CopyLabel key = new CopyLabel(texts.text("copy"), "details-key");
     private final Label withoutHolder = Labels.wrapped("", "notice");
-    private final HolderFacts facts;
+    private final HolderPane facts;
     private final ContactPane contact;
     private final QueueChart chart = new QueueChart(texts);
-    private final Supplier<Instants> moment;
+    private final Supplier<ClockMapping> moment;
     private final QueueList queue;
-    private final LastEvents events;
+    private final RecentEventsPane events;
     private final FlowPane actions = new FlowPane(6, 6);
     private @Nullable KeyDetails shown;
 
@@ -52,13 +52,14 @@ public final class DetailsView extends StackPane {
      * @param moment supplies the displayed time
      * @param openTimeLine opens the timeline of the selected key
      */
-    public DetailsView(DetailsViewModel model, Names names, Supplier<Instants> moment, Runnable openTimeLine) {
-        this.events = new LastEvents(texts, names);
+    public DetailsView(
+            DetailsViewModel model, NameLookup lookup, Supplier<ClockMapping> moment, Runnable openTimeLine) {
+        this.events = new RecentEventsPane(texts, lookup);
         this.model = model;
         this.moment = moment;
-        this.facts = new HolderFacts(texts, names);
-        this.contact = new ContactPane(names);
-        this.queue = new QueueList(texts, names);
+        this.facts = new HolderPane(texts, lookup);
+        this.contact = new ContactPane(lookup);
+        this.queue = new QueueList(texts, lookup);
         getStyleClass().add("details-view");
         withoutHolder.managedProperty().bind(withoutHolder.visibleProperty());
         actions.getStyleClass().add("details-actions");
@@ -66,7 +67,7 @@ public final class DetailsView extends StackPane {
         pane.setBottom(actions);
         pane.setVisible(false);
         getChildren().addAll(nothing, pane);
-        Retranslation.whenDone(this, () -> shown = null);
+        Retranslation.onLanguageChange(this, () -> shown = null);
     }
 
     private Node content(Runnable openTimeLine) {
@@ -92,7 +93,7 @@ public final class DetailsView extends StackPane {
     }
 
     /** Shows the given action buttons at the bottom of the pane. */
-    public void offer(List<Node> buttons) {
+    public void setActions(List<Node> buttons) {
         actions.getChildren().setAll(buttons);
     }
 
@@ -104,7 +105,7 @@ public final class DetailsView extends StackPane {
         details.ifPresent(now -> show(now, moment.get()));
     }
 
-    private void show(KeyDetails details, Instants now) {
+    private void show(KeyDetails details, ClockMapping now) {
         ReportedKey state = details.state();
         ObservedHolder holder = state == null ? null : state.holder();
         if (!details.equals(shown)) {

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.details;
 
 import io.ticketing.app.insight.InsightSnapshot;
-import io.ticketing.app.insight.Insights;
+import io.ticketing.app.insight.InsightSource;
 import io.ticketing.app.insight.series.Series;
 import io.ticketing.app.table.KeyStatus;
 import io.ticketing.app.ui.events.EventsViewModel;
@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 public final class DetailsViewModel {
     private final KeysViewModel keys;
     private final EventsViewModel events;
-    private final Insights insights;
+    private final InsightSource source;
 
     /**
      * Creates the model.
@@ -28,13 +28,13 @@ public final class DetailsViewModel {
      * @param watchQueues receives the keys whose wait queues are needed, whenever the selection changes
      */
     public DetailsViewModel(
-            KeysViewModel keys, EventsViewModel events, Consumer<Set<Key>> watchQueues, Insights insights) {
-        this.insights = insights;
+            KeysViewModel keys, EventsViewModel events, Consumer<Set<Key>> watchQueues, InsightSource source) {
+        this.source = source;
         this.keys = keys;
         this.events = events;
         keys.selectedKeyProperty().addListener((_, _, selected) -> {
             watchQueues.accept(selected == null ? Set.of() : Set.of(selected));
-            insights.query(query -> query.selecting(Optional.ofNullable(selected)));
+            source.query(query -> query.withSelected(Optional.ofNullable(selected)));
         });
     }
 
@@ -61,7 +61,7 @@ public final class DetailsViewModel {
 
     /** Returns the length of the key's queue over time. The series is empty until it has been computed for this key. */
     Series queueOf(Key key) {
-        InsightSnapshot newest = insights.newest();
+        InsightSnapshot newest = source.newest();
         return newest.query().selected().equals(Optional.of(key)) ? newest.queue() : Series.NONE;
     }
 

@@ -1,10 +1,10 @@
 package io.ticketing.app.ui.details;
 
-import io.ticketing.app.drawing.Ink;
+import io.ticketing.app.drawing.DrawingBuilder;
 import io.ticketing.app.drawing.LineChart;
-import io.ticketing.app.drawing.Sketch;
-import io.ticketing.app.export.Instants;
-import io.ticketing.app.insight.series.Growth;
+import io.ticketing.app.drawing.ThemeColour;
+import io.ticketing.app.export.ClockMapping;
+import io.ticketing.app.insight.series.QueueTrend;
 import io.ticketing.app.insight.series.Series;
 import io.ticketing.app.ui.kit.DrawingPane;
 import io.ticketing.app.ui.kit.Ems;
@@ -28,7 +28,7 @@ final class QueueChart extends VBox {
     private final ThemeColours colours = new ThemeColours();
     private final DrawingPane canvas = new DrawingPane(colours, this::draw);
     private Series queue = Series.NONE;
-    private Instants now = new Instants(0, 0);
+    private ClockMapping now = new ClockMapping(0, 0);
     private Object drawn = List.of();
 
     QueueChart(Texts texts) {
@@ -39,12 +39,12 @@ final class QueueChart extends VBox {
         getChildren().addAll(colours.node(), verdict, canvas);
     }
 
-    void show(Series next, int waiters, boolean isLive, Instants nextNow) {
+    void show(Series next, int waiters, boolean isLive, ClockMapping nextNow) {
         queue = next;
         now = nextNow;
         verdict.setText(isLive ? verdict(waiters) : lastSeen(waiters));
         canvas.setVisible(queue.highest() > 0);
-        List<?> wanted = List.of(queue, colours.of(Ink.SURFACE));
+        List<?> wanted = List.of(queue, colours.of(ThemeColour.SURFACE));
         if (!wanted.equals(drawn)) {
             drawn = wanted;
             canvas.draw();
@@ -60,7 +60,7 @@ final class QueueChart extends VBox {
             return texts.text("queue.none");
         }
         return IntStream.range(0, queue.values().size() - 1)
-                .filter(slot -> queue.nanosAt(slot + 1) > now.nowNanos() - Growth.OVER_NANOS
+                .filter(slot -> queue.nanosAt(slot + 1) > now.nowNanos() - QueueTrend.OVER_NANOS
                         && !queue.values().get(slot).isNaN())
                 .mapToObj(slot -> compared(waiters, slot))
                 .findFirst()
@@ -70,22 +70,22 @@ final class QueueChart extends VBox {
     private String compared(int waiters, int slot) {
         long earlier = Math.round(queue.values().get(slot));
         return texts.text(
-                "trend." + Growth.of((double) earlier, waiters),
+                "trend." + QueueTrend.of((double) earlier, waiters),
                 Formats.count(waiters),
                 Formats.count(earlier),
                 Formats.clockTime(now.wallMillisAt(queue.nanosAt(slot))));
     }
 
-    private void draw(Sketch sketch) {
+    private void draw(DrawingBuilder builder) {
         List<LineChart.Sample> samples = queue.samples(now);
         if (!samples.isEmpty() && queue.fromNanos() < now.nowNanos()) {
             new LineChart(
                             samples,
                             now.wallMillisAt(queue.fromNanos()),
                             samples.getLast().wallMillis(),
-                            Ink.WAITING,
+                            ThemeColour.WAITING,
                             List.of())
-                    .draw(sketch);
+                    .draw(builder);
         }
     }
 }

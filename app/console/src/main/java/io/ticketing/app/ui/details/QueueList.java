@@ -1,8 +1,8 @@
 package io.ticketing.app.ui.details;
 
-import io.ticketing.app.export.Instants;
-import io.ticketing.app.insight.client.Party;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.export.ClockMapping;
+import io.ticketing.app.insight.client.ClientSnapshot;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.words.Formats;
@@ -21,26 +21,26 @@ final class QueueList extends VBox {
     private static final int MAX_CLIENTS = 50;
 
     private final Texts texts;
-    private final Names names;
+    private final NameLookup lookup;
     private final VBox list = Panes.column("queue", 0);
     private final Label rest = Labels.paragraph("", "muted");
     private final List<WaiterRow> rows = new ArrayList<>();
     private List<ObservedWaiter> waiters = List.of();
     private List<List<ObservedWaiter>> clients = List.of();
 
-    QueueList(Texts texts, Names names) {
+    QueueList(Texts texts, NameLookup lookup) {
         this.texts = texts;
-        this.names = names;
+        this.lookup = lookup;
         getStyleClass().add("queue");
         getChildren().addAll(list, rest);
     }
 
-    void show(List<ObservedWaiter> next, int inAll, Instants now) {
+    void show(List<ObservedWaiter> next, int inAll, ClockMapping now) {
         if (!next.equals(waiters)) {
             waiters = next;
-            clients = Party.group(next).stream().limit(MAX_CLIENTS).toList();
+            clients = ClientSnapshot.group(next).stream().limit(MAX_CLIENTS).toList();
             while (rows.size() < clients.size()) {
-                rows.add(new WaiterRow(texts, names));
+                rows.add(new WaiterRow(texts, lookup));
             }
             int kept = Math.min(clients.size(), list.getChildren().size());
             list.getChildren().remove(kept, list.getChildren().size());

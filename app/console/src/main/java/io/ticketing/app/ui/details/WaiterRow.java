@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.details;
 
-import io.ticketing.app.export.Instants;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.export.ClockMapping;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
@@ -23,26 +23,26 @@ final class WaiterRow extends HBox {
     private static final char NO_BREAK_SPACE = '\u00a0';
 
     private final Texts texts;
-    private final Names names;
-    private final Label place = Labels.of("", "place");
+    private final NameLookup lookup;
+    private final Label positionLabel = Labels.of("", "place");
     private final Label who = new Label();
     private final Label requests = Labels.uncut("", "strip-title");
     private final Label times = Labels.paragraph("", "muted", "waiter-times");
     private final Tooltip hint = new Tooltip();
 
-    WaiterRow(Texts texts, Names names) {
+    WaiterRow(Texts texts, NameLookup lookup) {
         super(8);
         this.texts = texts;
-        this.names = names;
+        this.lookup = lookup;
         getStyleClass().add("waiter-row");
         who.setTooltip(hint);
-        getChildren().addAll(place, new VBox(new HBox(6, who, requests), times));
+        getChildren().addAll(positionLabel, new VBox(new HBox(6, who, requests), times));
     }
 
-    void show(List<ObservedWaiter> ofClient, List<ObservedWaiter> queue, Instants now) {
+    void show(List<ObservedWaiter> ofClient, List<ObservedWaiter> queue, ClockMapping now) {
         ObservedWaiter first = ofClient.getFirst();
-        place.setText(Integer.toString(queue.indexOf(first) + 1));
-        who.setText(names.client(first.address()));
+        positionLabel.setText(Integer.toString(queue.indexOf(first) + 1));
+        who.setText(lookup.client(first.address()));
         requests.setText(ofClient.size() == 1 ? "" : "× " + ofClient.size());
         times.setText(times(first, now));
         hint.setText(
@@ -54,17 +54,17 @@ final class WaiterRow extends HBox {
                         : who.getText());
     }
 
-    private String line(ObservedWaiter waiter, int position, Instants now) {
+    private String line(ObservedWaiter waiter, int position, ClockMapping now) {
         return texts.text(
                 "queue.hint",
                 position,
                 Formats.unsigned(waiter.owner()),
-                names.client(waiter.address()),
+                lookup.client(waiter.address()),
                 Formats.leaseSeconds(waiter.leaseMillis()),
                 times(waiter, now));
     }
 
-    private String times(ObservedWaiter waiter, Instants now) {
+    private String times(ObservedWaiter waiter, ClockMapping now) {
         long leftNanos = waiter.waitEndsNanos() - now.nowNanos();
         String waited = Formats.seconds(now.nowNanos() - waiter.queuedNanos());
         String since = Formats.clockTime(now.wallMillisAt(waiter.queuedNanos()));

@@ -13,29 +13,30 @@ import javafx.scene.layout.HBox;
  * Shows the progress of a drill and the step that the operator must take. The banner is hidden while it has no message.
  */
 public final class DrillBanner extends HBox {
-    private final Texts texts = Texts.beside(DrillBanner.class);
+    private final Texts texts = Texts.forPackageOf(DrillBanner.class);
     private final DrillViewModel model;
-    private final Label course = Labels.note("drill-course", "strip-title");
-    private final Button sign;
+    private final Label statusLabel = Labels.note("drill-course", "strip-title");
+    private final Button confirm;
     private final Button stop;
 
     public DrillBanner(DrillViewModel model) {
         super(10);
         this.model = model;
-        this.sign = Buttons.of("drill-sign", "", model::sign);
+        this.confirm = Buttons.of("drill-sign", "", model::confirmStep);
         this.stop = Buttons.of("drill-stop", texts.text("stop"), model::stop);
         getStyleClass().addAll("filter-bar", "drill-banner");
         setAlignment(Pos.CENTER_LEFT);
-        getChildren().addAll(course, Panes.spacer(), sign, stop);
+        getChildren().addAll(statusLabel, Panes.spacer(), confirm, stop);
         managedProperty().bind(visibleProperty());
     }
 
     public void refresh() {
-        course.setText(model.course());
-        setVisible(!course.getText().isEmpty());
+        statusLabel.setText(model.statusText());
+        setVisible(!statusLabel.getText().isEmpty());
         stop.setVisible(model.running().isPresent());
-        sign.setVisible(model.asked().isPresent());
-        sign.setText(
-                model.asked().map(step -> texts.text("sign." + step.kind())).orElse(""));
+        confirm.setVisible(model.pendingStep().isPresent());
+        confirm.setText(model.pendingStep()
+                .map(step -> texts.text("sign." + step.kind()))
+                .orElse(""));
     }
 }

@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.drill;
 
-import io.ticketing.app.drill.DrillOrder;
+import io.ticketing.app.drill.DrillRequest;
 import io.ticketing.app.drill.Fault;
 import io.ticketing.protocol.DurationText;
 import java.time.temporal.ChronoUnit;
@@ -13,7 +13,7 @@ import java.util.OptionalInt;
  * @param name the cluster's name, typed to confirm a drill on a production cluster
  */
 record DrillForm(Fault fault, String workers, String keys, String seconds, String name) {
-    static final DrillForm FIRST = new DrillForm(Fault.SIGKILL, "16", "8", "8", "");
+    static final DrillForm DEFAULT = new DrillForm(Fault.SIGKILL, "16", "8", "8", "");
 
     private static final int MAX_WORKERS = 512;
     private static final int MAX_KEYS = 1_024;
@@ -34,10 +34,10 @@ record DrillForm(Fault fault, String workers, String keys, String seconds, Strin
         return DurationText.wholeInRange(seconds, ChronoUnit.SECONDS, 1, MAX_SECONDS);
     }
 
-    private static OptionalInt inRange(String text, int most) {
+    private static OptionalInt inRange(String text, int max) {
         try {
             int number = Integer.parseInt(text.strip());
-            return number < 1 || number > most ? OptionalInt.empty() : OptionalInt.of(number);
+            return number < 1 || number > max ? OptionalInt.empty() : OptionalInt.of(number);
         } catch (NumberFormatException none) {
             return OptionalInt.empty();
         }
@@ -55,10 +55,10 @@ record DrillForm(Fault fault, String workers, String keys, String seconds, Strin
     }
 
     /** Returns the order for the drill, or empty if a number is invalid. */
-    Optional<DrillOrder> order(DrillOrder.Cluster cluster) {
+    Optional<DrillRequest> order(DrillRequest.Cluster cluster) {
         return problem().isPresent()
                 ? Optional.empty()
-                : Optional.of(new DrillOrder(
+                : Optional.of(new DrillRequest(
                         cluster,
                         fault,
                         workerCount().getAsInt(),

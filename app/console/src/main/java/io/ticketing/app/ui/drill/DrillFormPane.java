@@ -1,15 +1,15 @@
 package io.ticketing.app.ui.drill;
 
+import io.ticketing.app.drill.DrillReportFormatter;
 import io.ticketing.app.drill.Fault;
-import io.ticketing.app.drill.ReportText;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Ems;
-import io.ticketing.app.ui.kit.FieldChecks;
+import io.ticketing.app.ui.kit.FieldValidator;
 import io.ticketing.app.ui.kit.Inputs;
+import io.ticketing.app.ui.kit.ItemLists;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
-import io.ticketing.app.ui.kit.ShownLists;
 import io.ticketing.app.words.Texts;
 import java.util.List;
 import java.util.Objects;
@@ -36,12 +36,12 @@ final class DrillFormPane extends VBox {
 
     private final Texts texts;
     private final DrillViewModel model;
-    private final FieldChecks checks = new FieldChecks();
+    private final FieldValidator validator = new FieldValidator();
 
     private final ComboBox<Fault> fault;
-    private final TextField workers = number("drill-workers", DrillForm.FIRST.workers());
-    private final TextField keys = number("drill-keys", DrillForm.FIRST.keys());
-    private final TextField seconds = number("drill-seconds", DrillForm.FIRST.seconds());
+    private final TextField workers = number("drill-workers", DrillForm.DEFAULT.workers());
+    private final TextField keys = number("drill-keys", DrillForm.DEFAULT.keys());
+    private final TextField seconds = number("drill-seconds", DrillForm.DEFAULT.seconds());
     private final Button start;
     private final TextField name = new TextField();
     private final Node naming;
@@ -58,8 +58,11 @@ final class DrillFormPane extends VBox {
         naming.managedProperty().bind(naming.visibleProperty());
         getStyleClass().add("drill-form");
 
-        this.fault =
-                Inputs.list("drill-fault", List.of(Fault.values()), DrillForm.FIRST.fault(), ReportText.SPOKEN::action);
+        this.fault = Inputs.list(
+                "drill-fault",
+                List.of(Fault.values()),
+                DrillForm.DEFAULT.fault(),
+                DrillReportFormatter.LOCALIZED::action);
         FlowPane fields = new FlowPane(
                 14,
                 6,
@@ -98,11 +101,12 @@ final class DrillFormPane extends VBox {
     }
 
     private Node named(String title, Control field) {
-        return Panes.row(6, Labels.naming(texts.text(title), field, "muted"), field);
+        return Panes.row(6, Labels.forControl(texts.text(title), field, "muted"), field);
     }
 
     private void check(TextField field, Function<DrillForm, OptionalInt> value, String problem) {
-        checks.check(field, () -> value.apply(form()).isEmpty() ? Optional.of(texts.text(problem)) : Optional.empty());
+        validator.check(
+                field, () -> value.apply(form()).isEmpty() ? Optional.of(texts.text(problem)) : Optional.empty());
     }
 
     private DrillForm form() {
@@ -135,6 +139,6 @@ final class DrillFormPane extends VBox {
         Optional<String> problem = model.problem().filter(_ -> !isDisable());
         start.setDisable(problem.isPresent());
         sentence.setText(problem.orElseGet(() -> texts.text("load.hint", texts.text("what." + chosen().label()))));
-        ShownLists.update(sentence.getStyleClass(), List.of("label", problem.isPresent() ? "warning-text" : "hint"));
+        ItemLists.update(sentence.getStyleClass(), List.of("label", problem.isPresent() ? "warning-text" : "hint"));
     }
 }

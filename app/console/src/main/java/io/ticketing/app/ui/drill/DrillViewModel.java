@@ -1,11 +1,11 @@
 package io.ticketing.app.ui.drill;
 
-import io.ticketing.app.drill.DrillEnd;
 import io.ticketing.app.drill.DrillListener;
-import io.ticketing.app.drill.DrillMoment;
-import io.ticketing.app.drill.DrillOrder;
+import io.ticketing.app.drill.DrillOutcome;
 import io.ticketing.app.drill.DrillPhase;
+import io.ticketing.app.drill.DrillProgress;
 import io.ticketing.app.drill.DrillRecord;
+import io.ticketing.app.drill.DrillRequest;
 import io.ticketing.app.drill.DrillStep;
 import io.ticketing.app.drill.Drills;
 import io.ticketing.app.drill.Fault;
@@ -37,15 +37,15 @@ import java.util.stream.Stream;
 public final class DrillViewModel {
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private final Texts texts = Texts.beside(DrillViewModel.class);
+    private final Texts texts = Texts.forPackageOf(DrillViewModel.class);
     private final Drills drills;
     private final Optional<IdentityFingerprint> identity;
     private final Executor worker;
     private final Executor fx;
     private ConsoleState state = ConsoleState.EMPTY;
-    private DrillForm form = DrillForm.FIRST;
-    private Optional<DrillMoment> running = Optional.empty();
-    private Optional<DrillStep> asked = Optional.empty();
+    private DrillForm form = DrillForm.DEFAULT;
+    private Optional<DrillProgress> running = Optional.empty();
+    private Optional<DrillStep> pendingStep = Optional.empty();
     private boolean isStopping;
     private long refreshDueNanos = Long.MIN_VALUE;
     private Supplier<String> note = () -> "";
@@ -102,13 +102,13 @@ public final class DrillViewModel {
     }
 
     /** Returns the progress of the running drill, if there is one. */
-    public Optional<DrillMoment> running() {
+    public Optional<DrillProgress> running() {
         return running;
     }
 
     /** Returns the faults that this console is currently causing in the connected cluster. */
-    public OwnFaults ownFaults() {
-        return new OwnFaults(
+    public InjectedFaults injectedFaults() {
+        return new InjectedFaults(
                 running.isPresent(), lab().map(lab -> lab.status().faults()).orElse(List.of()));
     }
 
@@ -117,14 +117,14 @@ public final class DrillViewModel {
      * the drill asks for it.
      */
     public boolean allowsClicks() {
-        return (running.isEmpty() || asked.isPresent())
+        return (running.isEmpty() || pendingStep.isPresent())
                 && state.target()
-                        .filter(target -> target.safeguards().equals(Safeguards.USUAL))
+                        .filter(target -> target.safeguards().equals(Safeguards.NONE))
                         .isPresent();
     }
 
-    Optional<DrillStep> asked() {
-        return asked;
+    Optional<DrillStep> pendingStep() {
+        return pendingStep;
     }
 
     Optional<Target> target() {
@@ -135,10 +135,10 @@ public final class DrillViewModel {
         return state.nodes().all().stream().map(NodeState::id).toList();
     }
 
-    private Optional<DrillOrder> order() {
+    private Optional<DrillRequest> order() {
         return state.target()
                 .filter(_ -> state.nodes().isCluster())
-                .map(target -> new DrillOrder.Cluster(
+                .map(target -> new DrillRequest.Cluster(
                         target.name(),
                         target.clientOptions()
                                 .withAddresses(state.clientAddresses())
@@ -164,8 +164,8 @@ public final class DrillViewModel {
 
     /** Returns why the drill in the form cannot start, or empty if it can. */
     Optional<String> problem() {
-        Optional<DrillOrder> order = order();
-        if (order.isEmpty()) {
+        Optional<DrillRequest> request = order();
+        if (request.isEmpty()) {
             return Optional.of(texts.text(form.problem().orElse("problem.unconnected")));
         }
         boolean isImpaired = running.isEmpty()
@@ -175,24 +175,24 @@ public final class DrillViewModel {
                         .isPresent();
         return isImpaired
                 ? Optional.of(texts.text("problem.impaired"))
-                : order.get().refusal(lab().isPresent()).map(Texts::said);
+                : request.get().refusal(lab().isPresent()).map(Texts::localized);
     }
 
     /**
      * Returns what the running drill is doing or asking for. Without a running drill, it returns the outcome of the
      * last action, which may be empty.
      */
-    String course() {
+    String statusText() {
         if (running.isEmpty()) {
             return note.get().isEmpty()
-                    ? drills.results().problem().map(Texts::said).orElse("")
+                    ? drills.results().problem().map(Texts::localized).orElse("")
                     : note.get();
         }
         if (isStopping) {
             return texts.text("phase.stopping");
         }
-        return asked.map(
-                        step -> texts.text("ask." + step.kind(), NodeState.nameOf(step.slot()), addressOf(step.slot())))
+        return pendingStep
+                .map(step -> texts.text("ask." + step.kind(), NodeState.nameOf(step.slot()), addressOf(step.slot())))
                 .orElseGet(() -> texts.text("phase." + running.orElseThrow().phase()));
     }
 
@@ -207,16 +207,16 @@ public final class DrillViewModel {
     /** Starts the drill in the form, unless it has a problem or a drill is already running. */
     void start() {
         if (running.isEmpty() && problem().isEmpty()) {
-            running = Optional.of(new DrillMoment(DrillPhase.STARTING, 0, Optional.empty()));
+            running = Optional.of(new DrillProgress(DrillPhase.STARTING, 0, Optional.empty()));
             drills.start(order().orElseThrow(), new ProgressListener());
         }
     }
 
     /** Confirms the step that the drill is waiting for, so that the drill continues. */
-    void sign() {
-        if (asked.isPresent()) {
-            asked = Optional.empty();
-            drills.sign();
+    void confirmStep() {
+        if (pendingStep.isPresent()) {
+            pendingStep = Optional.empty();
+            drills.confirmStep();
         }
     }
 
@@ -224,7 +224,7 @@ public final class DrillViewModel {
     void stop() {
         if (running.isPresent() && !isStopping) {
             isStopping = true;
-            asked = Optional.empty();
+            pendingStep = Optional.empty();
             drills.stop();
         }
     }
@@ -249,25 +249,25 @@ public final class DrillViewModel {
     /** Forwards a drill's progress to the JavaFX thread. */
     private final class ProgressListener implements DrillListener {
         @Override
-        public void at(DrillMoment moment) {
-            fx.execute(() -> running = running.map(_ -> moment));
+        public void onProgress(DrillProgress progress) {
+            fx.execute(() -> running = running.map(_ -> progress));
         }
 
         @Override
-        public void asks(Optional<DrillStep> step) {
-            fx.execute(() -> asked = step);
+        public void onPrompt(Optional<DrillStep> step) {
+            fx.execute(() -> pendingStep = step);
         }
 
         @Override
-        public void ended(DrillEnd end) {
+        public void onEnd(DrillOutcome outcome) {
             fx.execute(() -> {
                 running = Optional.empty();
-                asked = Optional.empty();
+                pendingStep = Optional.empty();
                 isStopping = false;
-                note = () -> switch (end) {
-                    case DrillEnd.Done _ -> "";
-                    case DrillEnd.Stopped _ -> texts.text("phase.stopped");
-                    case DrillEnd.Failed(Problem problem) -> texts.text("phase.failed", problem);
+                note = () -> switch (outcome) {
+                    case DrillOutcome.Done _ -> "";
+                    case DrillOutcome.Stopped _ -> texts.text("phase.stopped");
+                    case DrillOutcome.Failed(Problem problem) -> texts.text("phase.failed", problem);
                 };
             });
         }

@@ -1,9 +1,9 @@
 package io.ticketing.app.ui.drill;
 
 import io.ticketing.app.drill.DrillRecord;
-import io.ticketing.app.drill.Soundness;
+import io.ticketing.app.drill.DrillVerdict;
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.export.Exportable;
-import io.ticketing.app.export.Instants;
 import io.ticketing.app.ui.kit.Charts;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Ems;
@@ -23,7 +23,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
 /** Shows the drill form, the list of finished drills and the result of the selected drill. */
 public final class DrillsPane extends BorderPane implements View {
-    private final Texts texts = Texts.beside(DrillsPane.class);
+    private final Texts texts = Texts.forPackageOf(DrillsPane.class);
     private final ResultColumns columns = new ResultColumns();
     private final LiveTable<DrillRecord> list =
             new LiveTable<>("drill-list", columns, FXCollections.observableArrayList());
@@ -59,7 +59,7 @@ public final class DrillsPane extends BorderPane implements View {
     }
 
     private boolean isAlarming(DrillRecord kept) {
-        return kept.result().soundness() == Soundness.WRONG
+        return kept.result().soundness() == DrillVerdict.WRONG
                 || kept.regressedFrom(model.results()).isPresent();
     }
 
@@ -75,7 +75,7 @@ public final class DrillsPane extends BorderPane implements View {
     }
 
     @Override
-    public List<Exportable> exports(Supplier<Instants> now) {
+    public List<Exportable> exports(Supplier<ClockMapping> now) {
         return List.of(
                 new Exportable.Table("drills", () -> columns.sheet(model.results(), now.get())),
                 new Exportable.Chart(
@@ -85,6 +85,6 @@ public final class DrillsPane extends BorderPane implements View {
                                 now.get().nowWallMillis(),
                                 Charts.WIDTH,
                                 Charts.WIDTH / 4,
-                                result.artist()::draw)));
+                                result.renderer()::draw)));
     }
 }

@@ -1,11 +1,11 @@
 package io.ticketing.app.ui.drill;
 
 import io.ticketing.app.drill.DrillRecord;
+import io.ticketing.app.drill.DrillReportFormatter;
 import io.ticketing.app.drill.DrillResult;
 import io.ticketing.app.drill.ReportHtml;
 import io.ticketing.app.drill.ReportJson;
 import io.ticketing.app.drill.ReportJunit;
-import io.ticketing.app.drill.ReportText;
 import java.time.Instant;
 import java.util.List;
 
@@ -19,7 +19,7 @@ enum ReportFormat {
     String text(DrillRecord kept) {
         List<DrillResult> runs = List.of(kept.result());
         return switch (this) {
-            case HTML -> ReportHtml.of(runs, Instant.ofEpochMilli(kept.wallMillis()), ReportText.SPOKEN);
+            case HTML -> ReportHtml.of(runs, Instant.ofEpochMilli(kept.wallMillis()), DrillReportFormatter.LOCALIZED);
             case JSON -> ReportJson.of(runs);
             case XML -> ReportJunit.of(runs);
         };

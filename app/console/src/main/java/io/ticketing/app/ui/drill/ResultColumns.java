@@ -1,8 +1,8 @@
 package io.ticketing.app.ui.drill;
 
 import io.ticketing.app.drill.DrillRecord;
+import io.ticketing.app.drill.DrillReportFormatter;
 import io.ticketing.app.drill.Injection;
-import io.ticketing.app.drill.ReportText;
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.table.Columns;
 import java.time.Instant;
@@ -15,7 +15,7 @@ final class ResultColumns extends Columns<DrillRecord> {
     private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT);
 
     ResultColumns() {
-        ReportText words = ReportText.SPOKEN;
+        DrillReportFormatter words = DrillReportFormatter.LOCALIZED;
         field("time", kept -> new Cell.Time(kept.wallMillis())).shown("DATE", 140, (kept, _) -> date(kept));
         field("fault", kept -> new Cell.Text(kept.result().injection().fault().label()))
                 .shown("FAULT", 126, (kept, _) -> fault(kept));
@@ -23,11 +23,11 @@ final class ResultColumns extends Columns<DrillRecord> {
         field("release", kept -> new Cell.Text(kept.release())).shown("RELEASE", 106);
         field("outageMillis", kept -> new Cell.Fraction(kept.result().outageMillis()))
                 .shown("GAP", 108, (kept, _) -> words.millis(kept.result().outageMillis()))
-                .figure()
+                .alignedRight()
                 .neverCut();
         field("firstGrantMillis", kept -> Cell.whole(kept.result().firstGrantMillis()))
                 .shown("GRANT", 100, (kept, _) -> words.millis(kept.result().firstGrantMillis()))
-                .figure();
+                .alignedRight();
     }
 
     private static String date(DrillRecord kept) {
@@ -36,7 +36,7 @@ final class ResultColumns extends Columns<DrillRecord> {
 
     private String fault(DrillRecord kept) {
         Injection injection = kept.result().injection();
-        String action = ReportText.SPOKEN.action(injection.fault());
+        String action = DrillReportFormatter.LOCALIZED.action(injection.fault());
         if (kept.combined()) {
             return texts().text("fault.combined", action);
         }
@@ -49,6 +49,6 @@ final class ResultColumns extends Columns<DrillRecord> {
                         "summary",
                         date(kept),
                         fault(kept),
-                        ReportText.SPOKEN.millis(kept.result().outageMillis()));
+                        DrillReportFormatter.LOCALIZED.millis(kept.result().outageMillis()));
     }
 }

@@ -1,9 +1,9 @@
 package io.ticketing.app.ui.drill;
 
 import io.ticketing.app.drill.DrillRecord;
+import io.ticketing.app.drill.DrillReportFormatter;
 import io.ticketing.app.drill.DrillResult;
-import io.ticketing.app.drill.ReportText;
-import io.ticketing.app.drill.Soundness;
+import io.ticketing.app.drill.DrillVerdict;
 import io.ticketing.app.ui.kit.DrawingPane;
 import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.Icons;
@@ -38,11 +38,11 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
  * statistics and the method of measurement.
  */
 final class ResultPage extends ScrollPane {
-    private final Texts texts = Texts.beside(ResultPage.class);
+    private final Texts texts = Texts.forPackageOf(ResultPage.class);
     private final ResultColumns columns = new ResultColumns();
     private final DrillViewModel model;
     private final ComboBox<Optional<DrillRecord>> other;
-    private final DrawingPane chart = new DrawingPane(sketch -> artist().draw(sketch));
+    private final DrawingPane chart = new DrawingPane(builder -> renderer().draw(builder));
     private final Label regression = Labels.note("drill-regression", "drill-wrong");
     private final VBox details = new VBox(8);
     private Optional<DrillRecord> shown = Optional.empty();
@@ -63,12 +63,12 @@ final class ResultPage extends ScrollPane {
             item.setOnAction(_ -> shown.ifPresent(kept -> save(kept, format)));
             save.getItems().add(item);
         }
-        FlowPane tools = new FlowPane(8, 4, Labels.naming(texts.text("compare"), other, "muted"), other, save);
+        FlowPane tools = new FlowPane(8, 4, Labels.forControl(texts.text("compare"), other, "muted"), other, save);
         setContent(Panes.column("drill-page", 6, tools, regression, chart, details));
         setFitToWidth(true);
         setVisible(false);
         getStyleClass().add("drill-result");
-        Retranslation.whenDone(this, () -> shown.ifPresent(this::fill));
+        Retranslation.onLanguageChange(this, () -> shown.ifPresent(this::fill));
     }
 
     void show(DrillRecord kept) {
@@ -86,8 +86,8 @@ final class ResultPage extends ScrollPane {
         setVvalue(0);
     }
 
-    OverlayArtist artist() {
-        return new OverlayArtist(
+    DrillChartRenderer renderer() {
+        return new DrillChartRenderer(
                 columns,
                 Stream.concat(
                                 shown.stream(),
@@ -99,20 +99,23 @@ final class ResultPage extends ScrollPane {
         DrillResult result = kept.result();
         OptionalDouble usual = kept.regressedFrom(model.results());
         regression.setText(
-                usual.isEmpty() ? "" : texts.text("regression", ReportText.SPOKEN.millis(usual.getAsDouble())));
+                usual.isEmpty()
+                        ? ""
+                        : texts.text("regression", DrillReportFormatter.LOCALIZED.millis(usual.getAsDouble())));
         details.getChildren().setAll(verdict(result.soundness()));
         result.violations().forEach(violation -> details.getChildren().add(violation(violation)));
         details.getChildren()
                 .addAll(
-                        figures(result),
+                        statisticsGrid(result),
                         Labels.of(texts.text("result.method"), "details-heading"),
-                        Labels.paragraph(ReportText.SPOKEN.method(), "hint"));
+                        Labels.paragraph(DrillReportFormatter.LOCALIZED.method(), "hint"));
         chart.draw();
     }
 
-    private static Label verdict(Soundness soundness) {
+    private static Label verdict(DrillVerdict soundness) {
         Label verdict = Labels.paragraph(
-                ReportText.SPOKEN.verdict(soundness), soundness == Soundness.WRONG ? "drill-wrong" : "plain");
+                DrillReportFormatter.LOCALIZED.verdict(soundness),
+                soundness == DrillVerdict.WRONG ? "drill-wrong" : "plain");
         verdict.setId("drill-verdict");
         verdict.setGraphic(
                 switch (soundness) {
@@ -123,11 +126,11 @@ final class ResultPage extends ScrollPane {
         return verdict;
     }
 
-    private Node figures(DrillResult result) {
+    private Node statisticsGrid(DrillResult result) {
         GridPane grid = new GridPane();
         grid.getStyleClass().add("facts");
         int row = 0;
-        for (ReportText.Line line : ReportText.SPOKEN.lines(result)) {
+        for (DrillReportFormatter.Line line : DrillReportFormatter.LOCALIZED.lines(result)) {
             String name =
                     Character.toUpperCase(line.name().charAt(0)) + line.name().substring(1);
             Label value = Labels.paragraph(line.value(), line.isBad() ? "drill-wrong" : "plain");
@@ -142,9 +145,9 @@ final class ResultPage extends ScrollPane {
     private static Node violation(Violation violation) {
         return new VBox(
                 2,
-                Labels.paragraph(Texts.said(violation.rule().problem()), "drill-wrong"),
-                Labels.paragraph(Texts.said(violation.problem()), "plain"),
-                Labels.paragraph(ReportText.SPOKEN.evidence(violation), "hex"));
+                Labels.paragraph(Texts.localized(violation.rule().problem()), "drill-wrong"),
+                Labels.paragraph(Texts.localized(violation.problem()), "plain"),
+                Labels.paragraph(DrillReportFormatter.LOCALIZED.evidence(violation), "hex"));
     }
 
     private void save(DrillRecord kept, ReportFormat format) {

@@ -25,7 +25,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
 final class ArchivePane extends BorderPane {
     private static final double BYTES_PER_MEBIBYTE = 1024.0 * 1024;
 
-    private final Texts texts = Texts.beside(ArchivePane.class);
+    private final Texts texts = Texts.forPackageOf(ArchivePane.class);
     private final ArchiveViewModel model;
     private final EventTable table;
     private final Label note = Labels.of("", "hint");
@@ -50,9 +50,9 @@ final class ArchivePane extends BorderPane {
                 button("copy", MaterialDesignC.CONTENT_COPY, table::copySelected));
         setTop(new VBox(bar, problems));
         setCenter(table);
-        model.foundProperty().addListener(_ -> tell());
-        Retranslation.whenDone(this, this::tell);
-        tell();
+        model.foundProperty().addListener(_ -> showResult());
+        Retranslation.onLanguageChange(this, this::showResult);
+        showResult();
     }
 
     private Button button(String name, Ikon icon, Runnable action) {
@@ -64,23 +64,23 @@ final class ArchivePane extends BorderPane {
         model.searchOlder();
     }
 
-    private void tell() {
+    private void showResult() {
         older.setDisable(!model.hasOlder());
-        model.foundProperty().get().ifPresentOrElse(this::tell, () -> {
+        model.foundProperty().get().ifPresentOrElse(this::showResult, () -> {
             note.setText(texts.text("disk.searching"));
-            empty.say(texts.text("disk.searching"), "");
+            empty.showMessage(texts.text("disk.searching"), "");
         });
     }
 
-    private void tell(Archive.Found found) {
-        String size = Formats.count((long) Math.ceil(found.bytes() / BYTES_PER_MEBIBYTE));
-        String lines = Formats.count(found.lines().size());
-        note.setText(
-                texts.text(!found.isMore() ? "disk.all" : model.hasOlder() ? "disk.newest" : "disk.most", lines, size));
-        problems.setText(found.problems().stream().map(Texts::said).collect(Collectors.joining("\n")));
-        String why = found.bytes() == 0 ? "disk.nothing" : "disk.none";
-        empty.say(texts.text(why + ".title"), texts.text(why + ".text", model.folder()));
-        table.scrollTo(Math.max(0, found.lines().size() - Math.max(1, shownBefore)));
+    private void showResult(Archive.SearchResult result) {
+        String size = Formats.count((long) Math.ceil(result.bytes() / BYTES_PER_MEBIBYTE));
+        String lines = Formats.count(result.lines().size());
+        note.setText(texts.text(
+                !result.hasMore() ? "disk.all" : model.hasOlder() ? "disk.newest" : "disk.most", lines, size));
+        problems.setText(result.problems().stream().map(Texts::localized).collect(Collectors.joining("\n")));
+        String why = result.bytes() == 0 ? "disk.nothing" : "disk.none";
+        empty.showMessage(texts.text(why + ".title"), texts.text(why + ".text", model.folder()));
+        table.scrollTo(Math.max(0, result.lines().size() - Math.max(1, shownBefore)));
         shownBefore = 0;
     }
 }

@@ -23,16 +23,17 @@ import javafx.collections.ObservableList;
  */
 final class ArchiveViewModel {
     /** The maximum number of lines that the list grows to as the user loads older events. */
-    static final int MOST_SHOWN = 64 * EventsViewModel.SHOWN;
+    static final int MAX_SHOWN = 64 * EventsViewModel.SHOWN;
 
     private final EventFilterForm form;
     private final Archive archive;
     private final Executor fx;
     private final ObservableList<EventLine> shown = FXCollections.observableArrayList();
-    private final ReadOnlyObjectWrapper<Optional<Archive.Found>> found = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final ReadOnlyObjectWrapper<Optional<Archive.SearchResult>> found =
+            new ReadOnlyObjectWrapper<>(Optional.empty());
     private ConsoleState state = ConsoleState.EMPTY;
     private boolean isOpen;
-    private int most = EventsViewModel.SHOWN;
+    private int limit = EventsViewModel.SHOWN;
 
     /**
      * Creates the model, which does not search until {@link #open} is called.
@@ -55,7 +56,7 @@ final class ArchiveViewModel {
     }
 
     /** Returns the result of the newest search, which is empty while the search is running. */
-    ReadOnlyObjectProperty<Optional<Archive.Found>> foundProperty() {
+    ReadOnlyObjectProperty<Optional<Archive.SearchResult>> foundProperty() {
         return found.getReadOnlyProperty();
     }
 
@@ -79,37 +80,38 @@ final class ArchiveViewModel {
 
     /** Searches again for the newest events. */
     void search() {
-        most = EventsViewModel.SHOWN;
+        limit = EventsViewModel.SHOWN;
         find();
     }
 
     /** Searches again with twice the limit, to include older events. */
     void searchOlder() {
-        most = Math.min(2 * most, MOST_SHOWN);
+        limit = Math.min(2 * limit, MAX_SHOWN);
         find();
     }
 
     /** Returns whether there are older events that can be shown. */
     boolean hasOlder() {
-        return most < MOST_SHOWN && found.get().filter(Archive.Found::isMore).isPresent();
+        return limit < MAX_SHOWN
+                && found.get().filter(Archive.SearchResult::hasMore).isPresent();
     }
 
     private void find() {
         found.set(Optional.empty());
         EventFilter wanted = form.filterProperty().get();
-        archive.find(question(wanted), most, answer -> fx.execute(() -> show(wanted, answer)));
+        archive.find(question(wanted), limit, answer -> fx.execute(() -> show(wanted, answer)));
     }
 
-    private Archive.Question question(EventFilter wanted) {
-        return new Archive.Question(
-                names(), wanted, wanted.times().fromMillis(), wanted.times().untilMillis());
+    private Archive.ArchiveQuery question(EventFilter wanted) {
+        return new Archive.ArchiveQuery(
+                names(), wanted, wanted.range().fromMillis(), wanted.range().untilMillis());
     }
 
     /** Returns all events on disk that pass the current filter, for export. */
     TableSnapshot captured() {
-        Archive.Question question = question(form.filterProperty().get());
-        return EventColumns.LIVE.sheet(
-                taker -> archive.read(question, taker::take, taker::goOn).forEach(taker::leaveOut));
+        Archive.ArchiveQuery query = question(form.filterProperty().get());
+        return EventColumns.LIVE.sheet(consumer ->
+                archive.read(query, consumer::accept, consumer::checkCancelled).forEach(consumer::leaveOut));
     }
 
     /**
@@ -121,7 +123,7 @@ final class ArchiveViewModel {
         return node -> now.nodes().node(node).map(NodeState::name).orElseGet(node::toString);
     }
 
-    private void show(EventFilter answered, Archive.Found answer) {
+    private void show(EventFilter answered, Archive.SearchResult answer) {
         if (answered.equals(form.filterProperty().get())) {
             shown.setAll(answer.lines());
             found.set(Optional.of(answer));

@@ -1,10 +1,10 @@
 package io.ticketing.app.ui.events;
 
+import io.ticketing.app.archive.EventFormatter;
 import io.ticketing.app.archive.EventLine;
-import io.ticketing.app.archive.EventWords;
 import io.ticketing.app.insight.client.Subject;
-import io.ticketing.app.insight.client.Subjects;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.insight.client.SubjectNames;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.names.Service;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ReportedEvent;
@@ -26,7 +26,7 @@ import java.util.function.Predicate;
  * @param key lower-case text that must occur in one of the event's keys; empty matches all
  * @param token an unsigned token that must be the event's own, previous or current token
  * @param node lower-case text that must occur in the name of the reporting node; empty matches all
- * @param names lets the words also match the services and teams of keys and clients
+ * @param lookup lets the words also match the services and teams of keys and clients
  */
 record EventFilter(
         List<String> words,
@@ -36,36 +36,37 @@ record EventFilter(
         Optional<MatrixRow> row,
         Optional<ObservedEvent.Kind> outcome,
         String node,
-        Times times,
-        Names names)
+        EventTimeRange range,
+        NameLookup lookup)
         implements Predicate<EventLine> {
-    private static final EventWords WORDS = new EventWords();
+    private static final EventFormatter FORMATTER = new EventFormatter();
 
     /** An inclusive time range on the server's wall clock, in milliseconds since 1970. */
-    record Times(long fromMillis, long untilMillis) {
+    record EventTimeRange(long fromMillis, long untilMillis) {
         boolean contain(long wallMillis) {
             return wallMillis >= fromMillis && wallMillis <= untilMillis;
         }
     }
 
     /** Normalizes a search text as a whole. */
-    static String whole(String text) {
+    static String normalize(String text) {
         return text.strip().toLowerCase(Locale.ROOT);
     }
 
     /** Splits a search text into normalized words. */
     static List<String> words(String text) {
-        return Arrays.stream(whole(text).split("\\s+"))
+        return Arrays.stream(normalize(text).split("\\s+"))
                 .filter(word -> !word.isEmpty())
                 .toList();
     }
 
     @Override
     public boolean test(EventLine line) {
-        return times.contain(line.wallMillis())
+        return range.contain(line.wallMillis())
                 && switch (line) {
-                    case EventLine.Gap _, EventLine.Source _, EventLine.Began _, EventLine.OfOutage _ -> true;
-                    case EventLine.Happened(ReportedEvent event, String teller) ->
+                    case EventLine.Gap _, EventLine.Source _, EventLine.ObservationStart _, EventLine.OfOutage _ ->
+                        true;
+                    case EventLine.OfEvent(ReportedEvent event, String teller) ->
                         passes(event)
                                 && within(node, teller)
                                 && words.stream().allMatch(word -> has(event, word) || within(word, teller));
@@ -94,20 +95,20 @@ record EventFilter(
      */
     private boolean hasService(ReportedEvent event, String word) {
         Predicate<Service> fits = service -> within(word, service.name()) || within(word, service.team());
-        return names.ofAddress(event.address()).filter(fits).isPresent()
+        return lookup.ofAddress(event.address()).filter(fits).isPresent()
                 || event.keys().stream()
-                        .anyMatch(one -> names.ofKey(one.text()).filter(fits).isPresent());
+                        .anyMatch(one -> lookup.ofKey(one.text()).filter(fits).isPresent());
     }
 
     private boolean has(ReportedEvent event, String word) {
         return hasKey(event, word)
-                || (!names.isEmpty() && hasService(event, word))
+                || (!lookup.isEmpty() && hasService(event, word))
                 || within(word, event.address())
-                || within(word, WORDS.row(event))
-                || within(word, WORDS.outcome(event.kind()))
+                || within(word, FORMATTER.row(event))
+                || within(word, FORMATTER.outcome(event.kind()))
                 || within(word, Long.toUnsignedString(event.fencingToken()))
                 || within(word, Long.toUnsignedString(event.owner()))
-                || (word.startsWith("#") && within(word, Subjects.name(new Subject.OfOwner(event.owner()))));
+                || (word.startsWith("#") && within(word, SubjectNames.name(new Subject.OfOwner(event.owner()))));
     }
 
     private static boolean within(String wanted, String whole) {

@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.events;
 
-import io.ticketing.app.names.Names;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.time.TimeText;
 import io.ticketing.app.words.UnsignedText;
 import io.ticketing.observer.ObservedEvent;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class EventFilterForm {
     private final InstantSource wall;
     private final ZoneId zone;
-    private final Names names;
+    private final NameLookup lookup;
     private final Map<Field, StringProperty> fields = new EnumMap<>(Field.class);
     private final ObjectProperty<@Nullable MatrixRow> row = new SimpleObjectProperty<>();
     private final ObjectProperty<ObservedEvent.@Nullable Kind> outcome = new SimpleObjectProperty<>();
@@ -47,7 +47,7 @@ final class EventFilterForm {
     }
 
     /** The ways in which a typed value can be invalid. */
-    enum Mistake {
+    enum FieldError {
         NO_NUMBER,
         NO_TIME
     }
@@ -58,8 +58,8 @@ final class EventFilterForm {
      * @param wall the clock that relative times count back from
      * @param zone the time zone of typed times that specify none
      */
-    EventFilterForm(InstantSource wall, ZoneId zone, Names names) {
-        this.names = names;
+    EventFilterForm(InstantSource wall, ZoneId zone, NameLookup lookup) {
+        this.lookup = lookup;
         this.wall = wall;
         this.zone = zone;
         for (Field field : Field.values()) {
@@ -109,14 +109,14 @@ final class EventFilterForm {
     }
 
     /** Returns the error in a field, if it has one. */
-    Optional<Mistake> problemOf(Field field) {
+    Optional<FieldError> problemOf(Field field) {
         if (text(field).isEmpty()) {
             return Optional.empty();
         }
         return switch (field) {
             case TEXT, KEY, NODE -> Optional.empty();
-            case OWNER, TOKEN -> number(field).isPresent() ? Optional.empty() : Optional.of(Mistake.NO_NUMBER);
-            case FROM, UNTIL -> times(field).findAny().isPresent() ? Optional.empty() : Optional.of(Mistake.NO_TIME);
+            case OWNER, TOKEN -> number(field).isPresent() ? Optional.empty() : Optional.of(FieldError.NO_NUMBER);
+            case FROM, UNTIL -> times(field).findAny().isPresent() ? Optional.empty() : Optional.of(FieldError.NO_TIME);
         };
     }
 
@@ -126,16 +126,16 @@ final class EventFilterForm {
         }
         filter.set(new EventFilter(
                 EventFilter.words(text(Field.TEXT)),
-                EventFilter.whole(text(Field.KEY)),
+                EventFilter.normalize(text(Field.KEY)),
                 number(Field.OWNER),
                 number(Field.TOKEN),
                 Optional.ofNullable(row.get()),
                 Optional.ofNullable(outcome.get()),
-                EventFilter.whole(text(Field.NODE)),
-                new EventFilter.Times(
+                EventFilter.normalize(text(Field.NODE)),
+                new EventFilter.EventTimeRange(
                         times(Field.FROM).min().orElse(Long.MIN_VALUE),
                         times(Field.UNTIL).max().orElse(Long.MAX_VALUE)),
-                names));
+                lookup));
     }
 
     private String text(Field field) {
@@ -143,7 +143,7 @@ final class EventFilterForm {
     }
 
     private OptionalLong number(Field field) {
-        return UnsignedText.read(text(field));
+        return UnsignedText.parse(text(field));
     }
 
     /**

@@ -54,7 +54,7 @@ final class EventLimitsBar extends FlowPane {
     }
 
     private Label label(String name, ComboBox<Integer> box) {
-        return Labels.naming(texts.text("kept." + name), box);
+        return Labels.forControl(texts.text("kept." + name), box);
     }
 
     /** Shows how many events are in memory and how many were dropped. */

@@ -1,8 +1,8 @@
 package io.ticketing.app.ui.events;
 
+import io.ticketing.app.archive.EventFormatter;
 import io.ticketing.app.archive.EventLine;
-import io.ticketing.app.archive.EventWords;
-import io.ticketing.app.export.Formulas;
+import io.ticketing.app.export.FormulaEscaper;
 import io.ticketing.app.table.EventColumns;
 import io.ticketing.app.ui.kit.Clipboards;
 import io.ticketing.app.ui.kit.LiveTable;
@@ -19,8 +19,8 @@ import javafx.scene.input.KeyEvent;
 final class EventTable extends LiveTable<EventLine> {
     private static final KeyCombination COPY = new KeyCodeCombination(KeyCode.C, KeyCombination.SHORTCUT_DOWN);
 
-    private final Texts texts = Texts.beside(EventTable.class);
-    private final EventWords words = new EventWords();
+    private final Texts texts = Texts.forPackageOf(EventTable.class);
+    private final EventFormatter formatter = new EventFormatter();
 
     EventTable(EventColumns columns, ObservableList<EventLine> lines) {
         super("events-table", columns, lines);
@@ -31,12 +31,12 @@ final class EventTable extends LiveTable<EventLine> {
                 copySelected();
             }
         });
-        rowState("gap", line -> !(line instanceof EventLine.Happened));
+        rowState("gap", line -> !(line instanceof EventLine.OfEvent));
     }
 
     void copySelected() {
         Clipboards.copy(getSelectionModel().getSelectedItems().stream()
-                .map(line -> Formulas.escaped(words.line(line, names())))
+                .map(line -> FormulaEscaper.escaped(formatter.line(line, names())))
                 .collect(Collectors.joining("\n")));
     }
 }

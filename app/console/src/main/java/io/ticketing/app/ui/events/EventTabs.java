@@ -1,11 +1,11 @@
 package io.ticketing.app.ui.events;
 
 import io.ticketing.app.archive.Archive;
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.export.Exportable;
-import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.settings.Settings.EventLimits;
-import io.ticketing.app.ui.kit.Choice;
+import io.ticketing.app.ui.kit.EnumToggleBar;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.words.Texts;
 import java.util.List;
@@ -21,15 +21,15 @@ import javafx.scene.layout.StackPane;
 
 /** The Events view, which searches all events that are kept in memory and on disk by any of their fields. */
 public final class EventTabs extends BorderPane implements View {
-    private final Texts texts = Texts.beside(EventTabs.class);
+    private final Texts texts = Texts.forPackageOf(EventTabs.class);
     private final EventsViewModel events;
     private final ArchiveViewModel disk;
     private final Archive archive;
     private final EventLimitsBar kept;
-    private final ObjectProperty<Place> place = new SimpleObjectProperty<>(Place.MEMORY);
+    private final ObjectProperty<EventStore> store = new SimpleObjectProperty<>(EventStore.MEMORY);
 
     /** The stores that can be searched. */
-    enum Place {
+    enum EventStore {
         MEMORY,
         DISK
     }
@@ -55,30 +55,30 @@ public final class EventTabs extends BorderPane implements View {
         Node live = new EventsView(events);
         Node archived = new ArchivePane(disk, events);
         SearchPane search = new SearchPane(texts, events.form());
-        Choice<Place> places = new Choice<>("events", one -> texts.text("place." + one), place);
+        EnumToggleBar<EventStore> places = new EnumToggleBar<>("events", one -> texts.text("place." + one), store);
         places.setAlignment(Pos.CENTER_LEFT);
         search.getChildren().addFirst(places);
         setTop(search);
         // Both panes stay in the scene, so that both are translated when the language changes.
         setCenter(new StackPane(live, archived));
-        live.visibleProperty().bind(place.isEqualTo(Place.MEMORY));
+        live.visibleProperty().bind(store.isEqualTo(EventStore.MEMORY));
         archived.visibleProperty().bind(live.visibleProperty().not());
         setBottom(kept);
-        place.addListener((_, _, next) -> disk.open(next == Place.DISK));
+        store.addListener((_, _, next) -> disk.open(next == EventStore.DISK));
         keep(first);
     }
 
     private void keep(EventLimits next) {
-        events.keep(next.events());
-        archive.keep(next.diskBytes());
+        events.setLimit(next.events());
+        archive.setLimit(next.diskBytes());
     }
 
     /** Returns the exports of all events that pass the filter, starting with the store that is shown. */
     @Override
-    public List<Exportable> exports(Supplier<Instants> now) {
+    public List<Exportable> exports(Supplier<ClockMapping> now) {
         Exportable inMemory = new Exportable.Table("events", () -> events.captured());
         Exportable onDisk = new Exportable.Table("events-on-disk", disk::captured);
-        return place.get() == Place.DISK ? List.of(onDisk, inMemory) : List.of(inMemory, onDisk);
+        return store.get() == EventStore.DISK ? List.of(onDisk, inMemory) : List.of(inMemory, onDisk);
     }
 
     @Override

@@ -28,7 +28,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
 /** The live list of events, with the newest at the bottom. It can be paused, filtered and copied. */
 public final class EventsView extends BorderPane {
-    private final Texts texts = Texts.beside(EventsView.class);
+    private final Texts texts = Texts.forPackageOf(EventsView.class);
     private final EventsViewModel model;
     private final EventTable table;
     private boolean followDue;

@@ -1,13 +1,13 @@
 package io.ticketing.app.ui.events;
 
 import io.ticketing.app.archive.EventLine;
-import io.ticketing.app.export.Rows;
+import io.ticketing.app.export.RowSource;
 import io.ticketing.app.export.TableSnapshot;
 import io.ticketing.app.fx.Frame;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.settings.Settings.EventLimits;
 import io.ticketing.app.state.ConsoleState;
-import io.ticketing.app.state.EarlierEvents;
+import io.ticketing.app.state.HistoryEvents;
 import io.ticketing.app.table.EventColumns;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.MatrixRow;
@@ -38,14 +38,14 @@ public final class EventsViewModel {
     private final Executor worker;
     private final Executor fx;
     private final EventFilterForm form;
-    private final RecentEvents recent = new RecentEvents(EventLimits.FIRST.events());
-    private final LastOfKey last = new LastOfKey();
+    private final RecentEvents recent = new RecentEvents(EventLimits.DEFAULT.events());
+    private final KeyEventCache last = new KeyEventCache();
     private final AtomicInteger newestSearch = new AtomicInteger();
     private final ObservableList<EventLine> shown = FXCollections.observableArrayList();
     private final BooleanProperty paused = new SimpleBooleanProperty();
     private final ReadOnlyLongWrapper heldBack = new ReadOnlyLongWrapper();
     private boolean isSearching;
-    private EarlierEvents earlier = EarlierEvents.NONE;
+    private HistoryEvents earlier = HistoryEvents.NONE;
 
     /**
      * Creates an empty list.
@@ -54,8 +54,8 @@ public final class EventsViewModel {
      * @param worker searches the events in memory
      * @param fx runs tasks on the JavaFX thread
      */
-    public EventsViewModel(InstantSource wall, Names names, Executor worker, Executor fx) {
-        this.form = new EventFilterForm(wall, ZoneId.systemDefault(), names);
+    public EventsViewModel(InstantSource wall, NameLookup lookup, Executor worker, Executor fx) {
+        this.form = new EventFilterForm(wall, ZoneId.systemDefault(), lookup);
         this.worker = worker;
         this.fx = fx;
         form.filterProperty().addListener(_ -> search());
@@ -67,7 +67,7 @@ public final class EventsViewModel {
     }
 
     /** Sets the maximum number of lines to keep in memory. */
-    public void keep(int events) {
+    public void setLimit(int events) {
         recent.limit(events);
     }
 
@@ -112,7 +112,7 @@ public final class EventsViewModel {
     TableSnapshot captured() {
         List<EventLine> lines = recent.all();
         EventFilter wanted = form.filterProperty().get();
-        return () -> EventColumns.LIVE.sheet(Rows.of(RecentEvents.newest(lines, wanted, Long.MAX_VALUE)));
+        return () -> EventColumns.LIVE.sheet(RowSource.of(RecentEvents.newest(lines, wanted, Long.MAX_VALUE)));
     }
 
     /** Takes the changes since the last frame. */

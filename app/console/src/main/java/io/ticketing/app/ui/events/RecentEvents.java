@@ -26,7 +26,7 @@ final class RecentEvents {
 
     void limit(int next) {
         limit = next;
-        shed();
+        evictOldest();
     }
 
     /** Returns the number of lines ever added. */
@@ -53,7 +53,7 @@ final class RecentEvents {
         List<EventLine> fresh = linesOf(frame);
         lines.addAll(fresh);
         added += fresh.size();
-        shed();
+        evictOldest();
         return fresh;
     }
 
@@ -62,13 +62,13 @@ final class RecentEvents {
      * copy is kept.
      */
     void addEarlier(ConsoleState state) {
-        List<EventLine> joined = EarlierLines.joined(state, all());
+        List<EventLine> joined = HistoryLineMerger.joined(state, all());
         clear();
         lines.addAll(joined);
-        shed();
+        evictOldest();
     }
 
-    private void shed() {
+    private void evictOldest() {
         while (lines.size() > limit) {
             lines.removeFirst();
             dropped++;
@@ -78,7 +78,7 @@ final class RecentEvents {
     private List<EventLine> linesOf(Frame frame) {
         List<ReportedEvent> events = frame.events();
         List<EventLine> fresh = new ArrayList<>(events.size() + frame.outages().size() + 2);
-        Deque<Frame.PlacedOutage> outages = new ArrayDeque<>(frame.outages());
+        Deque<Frame.PositionedOutage> outages = new ArrayDeque<>(frame.outages());
         int sourceFrom = frame.newSource().map(Frame.NewSource::eventsBefore).orElse(0);
         for (int place = 0; place <= events.size(); place++) {
             while (!outages.isEmpty() && outages.getFirst().eventsBefore() <= place) {
@@ -96,7 +96,7 @@ final class RecentEvents {
                 }
             }
             if (place < events.size()) {
-                fresh.add(new EventLine.Happened(events.get(place), node));
+                fresh.add(new EventLine.OfEvent(events.get(place), node));
             }
         }
         return fresh;
@@ -119,20 +119,20 @@ final class RecentEvents {
     }
 
     /** Returns at most the given number of the newest lines, oldest first. */
-    List<EventLine> newest(long most) {
-        return newest(lines.descendingIterator(), _ -> true, most);
+    List<EventLine> newest(long max) {
+        return newest(lines.descendingIterator(), _ -> true, max);
     }
 
     /**
      * Returns at most the given number of the newest lines that pass. The input and the result are both oldest first.
      */
-    static List<EventLine> newest(List<EventLine> lines, Predicate<EventLine> passes, long most) {
-        return newest(lines.reversed().iterator(), passes, most);
+    static List<EventLine> newest(List<EventLine> lines, Predicate<EventLine> passes, long max) {
+        return newest(lines.reversed().iterator(), passes, max);
     }
 
-    private static List<EventLine> newest(Iterator<EventLine> newestFirst, Predicate<EventLine> passes, long most) {
+    private static List<EventLine> newest(Iterator<EventLine> newestFirst, Predicate<EventLine> passes, long max) {
         List<EventLine> found = new ArrayList<>();
-        while (newestFirst.hasNext() && found.size() < most) {
+        while (newestFirst.hasNext() && found.size() < max) {
             EventLine line = newestFirst.next();
             if (passes.test(line)) {
                 found.add(line);

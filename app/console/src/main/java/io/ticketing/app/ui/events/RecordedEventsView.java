@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.events;
 
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.export.Exportable;
-import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.words.Texts;
@@ -16,13 +16,13 @@ public final class RecordedEventsView extends BorderPane implements View {
     public RecordedEventsView(EventsViewModel events) {
         this.events = events;
         getStyleClass().add("event-search");
-        setTop(new SearchPane(Texts.beside(RecordedEventsView.class), events.form()));
+        setTop(new SearchPane(Texts.forPackageOf(RecordedEventsView.class), events.form()));
         setCenter(new EventsView(events));
     }
 
     /** Returns the export of all events that pass the filter. */
     @Override
-    public List<Exportable> exports(Supplier<Instants> now) {
+    public List<Exportable> exports(Supplier<ClockMapping> now) {
         return List.of(new Exportable.Table("events", events::captured));
     }
 

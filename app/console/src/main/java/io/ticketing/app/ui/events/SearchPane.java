@@ -1,14 +1,14 @@
 package io.ticketing.app.ui.events;
 
-import io.ticketing.app.archive.EventWords;
+import io.ticketing.app.archive.EventFormatter;
 import io.ticketing.app.ui.events.EventFilterForm.Field;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Ems;
-import io.ticketing.app.ui.kit.FieldChecks;
+import io.ticketing.app.ui.kit.FieldValidator;
+import io.ticketing.app.ui.kit.LabelConverter;
 import io.ticketing.app.ui.kit.Labels;
-import io.ticketing.app.ui.kit.ListWords;
+import io.ticketing.app.ui.kit.NumberWidths;
 import io.ticketing.app.ui.kit.Panes;
-import io.ticketing.app.ui.kit.WholeNumbers;
 import io.ticketing.app.words.Texts;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.protocol.MatrixRow;
@@ -32,19 +32,19 @@ import org.jspecify.annotations.Nullable;
 final class SearchPane extends FlowPane {
     private final Texts texts;
     private final EventFilterForm form;
-    private final FieldChecks checks = new FieldChecks();
+    private final FieldValidator validator = new FieldValidator();
 
     SearchPane(Texts texts, EventFilterForm form) {
         super(12, 6);
         this.texts = texts;
         this.form = form;
-        EventWords words = new EventWords();
+        EventFormatter formatter = new EventFormatter();
         getStyleClass().add("filter-bar");
         getChildren()
                 .addAll(
                         field(Field.KEY, 130),
                         choice("row", form.rowProperty(), MatrixRow.values(), MatrixRow::name),
-                        choice("outcome", form.outcomeProperty(), ObservedEvent.Kind.values(), words::outcome),
+                        choice("outcome", form.outcomeProperty(), ObservedEvent.Kind.values(), formatter::outcome),
                         field(Field.OWNER, 120),
                         field(Field.TOKEN, 80),
                         field(Field.NODE, 80),
@@ -59,9 +59,9 @@ final class SearchPane extends FlowPane {
         typed.setId("event-" + field.name().toLowerCase(Locale.ROOT));
         typed.textProperty().bindBidirectional(form.typed(field));
         Ems.prefWidth(typed, width);
-        checks.check(typed, () -> form.problemOf(field).map(problem -> texts.text("problem." + problem)));
+        validator.check(typed, () -> form.problemOf(field).map(problem -> texts.text("problem." + problem)));
         if (field == Field.TOKEN || field == Field.OWNER) {
-            WholeNumbers.fit(typed);
+            NumberWidths.fit(typed);
         }
         if (field == Field.FROM || field == Field.UNTIL) {
             typed.setPromptText(texts.text("search.time"));
@@ -70,7 +70,7 @@ final class SearchPane extends FlowPane {
     }
 
     private Node labelled(String name, Region control) {
-        return Panes.row(4, Labels.naming(texts.text(name), control), control);
+        return Panes.row(4, Labels.forControl(texts.text(name), control), control);
     }
 
     private <E> Node choice(String name, ObjectProperty<@Nullable E> chosen, E[] values, Function<E, String> words) {
@@ -79,7 +79,7 @@ final class SearchPane extends FlowPane {
         all.addFirst(null);
         box.setId("event-" + name + "-choice");
         box.getItems().setAll(all);
-        box.setConverter(new ListWords<>(words, () -> texts.text("search.any")));
+        box.setConverter(new LabelConverter<>(words, () -> texts.text("search.any")));
         box.valueProperty().bindBidirectional(chosen);
         return labelled("search." + name, box);
     }

@@ -6,9 +6,9 @@ import io.ticketing.app.export.Exportable;
 import io.ticketing.app.export.Picture;
 import io.ticketing.app.export.PictureFormat;
 import io.ticketing.app.ui.kit.Buttons;
-import io.ticketing.app.ui.kit.Choice;
 import io.ticketing.app.ui.kit.Dialogs;
 import io.ticketing.app.ui.kit.Ems;
+import io.ticketing.app.ui.kit.EnumToggleBar;
 import io.ticketing.app.ui.kit.Inputs;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Painter;
@@ -48,23 +48,23 @@ import org.jspecify.annotations.Nullable;
 /** Asks what to export to which file, writes the file and shows the outcome. Use it only on the JavaFX thread. */
 public final class ExportDialog {
     private static final double TEXT_WIDTH = 460;
-    private static final String NO_WORDS = "\u00a0";
+    private static final String BLANK_LINE = "\u00a0";
     /** The maximum number of unreadable files that the outcome lists by name. The others are only counted. */
-    private static final int MOST_NAMED = 3;
+    private static final int MAX_NAMED = 3;
 
-    private final Texts texts = Texts.beside(ExportDialog.class);
+    private final Texts texts = Texts.forPackageOf(ExportDialog.class);
     private final ThemeColours colours = new ThemeColours();
     private final Dialog<ButtonType> dialog = new Dialog<>();
     private final ButtonType exportType = new ButtonType(texts.text("export"), ButtonBar.ButtonData.OK_DONE);
     private final ButtonType stopType = new ButtonType(texts.text("stop"), ButtonBar.ButtonData.LEFT);
-    private final Label note = new Label(NO_WORDS);
+    private final Label note = new Label(BLANK_LINE);
     private final ExportViewModel model;
     private final BooleanBinding running;
 
     private ExportDialog(List<Exportable> offers, Path folder, Executor worker, Executor fx) {
         this.model = new ExportViewModel(
                 offers,
-                new ExportViewModel.Place(folder, ZoneId.systemDefault(), Instant.now()),
+                new ExportViewModel.ExportEnvironment(folder, ZoneId.systemDefault(), Instant.now()),
                 this::picture,
                 worker,
                 fx);
@@ -92,7 +92,7 @@ public final class ExportDialog {
     }
 
     private void open(@Nullable Window owner) {
-        Dialogs.adopt(dialog, owner);
+        Dialogs.setOwner(dialog, owner);
         // A large export takes minutes, and the console must stay usable meanwhile.
         dialog.initModality(Modality.NONE);
         dialog.setTitle(texts.text("title"));
@@ -127,7 +127,7 @@ public final class ExportDialog {
             event.consume();
             model.stop();
         });
-        model.noteProperty().addListener((_, _, said) -> say(said, export));
+        model.noteProperty().addListener((_, _, said) -> showNote(said, export));
         dialog.setOnShown(_ -> {
             export.getScene().getWindow().requestFocus();
             export.requestFocus();
@@ -138,7 +138,7 @@ public final class ExportDialog {
 
     private void add(GridPane grid, String name, Node control) {
         control.disableProperty().bind(running);
-        grid.addRow(grid.getRowCount(), Labels.naming(texts.text(name), control), control);
+        grid.addRow(grid.getRowCount(), Labels.forControl(texts.text(name), control), control);
     }
 
     private Node what() {
@@ -149,8 +149,9 @@ public final class ExportDialog {
     }
 
     private Node formats() {
-        Node tables = new Choice<>("export", one -> texts.text("format." + one), model.tableFormatProperty());
-        Node pictures = new Choice<>("export", one -> texts.text("format." + one), model.pictureFormatProperty());
+        Node tables = new EnumToggleBar<>("export", one -> texts.text("format." + one), model.tableFormatProperty());
+        Node pictures =
+                new EnumToggleBar<>("export", one -> texts.text("format." + one), model.pictureFormatProperty());
         Runnable choose = () -> {
             tables.setVisible(model.isTable());
             pictures.setVisible(!model.isTable());
@@ -186,28 +187,28 @@ public final class ExportDialog {
         }
     }
 
-    private void say(ExportNote said, Button export) {
-        note.setText(words(said));
+    private void showNote(ExportStatus said, Button export) {
+        note.setText(describe(said));
         note.getStyleClass().setAll("label", isProblem(said) ? "problem" : "hint");
-        export.setText(texts.text(said instanceof ExportNote.IsThere ? "replace" : "export"));
-        makeRoom();
+        export.setText(texts.text(said instanceof ExportStatus.FileExists ? "replace" : "export"));
+        growToFit();
     }
 
-    private static boolean isProblem(ExportNote said) {
+    private static boolean isProblem(ExportStatus said) {
         return switch (said) {
-            case ExportNote.NoName _ -> true;
-            case ExportNote.Ended(ExportOutcome.Failed _) -> true;
-            case ExportNote.Ended(ExportOutcome.Written written) ->
+            case ExportStatus.InvalidFileName _ -> true;
+            case ExportStatus.Ended(ExportOutcome.Failed _) -> true;
+            case ExportStatus.Ended(ExportOutcome.Written written) ->
                 !written.leftOut().isEmpty();
-            case ExportNote.Nothing _,
-                    ExportNote.Running _,
-                    ExportNote.IsThere _,
-                    ExportNote.Ended(ExportOutcome.Stopped _) -> false;
+            case ExportStatus.Idle _,
+                    ExportStatus.Running _,
+                    ExportStatus.FileExists _,
+                    ExportStatus.Ended(ExportOutcome.Cancelled _) -> false;
         };
     }
 
     /** Enlarges the window, but only if its content no longer fits. */
-    private void makeRoom() {
+    private void growToFit() {
         DialogPane pane = dialog.getDialogPane();
         pane.applyCss();
         if (pane.prefHeight(Region.USE_COMPUTED_SIZE) > pane.getHeight()) {
@@ -219,21 +220,21 @@ public final class ExportDialog {
      * Formats the note. An empty note still takes up a line, so that the button does not move from under the mouse when
      * text appears.
      */
-    private String words(ExportNote said) {
+    private String describe(ExportStatus said) {
         return switch (said) {
-            case ExportNote.Nothing _ -> NO_WORDS;
-            case ExportNote.Running(long rows) ->
+            case ExportStatus.Idle _ -> BLANK_LINE;
+            case ExportStatus.Running(long rows) ->
                 rows == 0 ? texts.text("running") : texts.text("running.rows", Formats.count(rows));
-            case ExportNote.NoName(String typed) -> texts.text("noname", typed);
-            case ExportNote.IsThere(Path there) -> texts.text("there", there);
-            case ExportNote.Ended(ExportOutcome.Written written) -> words(written);
-            case ExportNote.Ended(ExportOutcome.Stopped(Path stopped)) -> texts.text("stopped", stopped);
-            case ExportNote.Ended(ExportOutcome.Failed(Path failed, Problem cause)) ->
+            case ExportStatus.InvalidFileName(String typed) -> texts.text("noname", typed);
+            case ExportStatus.FileExists(Path there) -> texts.text("there", there);
+            case ExportStatus.Ended(ExportOutcome.Written written) -> describe(written);
+            case ExportStatus.Ended(ExportOutcome.Cancelled(Path stopped)) -> texts.text("stopped", stopped);
+            case ExportStatus.Ended(ExportOutcome.Failed(Path failed, Problem cause)) ->
                 texts.text("failed", failed, cause);
         };
     }
 
-    private String words(ExportOutcome.Written written) {
+    private String describe(ExportOutcome.Written written) {
         if (!model.isTable()) {
             return texts.text("written", written.file());
         }
@@ -246,6 +247,6 @@ public final class ExportDialog {
                         rows,
                         written.file(),
                         Formats.count(leftOut.size()),
-                        leftOut.stream().limit(MOST_NAMED).map(Texts::said).collect(Collectors.joining("\n")));
+                        leftOut.stream().limit(MAX_NAMED).map(Texts::localized).collect(Collectors.joining("\n")));
     }
 }

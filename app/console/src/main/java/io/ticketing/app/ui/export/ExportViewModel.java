@@ -1,13 +1,13 @@
 package io.ticketing.app.ui.export;
 
 import io.ticketing.app.drawing.Drawing;
+import io.ticketing.app.export.ExportListener;
 import io.ticketing.app.export.ExportOutcome;
 import io.ticketing.app.export.Exportable;
 import io.ticketing.app.export.Exporter;
-import io.ticketing.app.export.Format;
 import io.ticketing.app.export.Picture;
 import io.ticketing.app.export.PictureFormat;
-import io.ticketing.app.export.Progress;
+import io.ticketing.app.export.TableFormat;
 import io.ticketing.app.export.TableSnapshot;
 import io.ticketing.file.PathText;
 import java.nio.file.Files;
@@ -35,30 +35,30 @@ import javafx.beans.property.StringProperty;
 final class ExportViewModel {
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss", Locale.ROOT);
 
-    private final Place place;
+    private final ExportEnvironment environment;
     private final BiFunction<Drawing, PictureFormat, Picture> painter;
     private final Executor worker;
     private final Executor fx;
     private final List<Exportable> offers;
     private final ObjectProperty<Exportable> chosen;
-    private final ObjectProperty<Format> tableFormat = new SimpleObjectProperty<>(Format.CSV);
+    private final ObjectProperty<TableFormat> tableFormat = new SimpleObjectProperty<>(TableFormat.CSV);
     private final ObjectProperty<PictureFormat> pictureFormat = new SimpleObjectProperty<>(PictureFormat.SVG);
     private final StringProperty file = new SimpleStringProperty("");
-    private final ReadOnlyObjectWrapper<ExportNote> note = new ReadOnlyObjectWrapper<>(new ExportNote.Nothing());
+    private final ReadOnlyObjectWrapper<ExportStatus> note = new ReadOnlyObjectWrapper<>(new ExportStatus.Idle());
     private String suggested = "";
-    private Writing newest = new Writing();
+    private ExportProgress newest = new ExportProgress();
 
     /** Reports the progress of one export from the worker, and lets the worker check whether it was stopped. */
-    private final class Writing implements Progress {
+    private final class ExportProgress implements ExportListener {
         private volatile boolean isStopped;
 
         @Override
-        public void wrote(long rows) {
-            fx.execute(() -> note.set(new ExportNote.Running(rows)));
+        public void rowsWritten(long rows) {
+            fx.execute(() -> note.set(new ExportStatus.Running(rows)));
         }
 
         @Override
-        public boolean isWanted() {
+        public boolean shouldContinue() {
             return !isStopped;
         }
     }
@@ -69,7 +69,7 @@ final class ExportViewModel {
      * @param folder the directory for files that are typed without one
      * @param zone the time zone of all exported times
      */
-    record Place(Path folder, ZoneId zone, Instant now) {}
+    record ExportEnvironment(Path folder, ZoneId zone, Instant now) {}
 
     /**
      * Creates the model.
@@ -79,12 +79,12 @@ final class ExportViewModel {
      */
     ExportViewModel(
             List<Exportable> offers,
-            Place place,
+            ExportEnvironment environment,
             BiFunction<Drawing, PictureFormat, Picture> painter,
             Executor worker,
             Executor fx) {
         this.offers = List.copyOf(offers);
-        this.place = place;
+        this.environment = environment;
         this.painter = painter;
         this.worker = worker;
         this.fx = fx;
@@ -92,7 +92,7 @@ final class ExportViewModel {
         chosen.addListener(_ -> suggest());
         tableFormat.addListener(_ -> suggest());
         pictureFormat.addListener(_ -> suggest());
-        file.addListener((_, _, typed) -> follow(typed));
+        file.addListener((_, _, typed) -> onFileTyped(typed));
         suggest();
     }
 
@@ -104,7 +104,7 @@ final class ExportViewModel {
         return chosen;
     }
 
-    ObjectProperty<Format> tableFormatProperty() {
+    ObjectProperty<TableFormat> tableFormatProperty() {
         return tableFormat;
     }
 
@@ -116,7 +116,7 @@ final class ExportViewModel {
         return file;
     }
 
-    ReadOnlyObjectProperty<ExportNote> noteProperty() {
+    ReadOnlyObjectProperty<ExportStatus> noteProperty() {
         return note.getReadOnlyProperty();
     }
 
@@ -125,11 +125,11 @@ final class ExportViewModel {
     }
 
     /** Selects the format that matches the typed file extension. */
-    private void follow(String typed) {
+    private void onFileTyped(String typed) {
         if (!isRunning()) {
-            note.set(new ExportNote.Nothing());
+            note.set(new ExportStatus.Idle());
         }
-        Format.of(typed).ifPresent(tableFormat::set);
+        TableFormat.of(typed).ifPresent(tableFormat::set);
         PictureFormat.of(typed).ifPresent(pictureFormat::set);
     }
 
@@ -138,8 +138,9 @@ final class ExportViewModel {
         String extension =
                 isTable() ? tableFormat.get().extension() : pictureFormat.get().extension();
         String before = suggested;
-        String time = NAME.format(place.now().atZone(place.zone()));
-        suggested = place.folder()
+        String time = NAME.format(environment.now().atZone(environment.zone()));
+        suggested = environment
+                .folder()
                 .resolve("ticketing-" + chosen.get().id() + "-" + time + "." + extension)
                 .toString();
         boolean isOwn = !file.get().isBlank() && !file.get().equals(before);
@@ -156,19 +157,19 @@ final class ExportViewModel {
         }
         Path to;
         try {
-            to = place.folder().resolve(PathText.readPasted(file.get()));
+            to = environment.folder().resolve(PathText.readPasted(file.get()));
         } catch (InvalidPathException _) {
-            note.set(new ExportNote.NoName(file.get()));
+            note.set(new ExportStatus.InvalidFileName(file.get()));
             return;
         }
-        boolean mayReplace = note.get().equals(new ExportNote.IsThere(to));
-        newest = new Writing();
+        boolean mayReplace = note.get().equals(new ExportStatus.FileExists(to));
+        newest = new ExportProgress();
         Function<Exporter, ExportOutcome> writing = writing(to, newest);
-        note.set(new ExportNote.Running(0));
+        note.set(new ExportStatus.Running(0));
         worker.execute(() -> {
-            ExportNote said = !mayReplace && Files.isRegularFile(to)
-                    ? new ExportNote.IsThere(to)
-                    : new ExportNote.Ended(writing.apply(new Exporter(place.zone())));
+            ExportStatus said = !mayReplace && Files.isRegularFile(to)
+                    ? new ExportStatus.FileExists(to)
+                    : new ExportStatus.Ended(writing.apply(new Exporter(environment.zone())));
             fx.execute(() -> note.set(said));
         });
     }
@@ -179,15 +180,15 @@ final class ExportViewModel {
     }
 
     boolean isRunning() {
-        return note.get() instanceof ExportNote.Running;
+        return note.get() instanceof ExportStatus.Running;
     }
 
-    private Function<Exporter, ExportOutcome> writing(Path to, Progress progress) {
+    private Function<Exporter, ExportOutcome> writing(Path to, ExportListener listener) {
         return switch (chosen.get()) {
             case Exportable.Table table -> {
                 TableSnapshot captured = table.now().get();
-                Format format = tableFormat.get();
-                yield exporter -> exporter.write(captured.sheet(), format, to, progress);
+                TableFormat format = tableFormat.get();
+                yield exporter -> exporter.write(captured.sheet(), format, to, listener);
             }
             case Exportable.Chart chart -> {
                 Picture picture = painter.apply(chart.drawing().get(), pictureFormat.get());

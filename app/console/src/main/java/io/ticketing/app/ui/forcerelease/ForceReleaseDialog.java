@@ -1,9 +1,9 @@
 package io.ticketing.app.ui.forcerelease;
 
 import io.ticketing.app.intent.Intent;
+import io.ticketing.app.release.ForceReleaseRequest;
 import io.ticketing.app.release.HolderState;
 import io.ticketing.app.release.HolderStates;
-import io.ticketing.app.release.ReleaseOrder;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.ui.keys.LiveKeys;
 import io.ticketing.app.ui.kit.Labels;
@@ -25,19 +25,19 @@ import javafx.scene.control.Label;
  * Asks for confirmation before it releases one lock of another client. While it is open, it follows the key and warns
  * if the holder changes.
  */
-final class ForceReleaseDialog implements FollowingDialog {
+final class ForceReleaseDialog implements LiveReleaseDialog {
     private static final double TEXT_WIDTH = 480;
 
-    private final Texts texts = Texts.beside(ForceReleaseDialog.class);
+    private final Texts texts = Texts.forPackageOf(ForceReleaseDialog.class);
     private final Label sentence = Labels.note("force-sentence", "force-sentence");
     private final Label holder = Labels.note("force-holder");
-    private final Label standing = Labels.note("force-standing", "problem");
-    private final ReleaseQuestion question;
+    private final Label warning = Labels.note("force-standing", "problem");
+    private final ReleaseConfirmation confirmation;
     private final Button wholeClient;
     private final ReleaseContext context;
-    private final ForceRelease opened;
+    private final ForceReleaseModel opened;
     private final String address;
-    private ForceRelease model;
+    private ForceReleaseModel model;
     private HolderState holderState;
 
     /**
@@ -45,33 +45,34 @@ final class ForceReleaseDialog implements FollowingDialog {
      *
      * @param askForClient opens the dialog for all locks of the same client
      */
-    ForceReleaseDialog(ForceRelease opened, ReleaseContext context, Runnable askForClient) {
+    ForceReleaseDialog(ForceReleaseModel opened, ReleaseContext context, Runnable askForClient) {
         this.opened = opened;
         this.model = opened;
         this.context = context;
         this.address = context.keys().liveKeys().addressOf(opened.lock().key(), opened.seen());
         this.holderState = HolderStates.among(Stream::empty).of(opened.seen());
-        this.question = new ReleaseQuestion(List.of(opened.lock()), context.server(), context.owner(), this::release);
-        this.wholeClient = question.addButton("force-client", new ButtonType("", ButtonBar.ButtonData.LEFT), () -> {
-            question.close();
+        this.confirmation =
+                new ReleaseConfirmation(List.of(opened.lock()), context.server(), context.owner(), this::release);
+        this.wholeClient = confirmation.addButton("force-client", new ButtonType("", ButtonBar.ButtonData.LEFT), () -> {
+            confirmation.close();
             askForClient.run();
         });
         wholeClient.setVisible(false);
     }
 
-    private void release(ReleaseOrder order) {
-        question.close();
-        context.intents().accept(new Intent.ForceRelease(order));
+    private void release(ForceReleaseRequest request) {
+        confirmation.close();
+        context.intents().accept(new Intent.ForceRelease(request));
     }
 
     @Override
-    public ReleaseQuestion question() {
-        return question;
+    public ReleaseConfirmation question() {
+        return confirmation;
     }
 
     @Override
     public void show() {
-        ContactPane contact = new ContactPane(context.names());
+        ContactPane contact = new ContactPane(context.lookup());
         contact.show(address, opened.lock().key());
         List<Key> others = opened.lock().otherKeys();
         Label set = Labels.paragraph(
@@ -80,23 +81,23 @@ final class ForceReleaseDialog implements FollowingDialog {
                         : texts.text(
                                 "set", others.stream().map(KeyText::escaped).collect(Collectors.joining(", "))));
         render();
-        question.show(TEXT_WIDTH, sentence, holder, contact, set, standing);
+        confirmation.show(TEXT_WIDTH, sentence, holder, contact, set, warning);
     }
 
     @Override
     public void update(ConsoleState state) {
-        ForceRelease next = model.with(
+        ForceReleaseModel next = model.with(
                 context.keys().liveKeys().state(opened.lock().key()).orElse(null),
                 state.link().isLive());
         if (!next.equals(model)) {
             model = next;
             render();
-            question.fit();
+            confirmation.fit();
         }
     }
 
     @Override
-    public Runnable survey(LiveKeys keys) {
+    public Runnable examineKeys(LiveKeys keys) {
         ObservedHolder now =
                 opened.lock().holderIn(keys.state(opened.lock().key())).orElse(opened.seen());
         HolderState state = HolderStates.among(keys::states).of(now);
@@ -113,7 +114,7 @@ final class ForceReleaseDialog implements FollowingDialog {
         wholeClient.setVisible(locks > 1);
         if (changesSize) {
             render();
-            question.fit();
+            confirmation.fit();
         }
     }
 
@@ -125,18 +126,18 @@ final class ForceReleaseDialog implements FollowingDialog {
                 who(address),
                 Formats.shortOwner(seen.owner()),
                 Formats.unsigned(seen.fencingToken()),
-                ReleaseQuestion.nameOf(context.server()));
-        sentence.setText(model.isAllowed() ? String.join(" ", asked, nextWords()) : asked);
+                ReleaseConfirmation.nameOf(context.server()));
+        sentence.setText(model.isAllowed() ? String.join(" ", asked, nextWaiterText()) : asked);
         holder.setText(model.isAllowed() ? texts.text("holder." + holderState) : "");
-        standing.setText(standingWords());
-        question.setPossible(model.isAllowed());
+        warning.setText(warningText());
+        confirmation.setPossible(model.isAllowed());
     }
 
     private String who(String client) {
-        return client.isEmpty() ? texts.text("somebody") : context.names().client(client);
+        return client.isEmpty() ? texts.text("somebody") : context.lookup().client(client);
     }
 
-    private String nextWords() {
+    private String nextWaiterText() {
         if (model.waiters() == 0) {
             return texts.text("next.nobody");
         }
@@ -145,12 +146,12 @@ final class ForceReleaseDialog implements FollowingDialog {
                 .orElseGet(() -> texts.text("next.unseen", model.waiters()));
     }
 
-    private String standingWords() {
-        return switch (model.standing()) {
-            case ForceRelease.Standing.Same _ -> "";
-            case ForceRelease.Standing.Unseen _ -> texts.text("stale");
-            case ForceRelease.Standing.Gone _ -> texts.text("gone");
-            case ForceRelease.Standing.HeldByOther other ->
+    private String warningText() {
+        return switch (model.compareHolder()) {
+            case ForceReleaseModel.HolderComparison.Same _ -> "";
+            case ForceReleaseModel.HolderComparison.Unseen _ -> texts.text("stale");
+            case ForceReleaseModel.HolderComparison.Gone _ -> texts.text("gone");
+            case ForceReleaseModel.HolderComparison.HeldByOther other ->
                 texts.text(
                         "changed",
                         who(other.holder().address()),

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.forcerelease;
 
 import io.ticketing.app.intent.Intent;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.keys.KeysViewModel;
 import java.util.function.Consumer;
@@ -15,4 +15,4 @@ import org.jspecify.annotations.Nullable;
  * @param owner the window that the dialog belongs to
  */
 record ReleaseContext(
-        Target server, KeysViewModel keys, Names names, Consumer<Intent> intents, @Nullable Window owner) {}
+        Target server, KeysViewModel keys, NameLookup lookup, Consumer<Intent> intents, @Nullable Window owner) {}

@@ -1,9 +1,9 @@
 package io.ticketing.app.ui.forcerelease;
 
-import io.ticketing.app.names.Names;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.table.Columns;
-import io.ticketing.app.ui.requests.RequestStatusWords;
+import io.ticketing.app.ui.requests.RequestStatusFormatter;
 import io.ticketing.app.words.Formats;
 import io.ticketing.protocol.KeyText;
 import java.util.Optional;
@@ -19,18 +19,18 @@ final class ReleaseListColumns extends Columns<ReleaseListColumns.Line> {
      */
     record Line(ReleaseList.Row row, boolean isLive, Optional<RequestStatus> outcome) {}
 
-    ReleaseListColumns(Names names) {
-        RequestStatusWords words = new RequestStatusWords(names);
+    ReleaseListColumns(NameLookup lookup) {
+        RequestStatusFormatter formatter = new RequestStatusFormatter(lookup);
         shown("key", 135, (line, _) -> line.row().lock().keys().keys().stream()
                 .map(KeyText::escaped)
                 .collect(Collectors.joining(" + ")));
         shown("token", 125, (line, _) -> Formats.unsigned(line.row().lock().fencingToken()))
                 .neverCut();
-        shown("holder", 140, (line, _) -> names.client(line.row().address()));
-        shown("state", 135, (line, _) -> line.outcome().map(words::briefly).orElseGet(() -> standing(line)));
+        shown("holder", 140, (line, _) -> lookup.client(line.row().address()));
+        shown("state", 135, (line, _) -> line.outcome().map(formatter::briefly).orElseGet(() -> holderStateText(line)));
     }
 
-    private String standing(Line line) {
+    private String holderStateText(Line line) {
         if (!line.isLive()) {
             return texts().text("state.unknown");
         }

@@ -1,8 +1,8 @@
 package io.ticketing.app.ui.forcerelease;
 
 import io.ticketing.app.intent.Intent;
+import io.ticketing.app.release.ForceReleaseRequest;
 import io.ticketing.app.release.HolderState;
-import io.ticketing.app.release.ReleaseOrder;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.RequestStatus;
@@ -11,7 +11,7 @@ import io.ticketing.app.ui.kit.Ems;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveTable;
 import io.ticketing.app.ui.names.ContactPane;
-import io.ticketing.app.ui.requests.RequestStatusWords;
+import io.ticketing.app.ui.requests.RequestStatusFormatter;
 import io.ticketing.app.words.Texts;
 import java.util.Comparator;
 import java.util.List;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Lists exact pairs of key and token, shows whether their holders are gone, and asks once whether to release them all.
  * It then shows the outcome for each lock.
  */
-final class ReleaseListDialog implements FollowingDialog {
+final class ReleaseListDialog implements LiveReleaseDialog {
     private static final double WIDTH = 570;
     private static final double ROW_HEIGHT = 24;
     private static final int MAX_ROWS_IN_SIGHT = 8;
@@ -39,14 +39,14 @@ final class ReleaseListDialog implements FollowingDialog {
         TYPED
     }
 
-    private final Texts texts = Texts.beside(ReleaseListDialog.class);
-    private final ReleaseListWords words = new ReleaseListWords();
+    private final Texts texts = Texts.forPackageOf(ReleaseListDialog.class);
+    private final ReleaseListFormatter formatter = new ReleaseListFormatter();
     private final Label sentence = Labels.note("force-sentence", "force-sentence");
     private final Label holders = Labels.note("force-holder");
-    private final Label standing = Labels.note("force-standing", "problem");
+    private final Label warning = Labels.note("force-standing", "problem");
     private final ReleaseContext context;
     private final Origin origin;
-    private final ReleaseQuestion question;
+    private final ReleaseConfirmation confirmation;
     private final LiveTable<Integer> table;
     private volatile ReleaseList list;
     private boolean isLive;
@@ -61,17 +61,17 @@ final class ReleaseListDialog implements FollowingDialog {
         this.list = list;
         this.origin = origin;
         this.context = context;
-        this.question = new ReleaseQuestion(list.locks(), context.server(), context.owner(), this::release);
+        this.confirmation = new ReleaseConfirmation(list.locks(), context.server(), context.owner(), this::release);
         this.table = new LiveTable<>(
                 "force-locks",
-                new ReleaseListColumns(context.names()),
+                new ReleaseListColumns(context.lookup()),
                 FXCollections.observableArrayList(
-                        places().sorted(Comparator.comparing(this::riskAt)).toList()),
+                        rowIndexes().sorted(Comparator.comparing(this::riskAt)).toList()),
                 this::line,
                 () -> 0);
     }
 
-    private Stream<Integer> places() {
+    private Stream<Integer> rowIndexes() {
         return IntStream.range(0, list.rows().size()).boxed();
     }
 
@@ -92,22 +92,22 @@ final class ReleaseListDialog implements FollowingDialog {
                 : Optional.ofNullable(outcome);
     }
 
-    private void release(ReleaseOrder order) {
-        context.intents().accept(new Intent.ForceRelease(order));
-        if (order.locks().size() == 1) {
+    private void release(ForceReleaseRequest request) {
+        context.intents().accept(new Intent.ForceRelease(request));
+        if (request.locks().size() == 1) {
             // The console reports the outcome of a single request in a notice.
-            question.close();
+            confirmation.close();
             return;
         }
         outcome = new RequestStatus.Running();
-        question.stopAsking();
+        confirmation.stopAsking();
         render();
-        question.fit();
+        confirmation.fit();
     }
 
     @Override
-    public ReleaseQuestion question() {
-        return question;
+    public ReleaseConfirmation question() {
+        return confirmation;
     }
 
     @Override
@@ -116,13 +116,13 @@ final class ReleaseListDialog implements FollowingDialog {
         table.setAccessibleText(texts.text("list.table"));
         table.fillWidth(0.5);
         Ems.prefHeight(table, ROW_HEIGHT * (Math.min(list.rows().size(), MAX_ROWS_IN_SIGHT) + 1.5));
-        ContactPane contact = new ContactPane(context.names());
+        ContactPane contact = new ContactPane(context.lookup());
         ReleaseList.Row first = list.rows().getFirst();
         if (list.clients() == 1) {
             contact.show(first.address(), first.lock().key());
         }
         render();
-        question.show(WIDTH, sentence, holders, contact, table, standing);
+        confirmation.show(WIDTH, sentence, holders, contact, table, warning);
     }
 
     @SuppressWarnings("ReferenceEquality") // The status is large, and is the same object while unchanged.
@@ -157,7 +157,8 @@ final class ReleaseListDialog implements FollowingDialog {
         outcome = entry.status();
         if (!entry.isRunning()) {
             table.getItems()
-                    .setAll(places().sorted(Comparator.comparing(this::isReleased))
+                    .setAll(rowIndexes()
+                            .sorted(Comparator.comparing(this::isReleased))
                             .toList());
             table.scrollTo(0);
         }
@@ -168,7 +169,7 @@ final class ReleaseListDialog implements FollowingDialog {
     }
 
     @Override
-    public Runnable survey(LiveKeys keys) {
+    public Runnable examineKeys(LiveKeys keys) {
         ReleaseList next = list.at(keys);
         return () -> {
             list = next;
@@ -177,30 +178,30 @@ final class ReleaseListDialog implements FollowingDialog {
     }
 
     private void render() {
-        List<String> before = said();
+        List<String> before = displayedTexts();
         RequestStatus known = outcome;
         if (known == null) {
-            sentence.setText(words.question(list, context.server()));
-            holders.setText(isLive ? words.holders(list) : "");
-            standing.setText(obstacle().orElseGet(() -> isLive ? "" : texts.text("list.blind")));
-            question.setPossible(obstacle().isEmpty());
+            sentence.setText(formatter.question(list, context.server()));
+            holders.setText(isLive ? formatter.holders(list) : "");
+            warning.setText(disabledReason().orElseGet(() -> isLive ? "" : texts.text("list.blind")));
+            confirmation.setPossible(disabledReason().isEmpty());
         } else {
-            sentence.setText(new RequestStatusWords(context.names()).of(known));
-            holders.setText(texts.text("list.audited", ReleaseQuestion.nameOf(context.server())));
-            standing.setText("");
+            sentence.setText(new RequestStatusFormatter(context.lookup()).of(known));
+            holders.setText(texts.text("list.audited", ReleaseConfirmation.nameOf(context.server())));
+            warning.setText("");
         }
         table.render(0);
-        if (!said().equals(before)) {
-            question.fit();
+        if (!displayedTexts().equals(before)) {
+            confirmation.fit();
         }
     }
 
-    private List<String> said() {
-        return List.of(sentence.getText(), holders.getText(), standing.getText());
+    private List<String> displayedTexts() {
+        return List.of(sentence.getText(), holders.getText(), warning.getText());
     }
 
     /** Returns why the release button is disabled, or empty if it is enabled. */
-    private Optional<String> obstacle() {
+    private Optional<String> disabledReason() {
         if (context.server().safeguards().readOnly()) {
             return Optional.of(texts.text("list.readonly"));
         }

@@ -19,7 +19,7 @@ public final class HelpDialog {
 
     private HelpDialog() {}
 
-    private static String wordsOf(String viewId) {
+    private static String termsOf(String viewId) {
         return switch (viewId) {
             case "overview" -> "finding severity holder lease refusal alarm";
             case "keys" -> "key holder lease token queue owner gone force";
@@ -41,16 +41,16 @@ public final class HelpDialog {
 
     /** Opens the help for the view with the given id. Call it on the JavaFX thread. */
     public static void show(@Nullable Window owner, String viewId) {
-        Texts texts = Texts.beside(HelpDialog.class);
+        Texts texts = Texts.forPackageOf(HelpDialog.class);
         VBox content = new VBox(10, Labels.paragraph(texts.text("view." + viewId), "view-title"));
         content.setId("help-words");
-        for (String word : wordsOf(viewId).split(" ", -1)) {
+        for (String word : termsOf(viewId).split(" ", -1)) {
             String[] parts = texts.text("word." + word).split(": ", 2);
             content.getChildren().add(new VBox(Labels.title(parts[0]), Labels.paragraph(parts[1])));
         }
         Ems.prefWidth(content, WIDTH);
         Dialog<ButtonType> dialog = new Dialog<>();
-        Dialogs.adopt(dialog, owner);
+        Dialogs.setOwner(dialog, owner);
         dialog.setTitle(texts.text("title"));
         dialog.getDialogPane().setContent(content);
         dialog.getDialogPane().getButtonTypes().add(ButtonType.CLOSE);

@@ -1,10 +1,10 @@
 package io.ticketing.app.ui.incident;
 
 import io.ticketing.app.archive.EventLine;
-import io.ticketing.app.drawing.Ink;
+import io.ticketing.app.drawing.ThemeColour;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.overview.ActivityCharts;
-import io.ticketing.app.ui.overview.Situation;
+import io.ticketing.app.ui.overview.OverviewSnapshot;
 import io.ticketing.protocol.Key;
 import java.time.Instant;
 import java.util.List;
@@ -17,24 +17,23 @@ import java.util.stream.Stream;
  * @param events all events that were in memory, oldest first
  * @param colours the colors of the console's theme in CSS notation
  */
-record Incident(Situation situation, List<EventLine> events, Map<Ink, String> colours) {
+record Incident(OverviewSnapshot snapshot, List<EventLine> events, Map<ThemeColour, String> colours) {
     /**
      * Returns the keys involved: those of the findings, most important first, followed by those of the chart markers.
      */
     List<Key> keys() {
         return Stream.concat(
-                        situation.allFindings().stream().flatMap(finding -> finding.keys().stream()),
-                        new ActivityCharts(situation)
-                                .notes().reversed().stream().flatMap(note -> note.key().stream()))
+                        snapshot.allFindings().stream().flatMap(finding -> finding.keys().stream()),
+                        new ActivityCharts(snapshot).notes().reversed().stream().flatMap(note -> note.key().stream()))
                 .distinct()
                 .toList();
     }
 
     Target server() {
-        return situation.state().target().orElseThrow();
+        return snapshot.state().target().orElseThrow();
     }
 
     Instant moment() {
-        return Instant.ofEpochMilli(situation.now().nowWallMillis());
+        return Instant.ofEpochMilli(snapshot.now().nowWallMillis());
     }
 }

@@ -2,9 +2,9 @@ package io.ticketing.app.ui.incident;
 
 import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.drawing.Drawing;
-import io.ticketing.app.insight.Insights;
+import io.ticketing.app.insight.InsightSource;
 import io.ticketing.app.ui.overview.ActivityCharts;
-import io.ticketing.app.ui.timeline.TimeLinePicture;
+import io.ticketing.app.ui.timeline.TimelinePicture;
 import io.ticketing.file.WholeFile;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.Key;
@@ -28,7 +28,7 @@ import java.util.function.Function;
  * @param saveLastHour writes the recording; if it fails, the page gives the reason
  */
 public record IncidentFiles(
-        Path folder, Insights insights, AuditFile audit, Function<Path, CompletableFuture<Void>> saveLastHour) {
+        Path folder, InsightSource source, AuditFile audit, Function<Path, CompletableFuture<Void>> saveLastHour) {
     private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmmss", Locale.ROOT);
 
     /** The saved page and, if no recording could be saved with it, the reason. */
@@ -39,12 +39,12 @@ public record IncidentFiles(
         List<Key> keys = incident.keys();
         Optional<Drawing> timeLine = keys.isEmpty()
                 ? Optional.empty()
-                : TimeLinePicture.of(
-                        insights,
+                : TimelinePicture.of(
+                        source,
                         keys.getFirst(),
-                        new ActivityCharts(incident.situation()).spanNanos(),
-                        incident.situation().now(),
-                        incident.situation().names());
+                        new ActivityCharts(incident.snapshot()).spanNanos(),
+                        incident.snapshot().now(),
+                        incident.snapshot().lookup());
         Files.createDirectories(folder);
         String name = freeName("incident-" + STAMP.format(incident.moment().atZone(ZoneId.systemDefault())));
         Optional<Problem> unrecorded = record(folder.resolve(name + ".rec"));

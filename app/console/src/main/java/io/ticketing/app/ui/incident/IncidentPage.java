@@ -5,11 +5,11 @@ import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.audit.AuditLine;
 import io.ticketing.app.diagnosis.Diagnosis;
 import io.ticketing.app.diagnosis.Finding;
-import io.ticketing.app.diagnosis.FindingWords;
+import io.ticketing.app.diagnosis.FindingFormatter;
 import io.ticketing.app.drawing.Drawing;
+import io.ticketing.app.drawing.DrawingBuilder;
 import io.ticketing.app.drawing.Html;
 import io.ticketing.app.drawing.LineChart;
-import io.ticketing.app.drawing.Sketch;
 import io.ticketing.app.insight.blocking.Blocker;
 import io.ticketing.app.insight.blocking.Blockers;
 import io.ticketing.app.names.Service;
@@ -21,9 +21,9 @@ import io.ticketing.app.ui.audit.AuditColumns;
 import io.ticketing.app.ui.audit.AuditRow;
 import io.ticketing.app.ui.kit.Charts;
 import io.ticketing.app.ui.overview.ActivityCharts;
-import io.ticketing.app.ui.overview.Callees;
-import io.ticketing.app.ui.overview.Evidence;
-import io.ticketing.app.ui.overview.Situation;
+import io.ticketing.app.ui.overview.FindingChart;
+import io.ticketing.app.ui.overview.FindingContacts;
+import io.ticketing.app.ui.overview.OverviewSnapshot;
 import io.ticketing.app.ui.overview.Verdict;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.app.words.Formats;
@@ -81,15 +81,15 @@ final class IncidentPage {
     private static final double EVIDENCE_WIDTH = 340;
     private static final double EVIDENCE_HEIGHT = 100;
 
-    private final Texts texts = Texts.beside(IncidentPage.class);
+    private final Texts texts = Texts.forPackageOf(IncidentPage.class);
     private final Incident incident;
-    private final Situation situation;
+    private final OverviewSnapshot snapshot;
     private final String title;
     private final Html html;
 
     IncidentPage(Incident incident) {
         this.incident = incident;
-        this.situation = incident.situation();
+        this.snapshot = incident.snapshot();
         this.title = texts.text(
                 "title",
                 incident.server().name(),
@@ -112,7 +112,7 @@ final class IncidentPage {
         blockers();
         html.text("h2", texts.text("timeline"));
         timeLine.ifPresentOrElse(html::drawing, () -> html.text("p", texts.text("none")));
-        table(texts.text("alarms"), new AlarmColumns(situation.names()), situation.allAlarms());
+        table(texts.text("alarms"), new AlarmColumns(snapshot.lookup()), snapshot.allAlarms());
         table(texts.text("events"), EventColumns.LIVE, events());
         audit(audit);
         html.text("h2", texts.text("recording"));
@@ -124,13 +124,13 @@ final class IncidentPage {
     }
 
     private void findings() {
-        Verdict verdict = Verdict.of(situation);
-        html.within("header class=" + verdict.tone(), () -> {
+        Verdict verdict = Verdict.of(snapshot);
+        html.within("header class=" + verdict.level(), () -> {
             html.text("h1", verdict.headline());
             paragraphs(verdict.fault(), verdict.scope());
         });
-        Diagnosis diagnosis = situation.diagnosis();
-        findings(situation.standing());
+        Diagnosis diagnosis = snapshot.diagnosis();
+        findings(snapshot.activeFindings());
         if (!diagnosis.ended().isEmpty()) {
             html.text("h2", texts.text("ended"));
             html.text("small", texts.text("ended.hint"));
@@ -140,23 +140,23 @@ final class IncidentPage {
 
     private void findings(List<Finding> all) {
         for (Finding finding : all.subList(0, Math.min(MAX_FINDINGS, all.size()))) {
-            html.within(finding.stands() ? "article class=" + finding.severity() : "article", () -> {
+            html.within(finding.isActive() ? "article class=" + finding.severity() : "article", () -> {
                 html.within("div", () -> describe(finding));
-                Evidence.of(finding, situation).ifPresent(this::draw);
+                FindingChart.of(finding, snapshot).ifPresent(this::draw);
             });
         }
         more(all.size() - MAX_FINDINGS);
     }
 
     private void describe(Finding finding) {
-        FindingWords words = situation.words();
+        FindingFormatter formatter = snapshot.formatter();
         html.within("h3", () -> {
-            html.text("span", words.title(finding));
-            html.text("small", words.severity(finding.severity()) + " · " + situation.when(finding));
+            html.text("span", formatter.title(finding));
+            html.text("small", formatter.severity(finding.severity()) + " · " + snapshot.when(finding));
         });
-        paragraphs(words.summary(finding), situation.advice(finding));
-        html.text("small", Callees.line(finding, situation.names()));
-        for (Service service : Callees.services(finding, situation.names())) {
+        paragraphs(formatter.summary(finding), snapshot.advice(finding));
+        html.text("small", FindingContacts.line(finding, snapshot.lookup()));
+        for (Service service : FindingContacts.services(finding, snapshot.lookup())) {
             html.within("p", () -> {
                 html.text("small", service.summary());
                 service.runbookLink().ifPresent(page -> html.link(page, texts.text("runbook")));
@@ -168,36 +168,38 @@ final class IncidentPage {
         Stream.of(all).filter(text -> !text.isEmpty()).forEach(text -> html.text("p", text));
     }
 
-    private void draw(Evidence evidence) {
-        Sketch sketch = new Sketch(EVIDENCE_WIDTH, EVIDENCE_HEIGHT, Charts.EM);
-        evidence.chart().draw(sketch);
+    private void draw(FindingChart chart) {
+        DrawingBuilder builder = new DrawingBuilder(EVIDENCE_WIDTH, EVIDENCE_HEIGHT, Charts.EM);
+        chart.chart().draw(builder);
         html.within("figure", () -> {
-            html.within("figcaption", () -> html.text("small", evidence.title()));
-            html.drawing(sketch.done());
+            html.within("figcaption", () -> html.text("small", chart.title()));
+            html.drawing(builder.build());
         });
     }
 
     private void charts() {
-        ActivityCharts charts = new ActivityCharts(situation);
+        ActivityCharts charts = new ActivityCharts(snapshot);
         html.within("div class=charts", () -> {
             for (ActivityCharts.Metric metric : ActivityCharts.Metric.values()) {
                 LineChart chart = charts.chart(metric);
-                Sketch sketch = new Sketch(CHART_WIDTH, CHART_HEIGHT, Charts.EM);
-                chart.draw(sketch);
+                DrawingBuilder builder = new DrawingBuilder(CHART_WIDTH, CHART_HEIGHT, Charts.EM);
+                chart.draw(builder);
                 html.within("figure", () -> {
-                    html.text("figcaption", metric.title() + ": " + ActivityCharts.figure(metric, charts.now(metric)));
-                    html.drawing(sketch.done());
+                    html.text(
+                            "figcaption",
+                            metric.title() + ": " + ActivityCharts.formatValue(metric, charts.now(metric)));
+                    html.drawing(builder.build());
                 });
             }
         });
         html.within("details", () -> {
             html.within("summary", () -> html.text("small", charts.legend()));
-            html.within("ul", () -> charts.notes().forEach(note -> html.text("li", note.words())));
+            html.within("ul", () -> charts.notes().forEach(note -> html.text("li", note.description())));
         });
     }
 
     private void blockers() {
-        Blockers all = situation.insight().blockers();
+        Blockers all = snapshot.insight().blockers();
         html.text("h2", texts.text("blockers"));
         if (all.worst().isEmpty()) {
             html.text("p", texts.text("none"));
@@ -211,11 +213,11 @@ final class IncidentPage {
                         "summary",
                         texts.text(
                                 holder.presence() == ObservedHolder.Presence.GONE ? "blocker.gone" : "blocker",
-                                blocker.party().name(situation.names()),
+                                blocker.client().name(snapshot.lookup()),
                                 blocker.direct(),
                                 blocker.indirect(),
                                 Formats.seconds(blocker.causedNanos()),
-                                situation.time(blocker.sinceNanos())));
+                                snapshot.time(blocker.sinceNanos())));
                 blocker.keys().forEach(this::tree);
             });
         }
@@ -224,18 +226,18 @@ final class IncidentPage {
 
     private void tree(Blocker.BlockedKey key) {
         html.within("details open", () -> {
-            html.text("summary", texts.text("blocked", situation.names().key(key.key()), key.waiting()));
+            html.text("summary", texts.text("blocked", snapshot.lookup().key(key.key()), key.waiting()));
             html.within("ul", () -> key.victims().forEach(this::victim));
             more(key.unlisted());
         });
     }
 
-    private void victim(Blocker.Victim victim) {
+    private void victim(Blocker.BlockedClient client) {
         html.within("li", () -> {
             html.text(
                     "span",
-                    texts.text("victim", victim.party().name(situation.names()), situation.time(victim.sinceNanos())));
-            victim.keys().forEach(this::tree);
+                    texts.text("victim", client.client().name(snapshot.lookup()), snapshot.time(client.sinceNanos())));
+            client.keys().forEach(this::tree);
         });
     }
 
@@ -244,7 +246,7 @@ final class IncidentPage {
         Set<Key> keys = Set.copyOf(incident.keys());
         Set<Map.Entry<String, List<Key>>> refused = new HashSet<>();
         return incident.events().reversed().stream()
-                .filter(line -> !(line instanceof EventLine.Happened(ReportedEvent event, var _))
+                .filter(line -> !(line instanceof EventLine.OfEvent(ReportedEvent event, var _))
                         || ((keys.isEmpty() || !Collections.disjoint(keys, event.keys()))
                                 && isWorthARow(event, refused)))
                 .toList();
@@ -272,7 +274,7 @@ final class IncidentPage {
                             .toList());
         } catch (IOException unreadable) {
             html.text("h2", texts.text("audit"));
-            html.text("p", Texts.said(AppProblem.of("file.unreadable", file.path(), unreadable)));
+            html.text("p", Texts.localized(AppProblem.of("file.unreadable", file.path(), unreadable)));
         }
     }
 
@@ -295,7 +297,7 @@ final class IncidentPage {
     private boolean isOfServer(AuditLine line) {
         return line.node().isEmpty()
                 ? line.profile().equals(incident.server().name())
-                : Stream.concat(incident.server().clients().stream(), situation.state().clientAddresses().stream())
+                : Stream.concat(incident.server().clients().stream(), snapshot.state().clientAddresses().stream())
                         .anyMatch(node -> node.toString().equals(line.node()));
     }
 
@@ -322,12 +324,12 @@ final class IncidentPage {
     /** Writes the rows with the same columns as on the screen. */
     private <R> void rows(Columns<R> columns, List<R> rows) {
         List<Column<R>> shown = columns.onScreen();
-        long nowNanos = situation.now().nowNanos();
+        long nowNanos = snapshot.now().nowNanos();
         html.within("tr", () -> shown.forEach(column -> html.text("th", columns.title(column.id()))));
         for (R row : rows) {
             html.within(
                     "tr",
-                    () -> shown.forEach(column -> html.text("td", column.text(row, nowNanos, situation.names()))));
+                    () -> shown.forEach(column -> html.text("td", column.text(row, nowNanos, snapshot.lookup()))));
         }
     }
 }

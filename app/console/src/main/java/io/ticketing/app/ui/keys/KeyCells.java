@@ -1,8 +1,8 @@
 package io.ticketing.app.ui.keys;
 
 import io.ticketing.app.export.Cell;
-import io.ticketing.app.export.Instants;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.export.ClockMapping;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.table.KeyStatus;
@@ -36,13 +36,13 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
 /** Renders the cells of the key table that show more than text. */
 final class KeyCells {
-    private final Texts texts = Texts.beside(KeyCells.class);
+    private final Texts texts = Texts.forPackageOf(KeyCells.class);
 
-    private final Supplier<Instants> now;
+    private final Supplier<ClockMapping> now;
     private final Supplier<ConsoleState> state;
-    private final Supplier<Names> names;
+    private final Supplier<NameLookup> names;
 
-    KeyCells(Supplier<Instants> now, Supplier<ConsoleState> state, Supplier<Names> names) {
+    KeyCells(Supplier<ClockMapping> now, Supplier<ConsoleState> state, Supplier<NameLookup> names) {
         this.now = now;
         this.state = state;
         this.names = names;

@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.keys;
 
-import io.ticketing.app.names.Names;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.names.Service;
 import io.ticketing.app.release.HolderStates;
 import io.ticketing.app.table.KeyStatus;
@@ -50,22 +50,22 @@ public record KeyFilter(String text, boolean contendedOnly, boolean expiredOnly,
      * Returns the row predicate for the given time. An invalid regular expression matches everything. If
      * {@code goneOnly} is set, this method reads all keys.
      */
-    Predicate<KeyRow> at(long nowNanos, Names names, LiveKeys keys) {
+    Predicate<KeyRow> at(long nowNanos, NameLookup lookup, LiveKeys keys) {
         HolderStates holders = HolderStates.among(goneOnly ? keys::states : Stream::empty);
         Predicate<String> matcher = matcher();
         return row -> (!contendedOnly || row.state().waiters() > 0)
                 && (!expiredOnly || row.status(nowNanos) == KeyStatus.EXPIRED)
                 && (!oursOnly || row.isOurs())
                 && (!goneOnly || holders.isGone(keys.corrected(row.state())))
-                && (matches(row, matcher) || (!names.isEmpty() && matchesService(row.state(), names, matcher)));
+                && (matches(row, matcher) || (!lookup.isEmpty() && matchesService(row.state(), lookup, matcher)));
     }
 
-    private static boolean matchesService(ReportedKey state, Names names, Predicate<String> matcher) {
+    private static boolean matchesService(ReportedKey state, NameLookup lookup, Predicate<String> matcher) {
         Predicate<Service> fits = service -> matcher.test(service.name()) || matcher.test(service.team());
         ObservedHolder holder = state.holder();
-        return names.ofKey(state.key().text()).filter(fits).isPresent()
+        return lookup.ofKey(state.key().text()).filter(fits).isPresent()
                 || (holder != null
-                        && names.ofAddress(holder.address()).filter(fits).isPresent());
+                        && lookup.ofAddress(holder.address()).filter(fits).isPresent());
     }
 
     private Predicate<String> matcher() {

@@ -29,8 +29,8 @@ public final class KeyRow {
     /** Used by {@link KeyRows}: the last round in which the row changed. */
     int changedIn;
 
-    /** Used by {@link SteadyRows} to mark the rows that keep their positions. */
-    boolean isSteady;
+    /** Used by {@link PinnedRows} to mark the rows that keep their positions. */
+    boolean isPinned;
 
     /** Used by {@link MarkedRows} to mark the rows of a multiple selection. */
     boolean isMarked;

@@ -24,7 +24,7 @@ final class KeyRows {
     private List<KeyRow> changed = new ArrayList<>();
 
     private int round = 1;
-    private boolean cameOrWent;
+    private boolean rowsAddedOrRemoved;
 
     KeyRows(LongPredicate isOurToken) {
         this.isOurToken = isOurToken;
@@ -51,7 +51,7 @@ final class KeyRows {
 
     /** Applies the frame, and returns whether rows were added or removed. */
     boolean apply(Frame frame) {
-        cameOrWent = false;
+        rowsAddedOrRemoved = false;
         List<KeyRow> before = frame.replaceAll() ? List.copyOf(all()) : List.of();
         if (frame.replaceAll() && before.isEmpty()) {
             rows = new ConcurrentHashMap<>(frame.snapshot().size());
@@ -60,7 +60,7 @@ final class KeyRows {
         frame.snapshot().forEach(this::put);
         frame.keys().forEach((key, state) -> state.ifPresentOrElse(this::put, () -> drop(key)));
         before.stream().filter(row -> row.isMissing).forEach(row -> drop(row.key()));
-        return cameOrWent;
+        return rowsAddedOrRemoved;
     }
 
     private void put(ReportedKey state) {
@@ -70,7 +70,7 @@ final class KeyRows {
             KeyRow left = leaving.remove(state.key());
             row = left == null ? new KeyRow(state, isOurToken) : left;
             rows.put(row.key(), row);
-            cameOrWent = true;
+            rowsAddedOrRemoved = true;
         }
         row.update(state);
         row.isMissing = false;
@@ -82,7 +82,7 @@ final class KeyRows {
         if (row != null) {
             row.drop();
             leaving.put(key, row);
-            cameOrWent = true;
+            rowsAddedOrRemoved = true;
             noteChanged(row);
         }
     }

@@ -1,10 +1,10 @@
 package io.ticketing.app.ui.keys;
 
-import io.ticketing.app.export.Instants;
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.settings.Layout;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.ui.kit.LiveTable;
-import io.ticketing.app.ui.kit.WholeNumbers;
+import io.ticketing.app.ui.kit.NumberWidths;
 import io.ticketing.protocol.Key;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -30,7 +30,7 @@ final class KeysTable extends LiveTable<KeyRow> {
     private boolean focusDue;
     private boolean scrollDue;
 
-    KeysTable(KeysViewModel model, Supplier<Instants> now, ColumnChoice choice) {
+    KeysTable(KeysViewModel model, Supplier<ClockMapping> now, ColumnPreferences preferences) {
         super("keys-table", KeyColumns.ALL, model.shown(), KeyRow::state, () -> now.get()
                 .nowNanos());
         this.model = model;
@@ -42,8 +42,8 @@ final class KeysTable extends LiveTable<KeyRow> {
                         .toExternalForm());
         setTableMenuButtonVisible(true);
         new KeyCells(now, model::state, this::names).addTo(this);
-        arrange(choice, 1);
-        getColumns().forEach(column -> saveChanges(column, choice));
+        arrange(preferences, 1);
+        getColumns().forEach(column -> saveChanges(column, preferences));
         sortBy(model::sortBy, KeysViewModel.CONTENDED_FIRST, true);
         followSelection();
         holdOrderWhileUsed();
@@ -54,11 +54,11 @@ final class KeysTable extends LiveTable<KeyRow> {
         });
     }
 
-    private static void saveChanges(TableColumn<KeyRow, ?> column, ColumnChoice choice) {
-        column.visibleProperty().addListener((_, _, visible) -> choice.setVisible(column.getId(), visible));
+    private static void saveChanges(TableColumn<KeyRow, ?> column, ColumnPreferences preferences) {
+        column.visibleProperty().addListener((_, _, visible) -> preferences.setVisible(column.getId(), visible));
         column.widthProperty().addListener((_, _, width) -> {
-            if (!WholeNumbers.isFitted(column)) {
-                choice.setWidth(column.getId(), width.doubleValue());
+            if (!NumberWidths.isFitted(column)) {
+                preferences.setWidth(column.getId(), width.doubleValue());
             }
         });
     }
@@ -68,9 +68,9 @@ final class KeysTable extends LiveTable<KeyRow> {
      *
      * @param ratio the scale factor of the text size; 1 is the default size
      */
-    void arrange(ColumnChoice choice, double ratio) {
+    void arrange(ColumnPreferences preferences, double ratio) {
         getColumns().forEach(column -> {
-            Layout.Column chosen = choice.of(column.getId());
+            Layout.Column chosen = preferences.of(column.getId());
             column.setPrefWidth(chosen.width() * ratio);
             column.setVisible(chosen.visible());
         });
@@ -140,7 +140,7 @@ final class KeysTable extends LiveTable<KeyRow> {
         restoring = true;
         try {
             Key selected = model.selectedKeyProperty().get();
-            int index = model.shown().placeOf(selected);
+            int index = model.shown().indexOfKey(selected);
             if (index < 0) {
                 getSelectionModel().clearSelection();
             } else if (getSelectionModel().getSelectedIndex() != index
@@ -159,17 +159,17 @@ final class KeysTable extends LiveTable<KeyRow> {
         addEventFilter(
                 ScrollEvent.SCROLL, event -> pointAt(event.getPickResult().getIntersectedNode()));
         addEventHandler(MouseEvent.MOUSE_EXITED, _ -> pointAt(null));
-        addEventFilter(KeyEvent.KEY_PRESSED, _ -> model.steady()
+        addEventFilter(KeyEvent.KEY_PRESSED, _ -> model.pinnedRows()
                 .hold(getSelectionModel().getSelectedIndex() + rowsInSight()));
     }
 
     private void pointAt(@Nullable Node node) {
         if (node == null) {
-            model.steady().pointAt(SteadyRows.NO_ROW);
-            model.steady().hold(0);
+            model.pinnedRows().pointAt(PinnedRows.NO_ROW);
+            model.pinnedRows().hold(0);
         } else if (node instanceof TableRow<?> row && !row.isEmpty()) {
-            model.steady().pointAt(row.getIndex());
-            model.steady().hold(row.getIndex() + rowsInSight());
+            model.pinnedRows().pointAt(row.getIndex());
+            model.pinnedRows().hold(row.getIndex() + rowsInSight());
         } else {
             pointAt(node.getParent());
         }

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.keys;
 
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.export.Exportable;
-import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Link;
@@ -45,7 +45,7 @@ public final class KeysView extends BorderPane {
     private static final double TITLE_EMS = 64;
     private static final double CHIPS_EMS = 42;
 
-    private final Texts texts = Texts.beside(KeysView.class);
+    private final Texts texts = Texts.forPackageOf(KeysView.class);
     private final KeysViewModel model;
     private final KeysTable table;
     private final TextField filterField = Inputs.filter("key-filter", texts.text("filter.prompt"));
@@ -64,13 +64,13 @@ public final class KeysView extends BorderPane {
      *
      * @param connect the action of the button in the empty view
      */
-    public KeysView(KeysViewModel model, Supplier<Instants> now, ColumnChoice columns, Runnable connect) {
+    public KeysView(KeysViewModel model, Supplier<ClockMapping> now, ColumnPreferences columns, Runnable connect) {
         this.model = model;
         this.table = new KeysTable(model, now, columns);
 
         this.connect = connect;
         this.empty = new EmptyView(MaterialDesignL.LOCK_OUTLINE, texts, "empty.none");
-        empty.offer(texts.text("empty.none.button"), connect);
+        empty.setButton(texts.text("empty.none.button"), connect);
         getStyleClass().add("keys-view");
         setTop(new VBox(bar(), new ScopeBar(model)));
         table.setMinHeight(0);
@@ -104,13 +104,13 @@ public final class KeysView extends BorderPane {
 
         Label title = Labels.title(texts.text("title"));
         title.setMinWidth(0);
-        giveWay(title, TITLE_EMS, new SimpleBooleanProperty(false));
-        switches.forEach(chip -> giveWay(chip, CHIPS_EMS, chip.selectedProperty()));
-        giveWay(count, CHIPS_EMS, filterField.textProperty().isNotEmpty());
+        hideWhenNarrow(title, TITLE_EMS, new SimpleBooleanProperty(false));
+        switches.forEach(chip -> hideWhenNarrow(chip, CHIPS_EMS, chip.selectedProperty()));
+        hideWhenNarrow(count, CHIPS_EMS, filterField.textProperty().isNotEmpty());
         return Panes.bar(title, filterField, chips, count);
     }
 
-    private void giveWay(Node part, double belowEms, ObservableValue<Boolean> stays) {
+    private void hideWhenNarrow(Node part, double belowEms, ObservableValue<Boolean> stays) {
         part.visibleProperty()
                 .bind(Bindings.createBooleanBinding(
                         () -> stays.getValue()
@@ -164,7 +164,7 @@ public final class KeysView extends BorderPane {
      *
      * @param ratio the scale factor of the text size; 1 is the default size
      */
-    public void arrange(ColumnChoice columns, double ratio) {
+    public void arrange(ColumnPreferences columns, double ratio) {
         table.arrange(columns, ratio);
     }
 
@@ -175,7 +175,7 @@ public final class KeysView extends BorderPane {
     }
 
     /** Puts the given actions into the context menu, above the items for selecting and copying. */
-    public void offer(List<MenuItem> actions) {
+    public void setRowActions(List<MenuItem> actions) {
         table.setContextMenu(menu(actions));
     }
 
@@ -202,7 +202,7 @@ public final class KeysView extends BorderPane {
     }
 
     /** Shows the given control below the table while several rows are selected. */
-    public void offerForSeveral(Node action) {
+    public void setMultiSelectionAction(Node action) {
         ReadOnlyIntegerProperty marked = model.marked().countProperty();
         Label count = Labels.of("");
         count.setId("keys-selected");
@@ -211,7 +211,7 @@ public final class KeysView extends BorderPane {
         marked.addListener((_, _, rows) -> {
             setBottom(rows.intValue() > 1 ? bar : null);
             // The language may have changed while the bar was not part of the window.
-            Retranslation.of(bar);
+            Retranslation.translateTree(bar);
         });
     }
 
@@ -232,7 +232,7 @@ public final class KeysView extends BorderPane {
     }
 
     /** Returns the export of the keys that pass the filter, in display order. */
-    public List<Exportable> exports(Supplier<Instants> now) {
+    public List<Exportable> exports(Supplier<ClockMapping> now) {
         return List.of(new Exportable.Table(
                 "keys",
                 () -> KeyColumns.ALL.sheet(
@@ -253,13 +253,13 @@ public final class KeysView extends BorderPane {
 
     private void explainEmptiness(ConsoleState state) {
         if (state.target().isEmpty()) {
-            empty.say("empty.none");
-            empty.offer(texts.text("empty.none.button"), connect);
+            empty.showMessage("empty.none");
+            empty.setButton(texts.text("empty.none.button"), connect);
         } else if (model.totalProperty().get() > 0) {
-            empty.say(nameForHiddenKeys(state.link()));
-            empty.offer(texts.text("empty.filtered.button"), () -> narrow(KeyFilter.NONE));
+            empty.showMessage(nameForHiddenKeys(state.link()));
+            empty.setButton(texts.text("empty.filtered.button"), () -> narrow(KeyFilter.NONE));
         } else {
-            empty.offer("", connect);
+            empty.setButton("", connect);
             explainNoKeys(state);
         }
     }
@@ -283,19 +283,19 @@ public final class KeysView extends BorderPane {
      */
     private void explainNoKeys(ConsoleState state) {
         switch (state.link()) {
-            case Link.Live _ when !model.isEmpty() -> empty.say("empty.wait");
-            case Link.Live _ -> empty.say("empty.calm");
+            case Link.Live _ when !model.isEmpty() -> empty.showMessage("empty.wait");
+            case Link.Live _ -> empty.showMessage("empty.calm");
             case Link.Refused refused ->
-                empty.say(texts.text("empty.unseen.title"), texts.text("empty.blind.text", refused.problem()));
+                empty.showMessage(texts.text("empty.unseen.title"), texts.text("empty.blind.text", refused.problem()));
             case Link.Lost lost ->
-                empty.say(texts.text("empty.unseen.title"), texts.text("empty.unseen.text", lost.reason()));
+                empty.showMessage(texts.text("empty.unseen.title"), texts.text("empty.unseen.text", lost.reason()));
             case Link.NoLeader _ ->
-                empty.say(
+                empty.showMessage(
                         texts.text("empty.leaderless.title"),
                         texts.text(
                                 "empty.leaderless.text",
                                 state.nodes().missingLeader().orElseThrow().problem()));
-            case Link.None _, Link.Connecting _, Link.Silent _, Link.Reading _ -> empty.say("empty.wait");
+            case Link.None _, Link.Connecting _, Link.Silent _, Link.Reading _ -> empty.showMessage("empty.wait");
         }
     }
 

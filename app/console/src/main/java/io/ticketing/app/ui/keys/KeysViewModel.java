@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.keys;
 
 import io.ticketing.app.fx.Frame;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.ui.kit.WindowClocks;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Holds the key table's rows, filter, order and selection. Rows are updated in place.
  *
  * <p>A worker filters and sorts the rows and returns a new order. That happens soon after rows are added or removed or
- * the filter changes, and once per second while values change. The {@link SteadyRows} keep their positions in the new
+ * the filter changes, and once per second while values change. The {@link PinnedRows} keep their positions in the new
  * order. Use this class only on the JavaFX thread.
  */
 public final class KeysViewModel {
@@ -46,13 +46,13 @@ public final class KeysViewModel {
      * The minimum pause between two sorts, per row. Each sort visits all rows, so a million rows are sorted every two
      * seconds.
      */
-    private static final long REST_NANOS_A_ROW = 2_000;
+    private static final long PAUSE_NANOS_PER_ROW = 2_000;
 
     /**
      * The largest frame that is applied on the JavaFX thread, which takes a few milliseconds. The worker applies larger
      * frames.
      */
-    static final int MOST_ROWS_AT_ONCE = 10_000;
+    static final int MAX_ROWS_AT_ONCE = 10_000;
 
     private final KeyRows rows = new KeyRows(this::isOurToken);
     private final RowOrder rowOrder = new RowOrder();
@@ -64,8 +64,8 @@ public final class KeysViewModel {
     private final ReadOnlyObjectWrapper<@Nullable KeyScope> scope = new ReadOnlyObjectWrapper<>();
     private final ReadOnlyIntegerWrapper passing = new ReadOnlyIntegerWrapper();
     private final AtomicInteger searches = new AtomicInteger();
-    private final SteadyRows steady;
-    private final Names names;
+    private final PinnedRows pinnedRows;
+    private final NameLookup lookup;
     private final WindowClocks clocks;
     private final Executor worker;
     private final Executor fx;
@@ -100,13 +100,13 @@ public final class KeysViewModel {
      * @param worker filters and sorts the rows, one task at a time
      * @param fx runs tasks on the JavaFX thread
      */
-    public KeysViewModel(WindowClocks clocks, Names names, Executor worker, Executor fx) {
+    public KeysViewModel(WindowClocks clocks, NameLookup lookup, Executor worker, Executor fx) {
         this.clocks = clocks;
         this.worker = worker;
         this.fx = fx;
         this.orderedNanos = clocks.paceNanos() - RESORT_EVERY_NANOS;
-        this.names = names;
-        this.steady = new SteadyRows(clocks.pace());
+        this.lookup = lookup;
+        this.pinnedRows = new PinnedRows(clocks.pace());
         this.examinedNanos = orderedNanos;
         filter.addListener((_, _, _) -> {
             marked.clear();
@@ -164,7 +164,7 @@ public final class KeysViewModel {
      */
     private boolean isHidden(Key key) {
         if (filter.get().goneOnly()) {
-            return shown.placeOf(key) < 0;
+            return shown.indexOfKey(key) < 0;
         }
         return isNarrowed() && rows.find(key).filter(passes().get()).isEmpty();
     }
@@ -215,7 +215,7 @@ public final class KeysViewModel {
         long now = clocks.shownNanos();
         LiveKeys keys = liveKeys();
         return () -> {
-            Predicate<KeyRow> filtered = wanted.at(now, names, keys);
+            Predicate<KeyRow> filtered = wanted.at(now, lookup, keys);
             return within == null ? filtered : row -> within.keys().test(row.key()) && filtered.test(row);
         };
     }
@@ -228,12 +228,12 @@ public final class KeysViewModel {
      * Searches on the worker for the first keys that contain a text, ignoring the filter. Only the newest search is
      * answered.
      */
-    public void search(String part, int most, Consumer<List<Key>> answer) {
+    public void search(String part, int max, Consumer<List<Key>> answer) {
         int mine = searches.incrementAndGet();
         worker.execute(() -> {
             if (mine == searches.get()) {
                 List<Key> found =
-                        rowOrder.first(most, row -> row.key().toString().contains(part));
+                        rowOrder.first(max, row -> row.key().toString().contains(part));
                 fx.execute(() -> {
                     if (mine == searches.get()) {
                         answer.accept(found);
@@ -270,8 +270,8 @@ public final class KeysViewModel {
      * A throttled {@link #examine} for work that is submitted in every frame. The work is skipped until the worker has
      * paused for a time that grows with the table's size.
      */
-    public void examineWhenRested(Function<LiveKeys, Runnable> work) {
-        long rest = Math.max(STRUCTURE_EVERY_NANOS, total.get() * REST_NANOS_A_ROW);
+    public void examineThrottled(Function<LiveKeys, Runnable> work) {
+        long rest = Math.max(STRUCTURE_EVERY_NANOS, total.get() * PAUSE_NANOS_PER_ROW);
         if (examinations == 0 && clocks.paceNanos() - examinedNanos >= rest) {
             examine(work);
         }
@@ -287,7 +287,7 @@ public final class KeysViewModel {
 
     /** Selects all rows that pass the filter. */
     public void markAll() {
-        if (!shown.isEmpty() && shown.placeOf(selectedKey.get()) < 0) {
+        if (!shown.isEmpty() && shown.indexOfKey(selectedKey.get()) < 0) {
             selectedKey.set(shown.getFirst().key());
         }
         marked.set(shown);
@@ -321,7 +321,7 @@ public final class KeysViewModel {
         int cost = rows.cost(frame);
         if (cost == 0 && !frame.replaceAll()) {
             orderWhenDue(false);
-        } else if (framesAtWorker == 0 && cost <= MOST_ROWS_AT_ONCE) {
+        } else if (framesAtWorker == 0 && cost <= MAX_ROWS_AT_ONCE) {
             applied(rows.apply(frame));
         } else {
             framesAtWorker++;
@@ -370,8 +370,8 @@ public final class KeysViewModel {
         orderNow();
     }
 
-    SteadyRows steady() {
-        return steady;
+    PinnedRows pinnedRows() {
+        return pinnedRows;
     }
 
     /** Sorts the rows again if that is due. */
@@ -383,7 +383,7 @@ public final class KeysViewModel {
         long since = clocks.paceNanos() - orderedNanos;
         boolean structureDue = structureChanged && since >= STRUCTURE_EVERY_NANOS;
         boolean valuesDue = isOnScreen && valuesChanged && since >= RESORT_EVERY_NANOS;
-        boolean hasRested = startsAfresh || since >= total.get() * REST_NANOS_A_ROW;
+        boolean hasRested = startsAfresh || since >= total.get() * PAUSE_NANOS_PER_ROW;
         if ((structureDue || valuesDue) && hasRested) {
             orderNow();
         }
@@ -424,7 +424,7 @@ public final class KeysViewModel {
             if (isAfresh) {
                 order.forEach(next::add);
             } else {
-                steady.arrange(shown, order, selectedKey.get(), rows::current, next);
+                pinnedRows.arrange(shown, order, selectedKey.get(), rows::current, next);
             }
         });
         // Rows that were held in place must move once they are no longer held, even on an idle server.

@@ -85,8 +85,8 @@ final class MarkingGestures {
 
     /** Extends the range, if there is one, after the operator has moved the table's own selection to the given row. */
     void movedTo(KeyRow row) {
-        int from = model.shown().placeOf(anchor);
-        int to = model.shown().placeOf(row.key());
+        int from = model.shown().indexOfKey(anchor);
+        int to = model.shown().indexOfKey(row.key());
         if (from >= 0 && to >= 0) {
             marked.set(model.shown().subList(Math.min(from, to), Math.max(from, to) + 1));
         }

@@ -33,7 +33,7 @@ public final class RowList extends ObservableListBase<KeyRow> {
      * Returns the index of a key, or -1. The search spreads out from the last match, because callers mostly look for
      * the selected key, which keeps its position, or for one of its neighbors.
      */
-    int placeOf(@Nullable Key key) {
+    int indexOfKey(@Nullable Key key) {
         if (key == null) {
             return -1;
         }

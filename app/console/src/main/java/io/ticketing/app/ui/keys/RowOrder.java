@@ -62,8 +62,8 @@ final class RowOrder {
     }
 
     /** Returns the keys of the first rows that pass the filter. */
-    List<Key> first(int most, Predicate<KeyRow> filter) {
-        return sorted.stream().filter(filter).limit(most).map(KeyRow::key).toList();
+    List<Key> first(int max, Predicate<KeyRow> filter) {
+        return sorted.stream().filter(filter).limit(max).map(KeyRow::key).toList();
     }
 
     /** Returns the rows that pass the filter, in order. The result is valid until the next call. */

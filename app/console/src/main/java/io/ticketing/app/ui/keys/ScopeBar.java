@@ -14,7 +14,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 final class ScopeBar extends HBox {
     ScopeBar(KeysViewModel model) {
         super(8);
-        Texts texts = Texts.beside(ScopeBar.class);
+        Texts texts = Texts.forPackageOf(ScopeBar.class);
         ToggleButton chip = new ToggleButton("", Icons.of(MaterialDesignC.CLOSE));
         chip.setId("key-scope");
         chip.setContentDisplay(ContentDisplay.RIGHT);
@@ -26,7 +26,7 @@ final class ScopeBar extends HBox {
             chip.setText(scope == null ? "" : scope.title());
             chip.setSelected(scope != null);
         });
-        getChildren().addAll(Labels.naming(texts.text("scope"), chip, "muted"), chip);
+        getChildren().addAll(Labels.forControl(texts.text("scope"), chip, "muted"), chip);
         getStyleClass().add("filter-bar");
         setAlignment(Pos.CENTER_LEFT);
         visibleProperty().bind(model.scopeProperty().isNotNull());

@@ -1,9 +1,9 @@
 package io.ticketing.app.ui.kit;
 
 import io.ticketing.app.drawing.Drawing;
-import io.ticketing.app.drawing.Ink;
-import io.ticketing.app.drawing.Sketch;
-import io.ticketing.app.export.IsoTimes;
+import io.ticketing.app.drawing.DrawingBuilder;
+import io.ticketing.app.drawing.ThemeColour;
+import io.ticketing.app.export.IsoTimeFormatter;
 import java.time.ZoneId;
 import java.util.function.Consumer;
 
@@ -20,29 +20,36 @@ public final class Charts {
     private Charts() {}
 
     /** Returns a chart that shows one point in time. */
-    public static Drawing at(String title, long wallMillis, double width, double height, Consumer<Sketch> artist) {
+    public static Drawing at(
+            String title, long wallMillis, double width, double height, Consumer<DrawingBuilder> artist) {
         return of(title, time(wallMillis), width, height, artist);
     }
 
     /** Returns a chart that shows a time range. */
     public static Drawing over(
-            String title, long fromMillis, long untilMillis, double width, double height, Consumer<Sketch> artist) {
+            String title,
+            long fromMillis,
+            long untilMillis,
+            double width,
+            double height,
+            Consumer<DrawingBuilder> artist) {
         return of(title, time(fromMillis) + " – " + time(untilMillis), width, height, artist);
     }
 
     private static String time(long wallMillis) {
-        return new IsoTimes(ZoneId.systemDefault()).text(wallMillis);
+        return new IsoTimeFormatter(ZoneId.systemDefault()).text(wallMillis);
     }
 
-    private static Drawing of(String title, String when, double width, double height, Consumer<Sketch> artist) {
-        Sketch chart = new Sketch(width, height, EM);
+    private static Drawing of(String title, String when, double width, double height, Consumer<DrawingBuilder> artist) {
+        DrawingBuilder chart = new DrawingBuilder(width, height, EM);
         artist.accept(chart);
         // Round up, because half a pixel at the edge would be semi-transparent.
-        Sketch page = new Sketch(Math.ceil(width + 2 * MARGIN), Math.ceil(height + 2 * MARGIN + 2 * LINE), EM);
-        page.text(MARGIN, MARGIN + LINE / 2, title, Ink.TEXT);
-        page.put(chart.done(), MARGIN, MARGIN + LINE);
+        DrawingBuilder page =
+                new DrawingBuilder(Math.ceil(width + 2 * MARGIN), Math.ceil(height + 2 * MARGIN + 2 * LINE), EM);
+        page.text(MARGIN, MARGIN + LINE / 2, title, ThemeColour.TEXT);
+        page.put(chart.build(), MARGIN, MARGIN + LINE);
         String zone = ZoneId.systemDefault().getId();
-        page.text(MARGIN, page.height() - MARGIN - LINE / 2 + 4, when + "  " + zone, Ink.MUTED);
-        return page.done();
+        page.text(MARGIN, page.height() - MARGIN - LINE / 2 + 4, when + "  " + zone, ThemeColour.MUTED);
+        return page.build();
     }
 }

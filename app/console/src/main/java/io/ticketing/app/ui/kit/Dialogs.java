@@ -19,7 +19,7 @@ public final class Dialogs {
     private Dialogs() {}
 
     /** Sets the dialog's owner, copies the owner's stylesheets, and fits the dialog to the screen when it is shown. */
-    public static void adopt(Dialog<?> dialog, @Nullable Window owner) {
+    public static void setOwner(Dialog<?> dialog, @Nullable Window owner) {
         dialog.initOwner(owner);
         dialog.getDialogPane()
                 .getScene()

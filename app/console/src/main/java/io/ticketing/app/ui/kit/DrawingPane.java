@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.kit;
 
-import io.ticketing.app.drawing.Sketch;
+import io.ticketing.app.drawing.DrawingBuilder;
 import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.geometry.Point2D;
@@ -12,24 +12,24 @@ public final class DrawingPane extends Region {
     private final ThemeColours colours;
     private final Canvas canvas = new Canvas();
     private final Painter painter;
-    private final Consumer<Sketch> artist;
-    private Sketch sketch = new Sketch(0, 0, 0);
+    private final Consumer<DrawingBuilder> renderer;
+    private DrawingBuilder builder = new DrawingBuilder(0, 0, 0);
 
     /**
      * Creates a pane with its own theme colors.
      *
-     * @param artist draws into an empty sketch of the pane's size
+     * @param renderer draws into an empty sketch of the pane's size
      */
-    public DrawingPane(Consumer<Sketch> artist) {
-        this(new ThemeColours(), artist);
+    public DrawingPane(Consumer<DrawingBuilder> renderer) {
+        this(new ThemeColours(), renderer);
         getChildren().addFirst(colours.node());
     }
 
     /** Creates a pane that shares its theme colors with other panes. The colors' node must already be in the scene. */
-    public DrawingPane(ThemeColours colours, Consumer<Sketch> artist) {
+    public DrawingPane(ThemeColours colours, Consumer<DrawingBuilder> renderer) {
         this.colours = colours;
         this.painter = new Painter(canvas.getGraphicsContext2D(), colours);
-        this.artist = artist;
+        this.renderer = renderer;
         canvas.setManaged(false);
         getChildren().add(canvas);
     }
@@ -44,13 +44,13 @@ public final class DrawingPane extends Region {
     /** Returns the full text of the truncated text at the given scene coordinates, if there is one. */
     Optional<String> cutTextAt(double sceneX, double sceneY) {
         Point2D place = sceneToLocal(sceneX, sceneY);
-        return sketch.cutTextAt(place.getX(), place.getY());
+        return builder.truncatedTextAt(place.getX(), place.getY());
     }
 
     /** Redraws the pane. */
     public void draw() {
-        sketch = new Sketch(canvas.getWidth(), canvas.getHeight(), colours.em());
-        artist.accept(sketch);
-        painter.paint(sketch.done());
+        builder = new DrawingBuilder(canvas.getWidth(), canvas.getHeight(), colours.em());
+        renderer.accept(builder);
+        painter.paint(builder.build());
     }
 }

@@ -23,7 +23,7 @@ public final class EmptyView extends VBox {
     private final Texts texts;
 
     /**
-     * Creates a placeholder without a button, showing the icon and the texts that {@link #say(String)} finds for the
+     * Creates a placeholder without a button, showing the icon and the texts that {@link #showMessage(String)} finds for the
      * name.
      */
     public EmptyView(Ikon ikon, Texts texts, String name) {
@@ -37,7 +37,7 @@ public final class EmptyView extends VBox {
         getChildren().addAll(icon(ikon), title, explanation, button);
         button.visibleProperty().bind(button.textProperty().isNotEmpty());
         button.managedProperty().bind(button.visibleProperty());
-        say(name);
+        showMessage(name);
     }
 
     /** Creates the icon, which is hidden when the text needs the space. */
@@ -53,17 +53,17 @@ public final class EmptyView extends VBox {
     }
 
     /** Sets the button's text and action. An empty text hides the button. */
-    public void offer(String buttonText, Runnable action) {
+    public void setButton(String buttonText, Runnable action) {
         button.setText(buttonText);
         button.setOnAction(_ -> action.run());
     }
 
     /** Shows the resource strings {@code NAME.title} and {@code NAME.text}. */
-    public void say(String name) {
-        say(texts.text(name + ".title"), texts.text(name + ".text"));
+    public void showMessage(String name) {
+        showMessage(texts.text(name + ".title"), texts.text(name + ".text"));
     }
 
-    public void say(String titleText, String explanationText) {
+    public void showMessage(String titleText, String explanationText) {
         title.setText(titleText);
         explanation.setText(explanationText);
     }

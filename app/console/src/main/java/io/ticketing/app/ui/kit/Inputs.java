@@ -25,7 +25,7 @@ public final class Inputs {
         box.setId(id);
         box.getItems().setAll(values);
         box.setValue(first);
-        box.setConverter(new ListWords<>(words));
+        box.setConverter(new LabelConverter<>(words));
         return box;
     }
 

@@ -52,7 +52,7 @@ public final class Labels {
     }
 
     /** Creates the label of a control, which also names the control for screen readers. It is never truncated. */
-    public static Label naming(String text, Node control, String... styleClasses) {
+    public static Label forControl(String text, Node control, String... styleClasses) {
         Label label = uncut(text, styleClasses);
         label.setLabelFor(control);
         return label;

@@ -11,13 +11,13 @@ import javafx.beans.value.ObservableValue;
  */
 public final class Languages {
     private static final Locale SYSTEM = Locale.getDefault();
-    private static final ReadOnlyObjectWrapper<Locale> SPOKEN = new ReadOnlyObjectWrapper<>(SYSTEM);
+    private static final ReadOnlyObjectWrapper<Locale> CURRENT_LOCALE = new ReadOnlyObjectWrapper<>(SYSTEM);
 
     private Languages() {}
 
     /** Returns the current locale, for use as a dependency of bound texts. It changes on the JavaFX thread. */
-    public static ObservableValue<Locale> spoken() {
-        return SPOKEN.getReadOnlyProperty();
+    public static ObservableValue<Locale> currentLocale() {
+        return CURRENT_LOCALE.getReadOnlyProperty();
     }
 
     /**
@@ -28,8 +28,8 @@ public final class Languages {
         Locale.setDefault(localeOf(language, SYSTEM));
         // Read the property first. A property that has not been read since its last change fires no further
         // invalidation.
-        if (!SPOKEN.get().equals(Locale.getDefault())) {
-            SPOKEN.set(Locale.getDefault());
+        if (!CURRENT_LOCALE.get().equals(Locale.getDefault())) {
+            CURRENT_LOCALE.set(Locale.getDefault());
         }
     }
 
@@ -40,12 +40,12 @@ public final class Languages {
     static Locale localeOf(Language language, Locale system) {
         return switch (language) {
             case SYSTEM -> system;
-            case ENGLISH -> speaks(system, Locale.ENGLISH) ? system : Locale.ENGLISH;
-            case GERMAN -> speaks(system, Locale.GERMAN) ? system : Locale.GERMANY;
+            case ENGLISH -> hasLanguage(system, Locale.ENGLISH) ? system : Locale.ENGLISH;
+            case GERMAN -> hasLanguage(system, Locale.GERMAN) ? system : Locale.GERMANY;
         };
     }
 
-    private static boolean speaks(Locale locale, Locale language) {
+    private static boolean hasLanguage(Locale locale, Locale language) {
         return locale.getLanguage().equals(language.getLanguage());
     }
 }

@@ -75,14 +75,14 @@ public final class LiveCell<R> extends TableCell<R, R> {
         if (!about.equals(hinted)) {
             hinted = about;
             String text = words.get();
-            setTooltip(text.isEmpty() ? null : saying(text));
+            setTooltip(text.isEmpty() ? null : tooltipWith(text));
         }
     }
 
     /**
      * Reuses one tooltip for all rows. A new tooltip on each update would be replaced before its show delay had passed.
      */
-    private Tooltip saying(String text) {
+    private Tooltip tooltipWith(String text) {
         if (hint == null) {
             hint = new Tooltip();
             hint.setWrapText(true);

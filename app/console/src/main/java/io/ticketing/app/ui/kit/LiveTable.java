@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.kit;
 
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.names.NameTable;
-import io.ticketing.app.names.Names;
 import io.ticketing.app.table.Column;
 import io.ticketing.app.table.Columns;
 import java.util.ArrayList;
@@ -84,14 +84,15 @@ public class LiveTable<R> extends TableView<R> {
     }
 
     /** Makes every table under the given scene root show these names next to keys and addresses. */
-    public static void nameWithin(Parent root, Names names) {
-        root.getProperties().put(Names.class, names);
+    public static void installNames(Parent root, NameLookup lookup) {
+        root.getProperties().put(NameLookup.class, lookup);
     }
 
     /** Returns the names of the window that contains this table. */
-    protected final Names names() {
-        return getScene() != null && getScene().getRoot().getProperties().get(Names.class) instanceof Names names
-                ? names
+    protected final NameLookup names() {
+        return getScene() != null
+                        && getScene().getRoot().getProperties().get(NameLookup.class) instanceof NameLookup lookup
+                ? lookup
                 : NameTable.EMPTY;
     }
 
@@ -110,7 +111,7 @@ public class LiveTable<R> extends TableView<R> {
         leaf.setCellValueFactory(features -> new ReadOnlyObjectWrapper<>(features.getValue()));
         leaf.setCellFactory(_ -> cell(column, value));
         if (column.isNeverCut()) {
-            WholeNumbers.fit(this, leaf);
+            NumberWidths.fit(this, leaf);
         }
         leaves.add(leaf);
         return leaf;
@@ -170,10 +171,10 @@ public class LiveTable<R> extends TableView<R> {
      * Makes the columns share the table's width. Each column can shrink to the given fraction of its preferred width
      * before the table scrolls horizontally.
      */
-    public final void fillWidth(double leastShare) {
+    public final void fillWidth(double minShare) {
         setColumnResizePolicy(CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
         for (TableColumn<R, R> leaf : leaves) {
-            WholeNumbers.setLeastWidth(leaf, leaf.getPrefWidth() * leastShare);
+            NumberWidths.setBaseMinWidth(leaf, leaf.getPrefWidth() * minShare);
             leaf.setReorderable(false);
             leaf.minWidthProperty().addListener((_, _, _) -> shareOrScroll());
         }
@@ -181,11 +182,11 @@ public class LiveTable<R> extends TableView<R> {
     }
 
     private void shareOrScroll() {
-        double least = getVisibleLeafColumns().stream()
+        double min = getVisibleLeafColumns().stream()
                 .mapToDouble(TableColumn::getMinWidth)
                 .sum();
         setColumnResizePolicy(
-                getWidth() > 0 && getWidth() < least
+                getWidth() > 0 && getWidth() < min
                         ? UNCONSTRAINED_RESIZE_POLICY
                         : CONSTRAINED_RESIZE_POLICY_FLEX_LAST_COLUMN);
     }
@@ -228,7 +229,7 @@ public class LiveTable<R> extends TableView<R> {
      * Sets an action that runs while the user points, types or reads a tooltip in the table, so that the model can keep
      * the rows in place.
      */
-    public final void onTouch(Runnable action) {
+    public final void onInteraction(Runnable action) {
         touched = action;
         addEventFilter(KeyEvent.KEY_PRESSED, _ -> action.run());
         addEventFilter(MouseEvent.MOUSE_PRESSED, _ -> action.run());

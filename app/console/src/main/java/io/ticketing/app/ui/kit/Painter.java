@@ -1,8 +1,8 @@
 package io.ticketing.app.ui.kit;
 
 import io.ticketing.app.drawing.Drawing;
-import io.ticketing.app.drawing.Ink;
-import io.ticketing.app.drawing.Mark;
+import io.ticketing.app.drawing.DrawingElement;
+import io.ticketing.app.drawing.ThemeColour;
 import io.ticketing.app.export.Picture;
 import javafx.geometry.VPos;
 import javafx.scene.SnapshotParameters;
@@ -44,57 +44,63 @@ public final class Painter {
 
     /** Paints the drawing over the canvas's previous content. */
     public void paint(Drawing drawing) {
-        paint(new Mark.Box(0, 0, drawing.width(), drawing.height(), Ink.SURFACE, 1));
+        paint(new DrawingElement.Box(0, 0, drawing.width(), drawing.height(), ThemeColour.SURFACE, 1));
         canvas.setTextBaseline(VPos.CENTER);
-        drawing.marks().forEach(this::paint);
+        drawing.elements().forEach(this::paint);
     }
 
-    private void paint(Mark mark) {
-        switch (mark) {
-            case Mark.Box box -> {
-                fill(box.ink(), box.opacity());
+    private void paint(DrawingElement element) {
+        switch (element) {
+            case DrawingElement.Box box -> {
+                fill(box.colour(), box.opacity());
                 canvas.fillRect(box.x(), box.y(), box.width(), box.height());
             }
-            case Mark.Outline outline -> {
-                stroke(outline.ink(), 1, 1);
+            case DrawingElement.Outline outline -> {
+                stroke(outline.colour(), 1, 1);
                 if (outline.isDashed()) {
                     canvas.setLineDashes(2, 2);
                 }
                 canvas.strokeRect(outline.x(), outline.y(), outline.width(), outline.height());
                 canvas.setLineDashes();
             }
-            case Mark.Line line -> {
-                stroke(line.ink(), line.width(), line.opacity());
+            case DrawingElement.Line line -> {
+                stroke(line.colour(), line.width(), line.opacity());
                 canvas.strokeLine(line.fromX(), line.fromY(), line.toX(), line.toY());
             }
-            case Mark.Sector(double x, double y, double radius, double start, double extent, Ink ink) -> {
-                fill(ink, 1);
+            case DrawingElement.Sector(
+                    double x,
+                    double y,
+                    double radius,
+                    double start,
+                    double extent,
+                    ThemeColour colour) -> {
+                fill(colour, 1);
                 canvas.fillArc(
                         x - radius, y - radius, 2 * radius, 2 * radius, 90 - 360 * start, -360 * extent, ArcType.ROUND);
             }
-            case Mark.CentredText text -> {
-                fill(text.ink(), 1);
+            case DrawingElement.CentredText text -> {
+                fill(text.colour(), 1);
                 canvas.setFont(Font.font(null, text.isBold() ? FontWeight.BOLD : FontWeight.NORMAL, text.size()));
                 canvas.setTextAlign(TextAlignment.CENTER);
                 canvas.fillText(text.text(), text.x(), text.y());
                 canvas.setTextAlign(TextAlignment.LEFT);
             }
-            case Mark.Text text -> {
-                fill(text.ink(), 1);
+            case DrawingElement.Text text -> {
+                fill(text.colour(), 1);
                 canvas.setFont(Font.font(text.size()));
                 canvas.fillText(text.text(), text.x(), text.y());
             }
         }
     }
 
-    private void fill(Ink ink, double opacity) {
+    private void fill(ThemeColour colour, double opacity) {
         canvas.setGlobalAlpha(opacity);
-        canvas.setFill(colours.of(ink));
+        canvas.setFill(colours.of(colour));
     }
 
-    private void stroke(Ink ink, double width, double opacity) {
+    private void stroke(ThemeColour colour, double width, double opacity) {
         canvas.setGlobalAlpha(opacity);
-        canvas.setStroke(colours.of(ink));
+        canvas.setStroke(colours.of(colour));
         canvas.setLineWidth(width);
     }
 }

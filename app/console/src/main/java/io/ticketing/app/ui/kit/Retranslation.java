@@ -29,7 +29,7 @@ import javafx.util.StringConverter;
  * text and scroll position, stays as it is. Use this class only on the JavaFX thread.
  *
  * <p>A text that is a complete resource string is recognized and replaced automatically. A view must rebuild the texts
- * that contain values in {@link #whenDone}.
+ * that contain values in {@link #onLanguageChange}.
  */
 public final class Retranslation {
     private static final Object AGAIN = new Object();
@@ -39,7 +39,7 @@ public final class Retranslation {
     private Retranslation() {}
 
     /** Runs {@code again} after each change of language, for as long as the node is part of the console. */
-    public static void whenDone(Node node, Runnable again) {
+    public static void onLanguageChange(Node node, Runnable again) {
         Object before = node.getProperties().get(AGAIN);
         Runnable both = before instanceof Runnable first
                 ? () -> {
@@ -52,23 +52,24 @@ public final class Retranslation {
 
     /** Binds a text so that it is rebuilt whenever one of the values or the language changes. */
     public static void bind(Property<String> text, Supplier<String> words, Observable... values) {
-        Observable[] all =
-                Stream.concat(Stream.of(values), Stream.of(Languages.spoken())).toArray(Observable[]::new);
+        Observable[] all = Stream.concat(Stream.of(values), Stream.of(Languages.currentLocale()))
+                .toArray(Observable[]::new);
         text.bind(Bindings.createStringBinding(words::get, all));
     }
 
     /** Translates the node and all its descendants, including hidden ones. */
-    public static void of(Node root) {
-        SceneWalk.over(root, Retranslation::one);
+    public static void translateTree(Node root) {
+        SceneWalker.walk(root, Retranslation::translateNode);
     }
 
-    private static void one(Node node) {
-        say(node.accessibleTextProperty(), node.accessibleHelpProperty(), node.accessibleRoleDescriptionProperty());
+    private static void translateNode(Node node) {
+        translate(
+                node.accessibleTextProperty(), node.accessibleHelpProperty(), node.accessibleRoleDescriptionProperty());
         if (node instanceof Control control) {
             ofControl(control);
         }
         if (node.getProperties().get(INSTALLED_TOOLTIP) instanceof Tooltip tooltip) {
-            say(tooltip.textProperty());
+            translate(tooltip.textProperty());
         }
         if (node.getProperties().get(AGAIN) instanceof Runnable again) {
             again.run();
@@ -76,28 +77,28 @@ public final class Retranslation {
     }
 
     @SafeVarargs
-    private static void say(Property<String>... texts) {
+    private static void translate(Property<String>... texts) {
         for (Property<String> text : texts) {
             if (!text.isBound() && text.getValue() != null) {
-                Strings.again(text.getValue()).ifPresent(text::setValue);
+                Strings.retranslate(text.getValue()).ifPresent(text::setValue);
             }
         }
     }
 
     private static void ofControl(Control control) {
         if (control.getTooltip() != null) {
-            say(control.getTooltip().textProperty());
+            translate(control.getTooltip().textProperty());
         }
         if (control.getContextMenu() != null) {
             ofItems(control.getContextMenu().getItems());
         }
         switch (control) {
             case MenuButton button -> {
-                say(button.textProperty());
+                translate(button.textProperty());
                 ofItems(button.getItems());
             }
-            case Labeled labeled -> say(labeled.textProperty());
-            case TextInputControl input -> say(input.promptTextProperty());
+            case Labeled labeled -> translate(labeled.textProperty());
+            case TextInputControl input -> translate(input.promptTextProperty());
             case TableView<?> table -> {
                 ofColumns(table.getColumns());
                 table.refresh();
@@ -105,21 +106,21 @@ public final class Retranslation {
             case ListView<?> list -> list.refresh();
             case TreeView<?> tree -> tree.refresh();
             case ComboBox<?> box -> ofComboBox(box);
-            case TabPane tabs -> tabs.getTabs().forEach(tab -> say(tab.textProperty()));
+            case TabPane tabs -> tabs.getTabs().forEach(tab -> translate(tab.textProperty()));
             default -> {}
         }
     }
 
     private static void ofColumns(Collection<? extends TableColumnBase<?, ?>> columns) {
         for (TableColumnBase<?, ?> column : columns) {
-            say(column.textProperty());
+            translate(column.textProperty());
             ofColumns(column.getColumns());
         }
     }
 
     /** Resets the converter, which makes the list and the button fetch their texts again. */
     private static <T> void ofComboBox(ComboBox<T> box) {
-        say(box.promptTextProperty());
+        translate(box.promptTextProperty());
         StringConverter<T> converter = box.getConverter();
         if (!box.converterProperty().isBound()) {
             box.setConverter(null);
@@ -129,7 +130,7 @@ public final class Retranslation {
 
     private static void ofItems(ObservableList<MenuItem> items) {
         for (MenuItem item : items) {
-            say(item.textProperty());
+            translate(item.textProperty());
             if (item instanceof Menu menu) {
                 ofItems(menu.getItems());
             }

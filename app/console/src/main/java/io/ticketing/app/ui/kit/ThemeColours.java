@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.kit;
 
-import io.ticketing.app.drawing.Ink;
+import io.ticketing.app.drawing.ThemeColour;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
@@ -16,16 +16,16 @@ import javafx.scene.text.Text;
  * shape.
  */
 public final class ThemeColours {
-    private final Map<Ink, Rectangle> swatches = new EnumMap<>(Ink.class);
+    private final Map<ThemeColour, Rectangle> swatches = new EnumMap<>(ThemeColour.class);
     private final Text letter = new Text();
     private final Group node = new Group();
 
     /** Creates the shapes. They get their colors once {@link #node} has been added to a scene. */
     public ThemeColours() {
-        for (Ink ink : Ink.values()) {
+        for (ThemeColour colour : ThemeColour.values()) {
             Rectangle swatch = new Rectangle(1, 1);
-            swatch.getStyleClass().add("swatch-" + ink.name().toLowerCase(Locale.ROOT));
-            swatches.put(ink, swatch);
+            swatch.getStyleClass().add("swatch-" + colour.name().toLowerCase(Locale.ROOT));
+            swatches.put(colour, swatch);
             node.getChildren().add(swatch);
         }
         letter.getStyleClass().add("swatch-letter");
@@ -45,15 +45,15 @@ public final class ThemeColours {
     }
 
     /** Returns the ink's color in the current theme. */
-    public Paint of(Ink ink) {
-        Rectangle swatch = swatches.get(ink);
+    public Paint of(ThemeColour colour) {
+        Rectangle swatch = swatches.get(colour);
         return swatch == null ? Color.GRAY : swatch.getFill();
     }
 
     /** Returns all colors in CSS hex notation. */
-    public Map<Ink, String> asText() {
-        Map<Ink, String> texts = new EnumMap<>(Ink.class);
-        for (Ink ink : Ink.values()) {
+    public Map<ThemeColour, String> asText() {
+        Map<ThemeColour, String> texts = new EnumMap<>(ThemeColour.class);
+        for (ThemeColour ink : ThemeColour.values()) {
             texts.put(ink, of(ink) instanceof Color colour ? hex(colour) : "#808080");
         }
         return texts;

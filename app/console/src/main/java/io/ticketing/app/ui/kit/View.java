@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.kit;
 
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.export.Exportable;
-import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
 import java.util.List;
 import java.util.function.Supplier;
@@ -24,7 +24,7 @@ public interface View {
     default void showPart(String formerId) {}
 
     /** Returns what the view can export, starting with what it shows. {@code now} supplies the displayed time. */
-    default List<Exportable> exports(Supplier<Instants> now) {
+    default List<Exportable> exports(Supplier<ClockMapping> now) {
         return List.of();
     }
 }

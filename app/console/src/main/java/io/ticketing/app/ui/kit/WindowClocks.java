@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
  */
 public record WindowClocks(LongSupplier shown, LongSupplier pace) {
     /** Returns the clocks of a window that shows live data. */
-    public static WindowClocks ofPresent(LongSupplier nanoTime) {
+    public static WindowClocks live(LongSupplier nanoTime) {
         return new WindowClocks(nanoTime, nanoTime);
     }
 

@@ -14,8 +14,8 @@ import javafx.scene.control.ScrollPane;
 final class Caption extends ScrollPane {
     private final double heightEms;
 
-    private final Texts texts = Texts.beside(Caption.class);
-    private final MatrixWords words = new MatrixWords();
+    private final Texts texts = Texts.forPackageOf(Caption.class);
+    private final MatrixFormatter formatter = new MatrixFormatter();
     private final Label answer = Labels.note("story-answer");
     private final Label question = Labels.note("story-question", "scenario-question");
 
@@ -39,10 +39,11 @@ final class Caption extends ScrollPane {
         String guess = model.lastGuess()
                 .map(last -> texts.text(last.isRight() ? "guess.right" : "guess.wrong", last.fired(), last.guessed()))
                 .orElse("");
-        String told = model.latest().map(words::answer).orElseGet(() -> opening(model));
+        String told = model.latest().map(formatter::answer).orElseGet(() -> opening(model));
         answer.setText(String.join(" ", guess, told).strip());
         question.setText(model.upcoming()
-                .map(next -> model.isGuessDue() ? texts.text("guess.due", words.step(next)) : words.question(next))
+                .map(next ->
+                        model.isGuessDue() ? texts.text("guess.due", formatter.step(next)) : formatter.question(next))
                 .orElseGet(() -> ending(model)));
         setVvalue(0);
     }
@@ -50,13 +51,13 @@ final class Caption extends ScrollPane {
     private String opening(ScenarioViewModel model) {
         return model.scenario().isOpen()
                 ? texts.text("own.explain")
-                : ScenarioTexts.said(model.scenario().explanation());
+                : ScenarioTexts.translate(model.scenario().explanation());
     }
 
     private String ending(ScenarioViewModel model) {
         if (model.scenario().isOpen()) {
             return model.isFull() ? texts.text("own.full") : "";
         }
-        return words.summary(model.scenario());
+        return formatter.summary(model.scenario());
     }
 }

@@ -9,7 +9,7 @@ import javafx.scene.layout.VBox;
 
 /** Shows the latest step as code in each programming language that has a client. */
 final class CodePane extends VBox {
-    private final Texts texts = Texts.beside(CodePane.class);
+    private final Texts texts = Texts.forPackageOf(CodePane.class);
 
     CodePane() {
         super(3);
@@ -26,7 +26,7 @@ final class CodePane extends VBox {
             getChildren()
                     .addAll(
                             Labels.paragraph(texts.text("code." + language), "exchange-part"),
-                            Labels.paragraph(new StepCode(language).of(done), "client-code"));
+                            Labels.paragraph(new StepCodeFormatter(language).of(done), "client-code"));
         }
     }
 }

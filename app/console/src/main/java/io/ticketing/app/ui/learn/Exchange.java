@@ -10,7 +10,7 @@ import java.util.List;
  * @param request the request as text, or a note that it is unknown
  * @param reply the reply as text, or a note that there is none yet
  * @param frames the frames of both wire versions, requests before replies
- * @param idsTold whether the request ids of wire 0.4 are the connection's real ones; otherwise they are unknown
+ * @param hasRequestIds whether the request ids of wire 0.4 are the connection's real ones; otherwise they are unknown
  */
 record Exchange(
         MatrixRow row,
@@ -20,4 +20,4 @@ record Exchange(
         String after,
         String reply,
         List<Frame> frames,
-        boolean idsTold) {}
+        boolean hasRequestIds) {}

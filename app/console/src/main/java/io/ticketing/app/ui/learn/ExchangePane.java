@@ -19,8 +19,8 @@ import javafx.scene.layout.VBox;
  * both wire versions.
  */
 final class ExchangePane extends ScrollPane {
-    private final Texts texts = Texts.beside(ExchangePane.class);
-    private final MatrixWords words = new MatrixWords();
+    private final Texts texts = Texts.forPackageOf(ExchangePane.class);
+    private final MatrixFormatter formatter = new MatrixFormatter();
     private final VBox content = Panes.column("exchange", 6);
     private List<Exchange> shown = List.of();
 
@@ -29,12 +29,12 @@ final class ExchangePane extends ScrollPane {
         setContent(content);
         setFitToWidth(true);
         setHbarPolicy(ScrollBarPolicy.NEVER);
-        say(texts.text("exchange.none"));
-        Retranslation.whenDone(this, () -> shown = List.of());
+        showMessage(texts.text("exchange.none"));
+        Retranslation.onLanguageChange(this, () -> shown = List.of());
     }
 
     /** Shows a sentence instead of exchanges. */
-    void say(String sentence) {
+    void showMessage(String sentence) {
         shown = List.of();
         content.getChildren().setAll(Labels.paragraph(sentence, "hint"));
     }
@@ -56,7 +56,7 @@ final class ExchangePane extends ScrollPane {
                                 String.join(
                                         "  ",
                                         texts.text("row." + exchange.row() + ".id"),
-                                        words.rowTitle(exchange.row())),
+                                        formatter.rowTitle(exchange.row())),
                                 "exchange-title"),
                         Labels.paragraph(exchange.title(), "hint"));
         content.getChildren()
@@ -92,7 +92,7 @@ final class ExchangePane extends ScrollPane {
         for (Frame frame : frames) {
             content.getChildren()
                     .add(
-                            exchange.idsTold()
+                            exchange.hasRequestIds()
                                     ? new FrameLine(frame, widthProperty())
                                     : FrameLine.withoutRequestId(frame, widthProperty()));
         }

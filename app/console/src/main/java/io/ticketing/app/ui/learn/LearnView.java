@@ -1,11 +1,11 @@
 package io.ticketing.app.ui.learn;
 
 import io.ticketing.app.fx.Frame;
-import io.ticketing.app.sandbox.ClassServer;
+import io.ticketing.app.sandbox.ClassroomServer;
 import io.ticketing.app.scenario.ScenarioFiles;
-import io.ticketing.app.ui.classroom.ClassView;
+import io.ticketing.app.ui.classroom.ClassroomView;
 import io.ticketing.app.ui.events.EventsViewModel;
-import io.ticketing.app.ui.kit.Choice;
+import io.ticketing.app.ui.kit.EnumToggleBar;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.ui.kit.View;
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * JavaFX thread.
  */
 public final class LearnView extends BorderPane implements View {
-    private final Texts texts = Texts.beside(LearnView.class);
+    private final Texts texts = Texts.forPackageOf(LearnView.class);
     private final ObjectProperty<Mode> mode = new SimpleObjectProperty<>(Mode.LESSONS);
     private final Map<Mode, Node> parts = new EnumMap<>(Mode.class);
     private final MatrixView live;
@@ -81,7 +81,7 @@ public final class LearnView extends BorderPane implements View {
         live.setMinSize(0, 0);
         middle.getChildren().add(live);
         setCenter(middle);
-        setTop(Panes.bar(new Choice<>("learn", one -> texts.text("mode." + one), mode)));
+        setTop(Panes.bar(new EnumToggleBar<>("learn", one -> texts.text("mode." + one), mode)));
         mode.addListener((_, _, _) -> showMode());
         // Listen on the scene, because the navigation bar keeps the focus when it opens this view.
         EventHandler<KeyEvent> keys = this::press;
@@ -94,7 +94,7 @@ public final class LearnView extends BorderPane implements View {
                 showMode();
             }
         });
-        Retranslation.whenDone(this, () -> parts.values().forEach(Retranslation::of));
+        Retranslation.onLanguageChange(this, () -> parts.values().forEach(Retranslation::translateTree));
     }
 
     private void showMode() {
@@ -108,8 +108,8 @@ public final class LearnView extends BorderPane implements View {
             case LESSONS -> new ScenarioPane(new ScenarioCatalog(ScenarioFiles.lessons(), worker, fx), isStill);
             case SCENARIOS ->
                 new ScenarioPane(new ScenarioCatalog(ScenarioFiles.ofSpecification(), worker, fx), isStill);
-            case OWN -> new OwnStepsPane(isStill);
-            case CLASS -> new ClassView(fx, nanoTime, ClassServer::networkHosts);
+            case OWN -> new CustomStepsPane(isStill);
+            case CLASS -> new ClassroomView(fx, nanoTime, ClassroomServer::networkHosts);
             case LIVE -> live;
         };
     }

@@ -20,13 +20,13 @@ import org.jspecify.annotations.Nullable;
  * bounded number of requests.
  */
 final class LiveExchanges {
-    private static final int MOST_REQUESTS = 2_048;
+    private static final int MAX_REQUESTS = 2_048;
 
     /** Matches an outcome with its request. The number is the owner for an acquire, and the token for a release. */
     private record Identity(long connection, KeySet keys, long number) {}
 
-    private final Texts texts = Texts.beside(LiveExchanges.class);
-    private final MatrixWords words = new MatrixWords();
+    private final Texts texts = Texts.forPackageOf(LiveExchanges.class);
+    private final MatrixFormatter formatter = new MatrixFormatter();
     private final Map<Identity, ReportedEvent> requests = new LinkedHashMap<>();
 
     void clear() {
@@ -37,7 +37,7 @@ final class LiveExchanges {
     void remember(ReportedEvent request) {
         boolean release = request.kind() == ObservedEvent.Kind.RELEASE_REQUESTED;
         requests.put(identity(request, release), request);
-        if (requests.size() > MOST_REQUESTS) {
+        if (requests.size() > MAX_REQUESTS) {
             requests.remove(requests.keySet().iterator().next());
         }
     }
@@ -62,11 +62,11 @@ final class LiveExchanges {
         Optional<StepEffect> answered = outcomeOf(event).map(outcome -> effect(event, row, outcome, keys));
         return new Exchange(
                 row,
-                words.keys(keys),
-                asked.map(words::request).orElse(texts.text("request.unseen")),
+                formatter.keys(keys),
+                asked.map(formatter::request).orElse(texts.text("request.unseen")),
                 state("before.", event),
                 state("after.", event),
-                answered.map(words::reply).orElse(texts.text("reply.none")),
+                answered.map(formatter::reply).orElse(texts.text("reply.none")),
                 WireBytes.frames(asked, answered),
                 false);
     }

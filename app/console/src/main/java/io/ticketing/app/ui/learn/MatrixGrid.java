@@ -29,7 +29,7 @@ final class MatrixGrid extends VBox {
     private static final PseudoClass LIT = PseudoClass.getPseudoClass("lit");
     private static final PseudoClass CHOSEN = PseudoClass.getPseudoClass("chosen");
 
-    private final Texts texts = Texts.beside(MatrixGrid.class);
+    private final Texts texts = Texts.forPackageOf(MatrixGrid.class);
     private final Map<MatrixRow, Button> rows = new EnumMap<>(MatrixRow.class);
     private final Map<MatrixRow, Label> counts = new EnumMap<>(MatrixRow.class);
     private final Map<MatrixRow, Label> marks = new EnumMap<>(MatrixRow.class);
@@ -53,12 +53,12 @@ final class MatrixGrid extends VBox {
                 new HBox(
                         6,
                         Labels.uncut(texts.text("row." + row + ".id"), "matrix-id"),
-                        words(row, ".state", "matrix-state"),
+                        wrappingLabel(row, ".state", "matrix-state"),
                         mark,
                         count),
                 new HBox(
                         6,
-                        words(row, ".does", "matrix-does"),
+                        wrappingLabel(row, ".does", "matrix-does"),
                         Labels.uncut(texts.text("row." + row + ".reply"), "matrix-reply")));
         line.getStyleClass().add("matrix-line");
         Button button = new Button("", line);
@@ -86,7 +86,7 @@ final class MatrixGrid extends VBox {
         return button;
     }
 
-    private Label words(MatrixRow row, String part, String style) {
+    private Label wrappingLabel(MatrixRow row, String part, String style) {
         Label label = Labels.paragraph(texts.text("row." + row + part), style);
         HBox.setHgrow(label, Priority.ALWAYS);
         return label;
@@ -97,7 +97,7 @@ final class MatrixGrid extends VBox {
     }
 
     /** Highlights these rows and no others. */
-    void light(Collection<MatrixRow> fired) {
+    void highlight(Collection<MatrixRow> fired) {
         rows.forEach((row, button) -> {
             boolean lit = fired.contains(row);
             button.pseudoClassStateChanged(LIT, lit);

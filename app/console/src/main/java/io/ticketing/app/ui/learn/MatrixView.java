@@ -27,7 +27,7 @@ final class MatrixView extends BorderPane implements View {
     // read.
     private static final long SHOW_EVERY_NANOS = 250_000_000L;
 
-    private final Texts texts = Texts.beside(MatrixView.class);
+    private final Texts texts = Texts.forPackageOf(MatrixView.class);
     private final MatrixViewModel live = new MatrixViewModel();
     private final EventsViewModel events;
     private final MatrixGrid grid = new MatrixGrid(this::clicked);
@@ -51,7 +51,7 @@ final class MatrixView extends BorderPane implements View {
             grid.choose(row);
             showLiveExchange();
         });
-        Retranslation.whenDone(this, () -> {
+        Retranslation.onLanguageChange(this, () -> {
             showLive();
             showLiveExchange();
         });
@@ -74,7 +74,8 @@ final class MatrixView extends BorderPane implements View {
         Optional<MatrixRow> row =
                 Optional.ofNullable(events.rowProperty().get()).or(live::newest);
         row.flatMap(live::lastOf)
-                .ifPresentOrElse(last -> exchange.show(List.of(last)), () -> exchange.say(texts.text("exchange.none")));
+                .ifPresentOrElse(
+                        last -> exchange.show(List.of(last)), () -> exchange.showMessage(texts.text("exchange.none")));
     }
 
     private void clicked(MatrixRow row) {
@@ -96,7 +97,7 @@ final class MatrixView extends BorderPane implements View {
         firedSinceTick.forEach(row -> litUntilNanos.put(row, nowNanos + LIT_NANOS));
         firedSinceTick.clear();
         litUntilNanos.values().removeIf(until -> until < nowNanos);
-        grid.light(litUntilNanos.keySet());
+        grid.highlight(litUntilNanos.keySet());
         if (changed && nowNanos >= nextShowNanos) {
             nextShowNanos = nowNanos + SHOW_EVERY_NANOS;
             showLive();

@@ -9,7 +9,7 @@ import javafx.scene.layout.VBox;
 
 /** Lays out pieces of text in two columns if there is enough space, and otherwise in one. */
 final class PartsGrid extends HBox {
-    private static final double ROOM_FOR_TWO = 480;
+    private static final double TWO_COLUMN_MIN_WIDTH = 480;
     private static final double GAP = 12;
 
     private final List<? extends Node> parts;
@@ -20,12 +20,12 @@ final class PartsGrid extends HBox {
         super(GAP);
         this.parts = List.copyOf(parts);
         // Listen only to this grid's own width. A listener on the parent would keep every discarded grid alive.
-        widthProperty().addListener((_, _, now) -> place(now.doubleValue()));
-        place(firstWidth);
+        widthProperty().addListener((_, _, now) -> arrange(now.doubleValue()));
+        arrange(firstWidth);
     }
 
-    private void place(double width) {
-        int wanted = width > ROOM_FOR_TWO ? 2 : 1;
+    private void arrange(double width) {
+        int wanted = width > TWO_COLUMN_MIN_WIDTH ? 2 : 1;
         if (wanted != columns) {
             columns = wanted;
             getChildren().clear();

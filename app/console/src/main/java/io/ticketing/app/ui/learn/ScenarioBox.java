@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A drop-down list of scenario titles. The open list also shows the specification rows that each scenario covers. */
 final class ScenarioBox extends ComboBox<Scenario> {
-    private final Texts texts = Texts.beside(ScenarioBox.class);
+    private final Texts texts = Texts.forPackageOf(ScenarioBox.class);
 
     ScenarioBox(ScenarioCatalog catalog) {
         setId("scenario-choice");
@@ -22,7 +22,7 @@ final class ScenarioBox extends ComboBox<Scenario> {
         setCellFactory(_ -> new Title(true));
         setButtonCell(new Title(false));
         valueProperty().bindBidirectional(catalog.chosenProperty());
-        Retranslation.whenDone(this, () -> setButtonCell(new Title(false)));
+        Retranslation.onLanguageChange(this, () -> setButtonCell(new Title(false)));
     }
 
     private final class Title extends ListCell<Scenario> {
@@ -39,7 +39,7 @@ final class ScenarioBox extends ComboBox<Scenario> {
         }
 
         private String title(Scenario scenario) {
-            String title = ScenarioTexts.said(scenario.title());
+            String title = ScenarioTexts.translate(scenario.title());
             String rows = scenario.rows().stream().map(this::name).collect(Collectors.joining(" "));
             return withRows ? texts.text("scenario.title", title, rows) : title;
         }

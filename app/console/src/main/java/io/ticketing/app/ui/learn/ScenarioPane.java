@@ -21,7 +21,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
 /** Plays a story from a catalog of lessons or scenarios, or from the user's own file. */
 final class ScenarioPane extends StoryPane {
-    private static final int MOST_PROBLEMS = 4;
+    private static final int MAX_PROBLEMS = 4;
 
     private final ScenarioCatalog catalog;
 
@@ -94,8 +94,8 @@ final class ScenarioPane extends StoryPane {
     @Override
     void refresh() {
         problems.setText(catalog.problemsProperty().get().stream()
-                .limit(MOST_PROBLEMS)
-                .map(problem -> problem.place() + ": " + Texts.said(problem.problem()))
+                .limit(MAX_PROBLEMS)
+                .map(problem -> problem.location() + ": " + Texts.localized(problem.problem()))
                 .collect(Collectors.joining("\n")));
         super.refresh();
     }

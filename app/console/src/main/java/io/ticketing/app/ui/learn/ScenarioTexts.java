@@ -10,7 +10,7 @@ final class ScenarioTexts {
 
     private ScenarioTexts() {}
 
-    static String said(String written) {
+    static String translate(String written) {
         return Texts.isGerman() ? GERMAN.getOrDefault(written, written) : written;
     }
 }

@@ -23,7 +23,7 @@ final class ScenarioViewModel {
     private static final long STEP_EVERY_NANOS = 4_000_000_000L;
     private static final long PASSING_NANOS = 1_200_000_000L;
 
-    private final MatrixWords words = new MatrixWords();
+    private final MatrixFormatter formatter = new MatrixFormatter();
     private final List<StepReport> reports = new ArrayList<>();
     private Scenario scenario;
     private ScenarioRun run;
@@ -101,7 +101,7 @@ final class ScenarioViewModel {
     }
 
     boolean isFull() {
-        return position >= Scenario.MOST_STEPS;
+        return position >= Scenario.MAX_STEPS;
     }
 
     /** Goes back to before the latest step, and stops playing. */
@@ -280,11 +280,11 @@ final class ScenarioViewModel {
         SentRequest asked = effect.asked();
         return Stream.of(new Exchange(
                 row,
-                effect.actor() + ", " + words.keys(effect.keys()),
-                asked == null ? words.noRequest() : words.request(asked),
-                words.state(report.before()),
-                words.state(report.after()),
-                words.reply(effect),
+                effect.actor() + ", " + formatter.keys(effect.keys()),
+                asked == null ? formatter.noRequest() : formatter.request(asked),
+                formatter.state(report.before()),
+                formatter.state(report.after()),
+                formatter.reply(effect),
                 WireBytes.frames(Optional.ofNullable(asked), Optional.of(effect)),
                 true));
     }

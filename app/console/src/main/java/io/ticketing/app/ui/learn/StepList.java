@@ -12,8 +12,8 @@ import javafx.scene.layout.VBox;
 
 /** Lists the completed steps with their results, the current state of the keys, and the next step. */
 final class StepList extends ScrollPane {
-    private final Texts texts = Texts.beside(StepList.class);
-    private final MatrixWords words = new MatrixWords();
+    private final Texts texts = Texts.forPackageOf(StepList.class);
+    private final MatrixFormatter formatter = new MatrixFormatter();
     private final VBox lines = Panes.column("scenario-steps", 3);
 
     StepList() {
@@ -26,23 +26,26 @@ final class StepList extends ScrollPane {
 
     void show(ScenarioViewModel model) {
         lines.getChildren().clear();
-        add(ScenarioTexts.said(model.scenario().explanation()), "hint");
+        add(ScenarioTexts.translate(model.scenario().explanation()), "hint");
         model.reports().forEach(report -> addDone(report, model.scenario().isOpen()));
-        model.latest().ifPresent(latest -> add(texts.text("state.now", words.state(latest.after())), "scenario-state"));
-        model.upcoming().ifPresent(next -> add("▷ " + words.step(next), "scenario-upcoming"));
+        model.latest()
+                .ifPresent(latest -> add(texts.text("state.now", formatter.state(latest.after())), "scenario-state"));
+        model.upcoming().ifPresent(next -> add("▷ " + formatter.step(next), "scenario-upcoming"));
     }
 
     private void addDone(StepReport report, boolean isOpen) {
-        add("▪ " + Formats.seconds(report.atNanos()) + "  " + words.step(report.step()), "scenario-done");
-        report.effects().forEach(effect -> add(words.outcome(effect), "scenario-outcome", styleOf(effect.outcome())));
+        add("▪ " + Formats.seconds(report.atNanos()) + "  " + formatter.step(report.step()), "scenario-done");
+        report.effects()
+                .forEach(effect -> add(formatter.outcome(effect), "scenario-outcome", styleOf(effect.outcome())));
         WriteResult written = report.written();
         if (written != null) {
-            add(words.written(written), "scenario-outcome", written.isStale() ? "outcome-failed" : "outcome-done");
+            add(formatter.written(written), "scenario-outcome", written.isStale() ? "outcome-failed" : "outcome-done");
         }
         report.mismatch()
-                .ifPresent(problem -> add(isOpen ? Texts.said(problem) : texts.text("mismatch", problem), "problem"));
+                .ifPresent(
+                        problem -> add(isOpen ? Texts.localized(problem) : texts.text("mismatch", problem), "problem"));
         if (!report.step().note().say().isEmpty()) {
-            add(ScenarioTexts.said(report.step().note().say()), "scenario-say");
+            add(ScenarioTexts.translate(report.step().note().say()), "scenario-say");
         }
     }
 

@@ -33,11 +33,11 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
  */
 abstract class StoryPane extends BorderPane implements View {
     /** Caps the time between two ticks, so that the time in which the pane was hidden does not count. */
-    private static final long LONGEST_TICK_NANOS = 250_000_000L;
+    private static final long MAX_TICK_NANOS = 250_000_000L;
 
     private static final double WIDTH_EMS = 50;
 
-    final Texts texts = Texts.beside(StoryPane.class);
+    final Texts texts = Texts.forPackageOf(StoryPane.class);
     final ScenarioViewModel model;
     private final BooleanSupplier isStill;
     private final StagePane stage = new StagePane();
@@ -62,7 +62,7 @@ abstract class StoryPane extends BorderPane implements View {
         this.caption = new Caption(first.isOpen() ? 2 : 4);
         this.play = Buttons.of(
                 "story-play", "", MaterialDesignP.PLAY_PAUSE, () -> act(() -> model.play(!model.isPlaying())));
-        Retranslation.whenDone(this, this::refresh);
+        Retranslation.onLanguageChange(this, this::refresh);
     }
 
     /**
@@ -78,8 +78,8 @@ abstract class StoryPane extends BorderPane implements View {
         setCenter(sides);
         setBottom(new VBox(caption, controls()));
         setMinSize(0, 0);
-        widthProperty().addListener(_ -> fitLetters());
-        step.fontProperty().addListener(_ -> fitLetters());
+        widthProperty().addListener(_ -> fitTextSize());
+        step.fontProperty().addListener(_ -> fitTextSize());
         refresh();
     }
 
@@ -87,7 +87,7 @@ abstract class StoryPane extends BorderPane implements View {
      * Scales the title and the caption with the window, like the stage. Their text is never smaller than that of the
      * controls.
      */
-    private void fitLetters() {
+    private void fitTextSize() {
         long em = Math.round(Math.max(step.getFont().getSize(), getWidth() / WIDTH_EMS));
         title.setStyle("-fx-font-size: " + em + "px;");
         caption.fit(em);
@@ -127,7 +127,7 @@ abstract class StoryPane extends BorderPane implements View {
                 step,
                 position,
                 play,
-                Panes.row(6, Labels.naming(texts.text("scenario.speed"), speed), speed));
+                Panes.row(6, Labels.forControl(texts.text("scenario.speed"), speed), speed));
     }
 
     /** Moves one step forward or back. */
@@ -159,7 +159,7 @@ abstract class StoryPane extends BorderPane implements View {
 
     @Override
     public final void tick(long nowNanos) {
-        if (model.elapse(Math.clamp(nowNanos - lastTickNanos, 0, LONGEST_TICK_NANOS))) {
+        if (model.elapse(Math.clamp(nowNanos - lastTickNanos, 0, MAX_TICK_NANOS))) {
             refresh();
         }
         lastTickNanos = nowNanos;
@@ -172,15 +172,15 @@ abstract class StoryPane extends BorderPane implements View {
         caption.show(model);
         code.show(done);
         steps.show(model);
-        grid.light(model.fired());
+        grid.highlight(model.fired());
         List<Exchange> exchanges = model.exchanges();
         if (exchanges.isEmpty()) {
-            exchange.say(texts.text(done.isEmpty() ? "exchange.begin" : "exchange.quiet"));
+            exchange.showMessage(texts.text(done.isEmpty() ? "exchange.begin" : "exchange.quiet"));
         } else {
             exchange.show(exchanges);
         }
         Scenario scenario = model.scenario();
-        title.setText(ScenarioTexts.said(scenario.title()));
+        title.setText(ScenarioTexts.translate(scenario.title()));
         boolean isAtEnd = model.isOver() && !scenario.isOpen();
         score.setText(
                 model.guesses() == 0

@@ -1,14 +1,14 @@
 package io.ticketing.app.ui.learn;
 
+import io.ticketing.app.drawing.DrawingBuilder;
 import io.ticketing.app.drawing.Html;
-import io.ticketing.app.drawing.Ink;
-import io.ticketing.app.drawing.Sketch;
+import io.ticketing.app.drawing.ThemeColour;
 import io.ticketing.app.scenario.Scenario;
 import io.ticketing.app.scenario.ScenarioRun;
 import io.ticketing.app.scenario.StepReport;
 import io.ticketing.app.teaching.StoryStage;
 import io.ticketing.app.ui.kit.Charts;
-import io.ticketing.app.ui.stage.StageDrawing;
+import io.ticketing.app.ui.stage.StageRenderer;
 import io.ticketing.app.words.Texts;
 import java.util.List;
 import java.util.Map;
@@ -28,30 +28,30 @@ final class TeacherPage {
         """;
 
     /** The colors for paper, which do not depend on the screen's theme. */
-    private static final Map<Ink, String> COLOURS = Map.of(
-            Ink.SURFACE,
+    private static final Map<ThemeColour, String> COLOURS = Map.of(
+            ThemeColour.SURFACE,
             "#fff",
-            Ink.TEXT,
+            ThemeColour.TEXT,
             "#000",
-            Ink.MUTED,
+            ThemeColour.MUTED,
             "#555",
-            Ink.LINE,
+            ThemeColour.LINE,
             "#ccc",
-            Ink.TRACK,
+            ThemeColour.TRACK,
             "#ddd",
-            Ink.ACCENT,
+            ThemeColour.ACCENT,
             "#0550ae",
-            Ink.HELD,
+            ThemeColour.HELD,
             "#1f6f43",
-            Ink.WAITING,
+            ThemeColour.WAITING,
             "#8a5300",
-            Ink.EXPIRED,
+            ThemeColour.EXPIRED,
             "#6e4bb8",
-            Ink.ALARM,
+            ThemeColour.ALARM,
             "#b42318");
 
-    private final Texts texts = Texts.beside(TeacherPage.class);
-    private final MatrixWords words = new MatrixWords();
+    private final Texts texts = Texts.forPackageOf(TeacherPage.class);
+    private final MatrixFormatter formatter = new MatrixFormatter();
 
     /** Returns the HTML in the current language. */
     String of(List<Scenario> lessons) {
@@ -61,26 +61,26 @@ final class TeacherPage {
     }
 
     private void lesson(Html html, Scenario lesson) {
-        html.text("h1", ScenarioTexts.said(lesson.title()));
-        html.text("p", ScenarioTexts.said(lesson.explanation()));
+        html.text("h1", ScenarioTexts.translate(lesson.title()));
+        html.text("p", ScenarioTexts.translate(lesson.explanation()));
         List<StepReport> reports = ScenarioRun.reportsOf(lesson);
         html.within("table", () -> {
             for (int done = 1; done <= reports.size(); done++) {
                 row(html, lesson, reports.subList(0, done));
             }
         });
-        html.text("h3", words.summary(lesson));
+        html.text("h3", formatter.summary(lesson));
     }
 
     private void row(Html html, Scenario lesson, List<StepReport> done) {
-        Sketch sketch = new Sketch(270, 126, Charts.EM);
-        StageDrawing.draw(sketch, StoryStage.after(lesson, done));
+        DrawingBuilder builder = new DrawingBuilder(270, 126, Charts.EM);
+        StageRenderer.draw(builder, StoryStage.after(lesson, done));
         html.within("tr", () -> {
             html.within("td", () -> {
-                html.text("b", words.question(done.getLast().step()));
-                html.text("p", words.answer(done.getLast()));
+                html.text("b", formatter.question(done.getLast().step()));
+                html.text("p", formatter.answer(done.getLast()));
             });
-            html.within("td", () -> html.drawing(sketch.done()));
+            html.within("td", () -> html.drawing(builder.build()));
         });
     }
 }

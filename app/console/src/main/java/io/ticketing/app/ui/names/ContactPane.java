@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.names;
 
 import io.ticketing.app.fx.Browser;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.names.Service;
 import io.ticketing.app.ui.kit.CopyLabel;
 import io.ticketing.app.ui.kit.Labels;
@@ -20,12 +20,12 @@ import javafx.scene.layout.VBox;
  * Use it only on the JavaFX thread.
  */
 public final class ContactPane extends VBox {
-    private final Texts texts = Texts.beside(ContactPane.class);
-    private final Names names;
+    private final Texts texts = Texts.forPackageOf(ContactPane.class);
+    private final NameLookup lookup;
     private List<Service> shown = List.of();
 
-    public ContactPane(Names names) {
-        this.names = names;
+    public ContactPane(NameLookup lookup) {
+        this.lookup = lookup;
         getStyleClass().add("contact-pane");
         managedProperty().bind(visibleProperty());
         setVisible(false);
@@ -36,7 +36,7 @@ public final class ContactPane extends VBox {
      * cheap enough to call on every tick.
      */
     public void show(String holderAddress, Key key) {
-        List<Service> next = Stream.concat(names.ofAddress(holderAddress).stream(), names.ofKey(key.text()).stream())
+        List<Service> next = Stream.concat(lookup.ofAddress(holderAddress).stream(), lookup.ofKey(key.text()).stream())
                 .distinct()
                 .toList();
         if (!next.equals(shown)) {

@@ -41,7 +41,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
  * thread.
  */
 public final class NamesView extends ScrollPane implements View {
-    private final Texts texts = Texts.beside(NamesView.class);
+    private final Texts texts = Texts.forPackageOf(NamesView.class);
     private final NamesViewModel model;
     private final LiveTable<NameRow> table =
             new LiveTable<>("names-table", new NameColumns(), FXCollections.observableArrayList());
@@ -60,7 +60,7 @@ public final class NamesView extends ScrollPane implements View {
         table.fillWidth(0.4);
         table.getSelectionModel().selectedItemProperty().addListener((_, _, row) -> {
             if (row != null) {
-                fields.forEach((field, input) -> input.setText(field.written(row)));
+                fields.forEach((field, input) -> input.setText(field.escapedValue(row)));
             }
         });
         Ems.prefHeight(table, 160);
@@ -113,7 +113,7 @@ public final class NamesView extends ScrollPane implements View {
             Ems.prefWidth(input, 176);
             fields.put(field, input);
             inputs.getChildren()
-                    .add(new VBox(2, Labels.naming(texts.text("column." + field.id()), input, "hint"), input));
+                    .add(new VBox(2, Labels.forControl(texts.text("column." + field.id()), input, "hint"), input));
         }
         Button add = Buttons.of("names-add", texts.text("add"), MaterialDesignP.PLUS, () -> put(null));
         Button change = Buttons.of("names-change", texts.text("change"), () -> put(selected()));
@@ -145,10 +145,10 @@ public final class NamesView extends ScrollPane implements View {
             table.getItems().setAll(content.rows());
         }
         needServer.forEach(part -> part.setDisable(model.target().isEmpty()));
-        empty.say(model.target().isEmpty() ? "unconnected" : "empty");
+        empty.showMessage(model.target().isEmpty() ? "unconnected" : "empty");
         lookup.setSelected(model.isLookupAllowed());
         where.setText(model.file().map(file -> texts.text("where", file)).orElse(""));
-        warnings.setText(content.warnings().stream().map(Texts::said).collect(Collectors.joining("\n")));
-        problem.setText(model.problem().map(Texts::said).orElse(""));
+        warnings.setText(content.warnings().stream().map(Texts::localized).collect(Collectors.joining("\n")));
+        problem.setText(model.problem().map(Texts::localized).orElse(""));
     }
 }

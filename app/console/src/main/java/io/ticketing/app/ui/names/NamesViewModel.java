@@ -6,7 +6,7 @@ import io.ticketing.app.names.NameTable;
 import io.ticketing.app.names.NamesFile;
 import io.ticketing.app.names.ServerNames;
 import io.ticketing.app.settings.NameSource;
-import io.ticketing.app.settings.SettingsKeeper;
+import io.ticketing.app.settings.SettingsStore;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.file.PathText;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class NamesViewModel {
     private static final long READ_EVERY_NANOS = 5_000_000_000L;
 
-    private final SettingsKeeper settings;
+    private final SettingsStore settings;
     private final ServerNames names;
     private final Executor disk;
     private final Executor fx;
@@ -49,7 +49,7 @@ public final class NamesViewModel {
      * @param notice is called once when the file becomes unreadable, and once when the file has new warnings
      */
     public NamesViewModel(
-            SettingsKeeper settings, ServerNames names, Executor disk, Executor fx, Consumer<Problem> notice) {
+            SettingsStore settings, ServerNames names, Executor disk, Executor fx, Consumer<Problem> notice) {
         this.settings = settings;
         this.names = names;
         this.disk = disk;
@@ -91,7 +91,7 @@ public final class NamesViewModel {
 
     Optional<Path> file() {
         try {
-            return target.map(settings.now()::namesOf)
+            return target.map(settings.current()::namesOf)
                     .map(NameSource::file)
                     .filter(file -> !file.isEmpty())
                     .map(PathText::readPasted);
@@ -101,7 +101,7 @@ public final class NamesViewModel {
     }
 
     boolean isLookupAllowed() {
-        return target.map(settings.now()::namesOf)
+        return target.map(settings.current()::namesOf)
                 .filter(NameSource::reverseLookup)
                 .isPresent();
     }
@@ -149,7 +149,7 @@ public final class NamesViewModel {
             next.addAll(place < 0 ? next.size() : place, added);
             return next;
         };
-        file().or(() -> target.map(settings::ownNamesFile))
+        file().or(() -> target.map(settings::defaultNamesFile))
                 .ifPresent(path -> use(path, file -> file.change(change), saved));
     }
 

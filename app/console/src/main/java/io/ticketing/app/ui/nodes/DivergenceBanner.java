@@ -22,8 +22,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
  * the user acknowledges it.
  */
 public final class DivergenceBanner extends HBox {
-    private final Texts texts = Texts.beside(DivergenceBanner.class);
-    private final Label words = Labels.wrapped("");
+    private final Texts texts = Texts.forPackageOf(DivergenceBanner.class);
+    private final Label message = Labels.wrapped("");
     private Optional<Divergence> shown = Optional.empty();
 
     /**
@@ -37,27 +37,27 @@ public final class DivergenceBanner extends HBox {
         setId("divergence-banner");
         getStyleClass().add("alarm-banner");
         setAlignment(Pos.CENTER_LEFT);
-        words.setMinWidth(0);
-        HBox.setHgrow(words, Priority.ALWAYS);
-        words.setMaxWidth(Double.MAX_VALUE);
+        message.setMinWidth(0);
+        HBox.setHgrow(message, Priority.ALWAYS);
+        message.setMaxWidth(Double.MAX_VALUE);
         getChildren()
                 .addAll(
                         Icons.of(MaterialDesignA.ALERT_OCTAGON, "banner-icon"),
-                        words,
+                        message,
                         Buttons.of("banner-look", texts.text("banner.look"), look),
                         Buttons.of("banner-acknowledge", texts.text("banner.acknowledge"), acknowledge));
         managedProperty().bind(visibleProperty());
         setVisible(false);
-        Retranslation.whenDone(this, () -> shown.ifPresent(found -> words.setText(sentence(found))));
+        Retranslation.onLanguageChange(this, () -> shown.ifPresent(found -> message.setText(sentence(found))));
     }
 
     /** Shows the divergence that has not been acknowledged yet, if any. */
     public void accept(ConsoleState state) {
-        Optional<Divergence> unseen = state.nodes().divergences().unseen();
+        Optional<Divergence> unseen = state.nodes().divergences().firstUnacknowledged();
         if (!unseen.equals(shown)) {
             shown = unseen;
             setVisible(unseen.isPresent());
-            unseen.ifPresent(found -> words.setText(sentence(found)));
+            unseen.ifPresent(found -> message.setText(sentence(found)));
         }
     }
 

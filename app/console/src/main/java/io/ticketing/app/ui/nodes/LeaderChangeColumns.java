@@ -12,6 +12,6 @@ final class LeaderChangeColumns extends Columns<LeaderChange> {
         field("from", change -> NodeColumns.name(change.from()));
         field("to", change -> NodeColumns.name(change.to()));
         field("term", change -> new Cell.Unsigned(change.term()));
-        field("withoutLeaderMillis", change -> new Cell.Span(change.withoutNanos()));
+        field("withoutLeaderMillis", change -> new Cell.Span(change.leaderlessNanos()));
     }
 }

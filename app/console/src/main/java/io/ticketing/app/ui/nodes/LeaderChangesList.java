@@ -45,12 +45,12 @@ final class LeaderChangesList extends BorderPane {
 
     /** Updates the time for which there has been no leader. */
     void tick(long nowNanos) {
-        without.setVisible(model.withoutSinceNanos().isPresent());
-        model.withoutSinceNanos()
+        without.setVisible(model.leaderlessSinceNanos().isPresent());
+        model.leaderlessSinceNanos()
                 .ifPresent(since -> without.setText(texts.text("without.now", Formats.seconds(nowNanos - since))));
     }
 
-    private String words(LeaderChange change) {
+    private String describe(LeaderChange change) {
         String to = NodeState.nameOf(change.to());
         if (change.isFirst()) {
             return texts.text("change.first", to);
@@ -85,12 +85,12 @@ final class LeaderChangesList extends BorderPane {
             setGraphic(change == null || empty ? null : box);
             if (change != null) {
                 at.setText(Formats.timeOfDay(change.wallMillis()));
-                what.setText(words(change));
+                what.setText(describe(change));
                 term.setText(texts.text("term", Formats.unsigned(change.term())));
                 gap.setText(
                         change.isFirst()
                                 ? texts.text("change.seen")
-                                : texts.text("change.without", Formats.duration(change.withoutNanos())));
+                                : texts.text("change.without", Formats.duration(change.leaderlessNanos())));
             }
         }
     }

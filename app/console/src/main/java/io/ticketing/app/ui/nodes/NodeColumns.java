@@ -16,19 +16,19 @@ final class NodeColumns extends Columns<NodeRow> {
     private final Map<String, BiFunction<NodeRow, Long, NodeCellText>> lines = new HashMap<>();
 
     NodeColumns() {
-        NodeWords words = new NodeWords(texts());
+        NodeFormatter formatter = new NodeFormatter(texts());
         twoLines(
                 "NODE",
                 118,
                 (row, _) -> NodeCellText.of(
                         row.node().name(), row.node().endpoint().client().toString()));
-        ofFigures("ROLE", 104, (row, _) -> words.role(row)).neverCut();
-        ofFigures("LEADER", 104, words::leader);
-        ofFigures("INDEX", 110, (row, _) -> words.index(row));
-        ofFigures("LAG", 154, (row, _) -> words.lag(row));
-        ofFigures("LOAD", 112, (row, _) -> words.load(row.node()));
-        ofFigures("NETWORK", 104, (row, _) -> words.network(row.node()));
-        twoLines("LINK", 108, (row, now) -> words.link(row.node(), now));
+        ofFigures("ROLE", 104, (row, _) -> formatter.role(row)).neverCut();
+        ofFigures("LEADER", 104, formatter::leader);
+        ofFigures("INDEX", 110, (row, _) -> formatter.index(row));
+        ofFigures("LAG", 154, (row, _) -> formatter.lag(row));
+        ofFigures("LOAD", 112, (row, _) -> formatter.load(row.node()));
+        ofFigures("NETWORK", 104, (row, _) -> formatter.network(row.node()));
+        twoLines("LINK", 108, (row, now) -> formatter.link(row.node(), now));
 
         field("node", row -> new Cell.Text(row.node().name()));
         field("client", row -> new Cell.Text(row.node().endpoint().client().toString()));
@@ -37,7 +37,7 @@ final class NodeColumns extends Columns<NodeRow> {
         field(
                 "asOf",
                 (row, now) ->
-                        row.node().hasFigures() ? now.time(row.node().facts().figuresNanos()) : Cell.NOTHING);
+                        row.node().hasStatistics() ? now.time(row.node().facts().statisticsNanos()) : Cell.NOTHING);
         field("role", figures(row -> new Cell.Text(role(row))));
         field("leads", row -> new Cell.Flag(row.leads()));
         field("term", figures(row -> new Cell.Unsigned(row.node().term())));
@@ -45,7 +45,7 @@ final class NodeColumns extends Columns<NodeRow> {
         field("commitIndex", figure(NodeFigures::getCommitIndex));
         field("appliedIndex", figure(NodeFigures::getAppliedIndex));
         field("entriesBehind", row -> Cell.whole(row.behind()));
-        field("stateChecksum", figures(row -> Cell.unsigned(told(row).getStateChecksum())));
+        field("stateChecksum", figures(row -> Cell.unsigned(figuresOf(row).getStateChecksum())));
         field("stateDiffers", row -> new Cell.Flag(row.differs()));
         field("keys", figure(NodeFigures::getKeys));
         field("held", figure(NodeFigures::getHeld));
@@ -69,24 +69,25 @@ final class NodeColumns extends Columns<NodeRow> {
         return twoLines(
                 id,
                 width,
-                (row, now) ->
-                        row.node().hasFigures() ? both.apply(row, now) : NodeCellText.of(texts().text("unknown"), ""));
+                (row, now) -> row.node().hasStatistics()
+                        ? both.apply(row, now)
+                        : NodeCellText.of(texts().text("unknown"), ""));
     }
 
-    private static NodeFigures told(NodeRow row) {
+    private static NodeFigures figuresOf(NodeRow row) {
         return row.node().facts().figures();
     }
 
     private static String role(NodeRow row) {
-        return told(row).getRole().name().replace("ROLE_", "");
+        return figuresOf(row).getRole().name().replace("ROLE_", "");
     }
 
     private static Function<NodeRow, Cell> figures(Function<NodeRow, Cell> value) {
-        return row -> row.node().hasFigures() ? value.apply(row) : Cell.NOTHING;
+        return row -> row.node().hasStatistics() ? value.apply(row) : Cell.NOTHING;
     }
 
     private static Function<NodeRow, Cell> figure(Function<NodeFigures, Number> value) {
-        return figures(row -> new Cell.Whole(value.apply(told(row)).longValue()));
+        return figures(row -> new Cell.Whole(value.apply(figuresOf(row)).longValue()));
     }
 
     static Cell name(int slot) {

@@ -13,9 +13,9 @@ import java.util.function.ToLongFunction;
  * An immutable row that compares one node with the others.
  *
  * @param leads whether the console regards this node as the leader
- * @param isOfAnotherLeader whether this node names a leader other than the actual one or, if there is none, other than
+ * @param disagreesOnLeader whether this node names a leader other than the actual one or, if there is none, other than
  *     the one that other nodes name
- * @param isOfAnotherTerm whether this node is in an earlier term than another node
+ * @param hasOlderTerm whether this node is in an earlier term than another node
  * @param differs whether this node's state was found to differ from another's at the same index
  * @param behind the number of entries by which this node lags the highest known commit; empty if the node is not live,
  *     or if it looks up to date but an unobserved node may be further ahead
@@ -24,8 +24,8 @@ import java.util.function.ToLongFunction;
 public record NodeRow(
         NodeState node,
         boolean leads,
-        boolean isOfAnotherLeader,
-        boolean isOfAnotherTerm,
+        boolean disagreesOnLeader,
+        boolean hasOlderTerm,
         boolean differs,
         OptionalLong behind,
         Optional<FollowerLag> seenByLeader) {
@@ -44,8 +44,8 @@ public record NodeRow(
         return new NodeRow(
                 node,
                 leader.filter(found -> found.id().equals(node.id())).isPresent(),
-                speaks(node) && disagrees(nodes, leader, node),
-                speaks(node) && node.term() < highest(nodes, NodeState::term),
+                isReporting(node) && disagrees(nodes, leader, node),
+                isReporting(node) && node.term() < highest(nodes, NodeState::term),
                 node.slot() != NodeState.NO_SLOT && nodes.divergences().concern(node.slot()),
                 behind(nodes, node),
                 leader.flatMap(found -> found.facts().figures().getFollowersList().stream()
@@ -53,8 +53,8 @@ public record NodeRow(
                         .findFirst()));
     }
 
-    private static boolean speaks(NodeState node) {
-        return node.isLive() && node.hasFigures();
+    private static boolean isReporting(NodeState node) {
+        return node.isLive() && node.hasStatistics();
     }
 
     /** Returns whether the node names a conflicting leader. A node that knows no leader never disagrees. */
@@ -67,11 +67,11 @@ public record NodeRow(
                 ? claimed != leader.get().slot()
                 : nodes.all().stream()
                         .anyMatch(other ->
-                                speaks(other) && other.claimedLeader() >= 0 && other.claimedLeader() != claimed);
+                                isReporting(other) && other.claimedLeader() >= 0 && other.claimedLeader() != claimed);
     }
 
     private static OptionalLong behind(Nodes nodes, NodeState node) {
-        if (!speaks(node)) {
+        if (!isReporting(node)) {
             return OptionalLong.empty();
         }
         long commit = highest(nodes, other -> other.facts().figures().getCommitIndex());
@@ -79,13 +79,13 @@ public record NodeRow(
         // Without a leader, an unobserved node may be ahead of all the observed ones.
         boolean isInDoubt = entries == 0
                 && nodes.leader().isEmpty()
-                && !nodes.all().stream().allMatch(NodeRow::speaks);
+                && !nodes.all().stream().allMatch(NodeRow::isReporting);
         return isInDoubt ? OptionalLong.empty() : OptionalLong.of(entries);
     }
 
     private static long highest(Nodes nodes, ToLongFunction<NodeState> value) {
         return nodes.all().stream()
-                .filter(NodeRow::speaks)
+                .filter(NodeRow::isReporting)
                 .mapToLong(value)
                 .max()
                 .orElse(0);

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.nodes;
 
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.export.Exportable;
-import io.ticketing.app.export.Instants;
 import io.ticketing.app.state.ReplicaState;
 import io.ticketing.app.ui.kit.LiveRow;
 import io.ticketing.app.ui.kit.View;
@@ -21,7 +21,7 @@ public final class NodesPane extends BorderPane implements View {
     private final ReplicaPane replica;
 
     public NodesPane(NodesViewModel model, LongSupplier nanoTime) {
-        Texts texts = Texts.beside(NodesPane.class);
+        Texts texts = Texts.forPackageOf(NodesPane.class);
         this.model = model;
         this.table = new NodesTable(model, columns, nanoTime);
         this.changes = new LeaderChangesList(model, texts);
@@ -34,7 +34,7 @@ public final class NodesPane extends BorderPane implements View {
     }
 
     @Override
-    public List<Exportable> exports(Supplier<Instants> now) {
+    public List<Exportable> exports(Supplier<ClockMapping> now) {
         return List.of(
                 new Exportable.Table("nodes", () -> columns.sheet(LiveRow.values(model.lines()), now.get())),
                 new Exportable.Table(

@@ -5,8 +5,8 @@ import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.LeaderChange;
 import io.ticketing.app.state.ObservedLeadership;
 import io.ticketing.app.state.ReplicaState;
+import io.ticketing.app.ui.kit.ItemLists;
 import io.ticketing.app.ui.kit.LiveRow;
-import io.ticketing.app.ui.kit.ShownLists;
 import io.ticketing.protocol.HostPort;
 import java.util.List;
 import java.util.Optional;
@@ -97,10 +97,10 @@ public final class NodesViewModel {
     }
 
     /** Returns since when there has been no leader. Returns empty if there is a leader or none has been seen yet. */
-    public Optional<Long> withoutSinceNanos() {
+    public Optional<Long> leaderlessSinceNanos() {
         ObservedLeadership leadership = state.nodes().leadership();
-        boolean without = isCluster() && !leadership.hasLeader() && leadership.withoutSinceNanos() != 0;
-        return without ? Optional.of(leadership.withoutSinceNanos()) : Optional.empty();
+        boolean without = isCluster() && !leadership.hasLeader() && leadership.leaderlessSinceNanos() != 0;
+        return without ? Optional.of(leadership.leaderlessSinceNanos()) : Optional.empty();
     }
 
     /** Takes the changes since the last frame. */
@@ -108,8 +108,8 @@ public final class NodesViewModel {
     public void accept(Frame frame) {
         if (frame.state().nodes() != state.nodes()) {
             List<NodeRow> rows = NodeRow.of(frame.state().nodes());
-            ShownLists.update(lines, LiveRow.updated(lines, rows, NodeRow::id));
-            ShownLists.update(changes, frame.state().nodes().leadership().changes());
+            ItemLists.update(lines, LiveRow.updated(lines, rows, NodeRow::id));
+            ItemLists.update(changes, frame.state().nodes().leadership().changes());
         }
         state = frame.state();
         if (selected.get() != null && selectedLine().isEmpty()) {

@@ -12,11 +12,11 @@ final class ReplicaColumns extends Columns<ReplicaRow> {
         field("key", row -> new Cell.OfKey(row.key())).shown("key", 150);
         field("tokenAtFollower", row -> Cell.unsigned(row.here()))
                 .shown("here", 90, (row, _) -> token(row.here()))
-                .figure()
+                .alignedRight()
                 .neverCut();
         field("tokenAtLeader", row -> Cell.unsigned(row.leader()))
                 .shown("atleader", 90, (row, _) -> token(row.leader()))
-                .figure()
+                .alignedRight()
                 .neverCut();
         field("difference", row -> new Cell.Text(row.difference().name()))
                 .shown("difference", 200, (row, _) -> difference(row));

@@ -4,11 +4,11 @@ import io.ticketing.app.state.ReplicaRow;
 import io.ticketing.app.state.ReplicaState;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.EmptyView;
+import io.ticketing.app.ui.kit.ItemLists;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveRow;
 import io.ticketing.app.ui.kit.LiveTable;
 import io.ticketing.app.ui.kit.Panes;
-import io.ticketing.app.ui.kit.ShownLists;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import java.util.List;
@@ -30,9 +30,9 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
 /** Shows the selected node: the details of its link and, for a follower, its keys compared with the leader's. */
 final class ReplicaPane extends StackPane {
-    private final Texts texts = Texts.beside(ReplicaPane.class);
-    private final ReplicaWords words;
-    private final NodeWords nodeWords;
+    private final Texts texts = Texts.forPackageOf(ReplicaPane.class);
+    private final ReplicaFormatter formatter;
+    private final NodeFormatter nodeFormatter;
     private final NodesViewModel model;
     private final EmptyView nothing =
             new EmptyView(MaterialDesignC.CURSOR_DEFAULT_CLICK_OUTLINE, texts, "replica.none");
@@ -45,14 +45,14 @@ final class ReplicaPane extends StackPane {
     private final ToggleButton differencesOnly;
     private final ObservableList<ReplicaRow> rows = FXCollections.observableArrayList();
     private final LiveTable<ReplicaRow> table = new LiveTable<>("replica-keys", new ReplicaColumns(), rows);
-    private List<ReplicaRow> told = List.of();
-    private boolean toldDifferencesOnly;
+    private List<ReplicaRow> shownRows = List.of();
+    private boolean shownDifferencesOnly;
 
     ReplicaPane(NodesViewModel model) {
         this.model = model;
 
-        this.words = new ReplicaWords(texts, model.isRecorded());
-        this.nodeWords = new NodeWords(texts);
+        this.formatter = new ReplicaFormatter(texts, model.isRecorded());
+        this.nodeFormatter = new NodeFormatter(texts);
         this.differencesOnly = new ToggleButton(texts.text("differences.only"));
         pane.setTop(head());
         pane.setCenter(table());
@@ -102,10 +102,12 @@ final class ReplicaPane extends StackPane {
                 row.leads() ? "replica.title.leader" : "replica.title",
                 row.node().name()));
         problem.setText(
-                row.node().isLive() ? "" : nodeWords.link(row.node(), nowNanos).bottom());
-        summary.setText(words.summary(row, replica));
+                row.node().isLive()
+                        ? ""
+                        : nodeFormatter.link(row.node(), nowNanos).bottom());
+        summary.setText(formatter.summary(row, replica));
         ages.setText(replica.filter(ReplicaState::isRead)
-                .map(_ -> words.ages(row, model.leader().map(LiveRow::value), nowNanos))
+                .map(_ -> formatter.ages(row, model.leader().map(LiveRow::value), nowNanos))
                 .orElse(""));
         table.setVisible(replica.filter(ReplicaState::isRead).isPresent());
         differencesOnly.setVisible(table.isVisible());
@@ -117,15 +119,15 @@ final class ReplicaPane extends StackPane {
         List<ReplicaRow> next = replica.map(ReplicaState::rows).orElse(List.of());
         int notTold = replica.map(ReplicaState::leftOut).orElse(0);
         leftOut.setText(notTold == 0 ? "" : texts.text("replica.leftout", Formats.count(notTold)));
-        if (next != told || toldDifferencesOnly != differencesOnly.isSelected()) {
-            told = next;
-            toldDifferencesOnly = differencesOnly.isSelected();
-            List<ReplicaRow> passing = toldDifferencesOnly
+        if (next != shownRows || shownDifferencesOnly != differencesOnly.isSelected()) {
+            shownRows = next;
+            shownDifferencesOnly = differencesOnly.isSelected();
+            List<ReplicaRow> passing = shownDifferencesOnly
                     ? next.stream()
                             .filter(row -> row.difference() != ReplicaRow.Difference.NONE)
                             .toList()
                     : next;
-            ShownLists.update(rows, passing);
+            ItemLists.update(rows, passing);
         }
     }
 }

@@ -4,10 +4,10 @@ import io.ticketing.app.diagnosis.Finding;
 import io.ticketing.app.diagnosis.FindingKind;
 import io.ticketing.app.diagnosis.Severity;
 import io.ticketing.app.drawing.Drawing;
-import io.ticketing.app.drawing.Ink;
+import io.ticketing.app.drawing.DrawingBuilder;
 import io.ticketing.app.drawing.LineChart;
-import io.ticketing.app.drawing.Sketch;
-import io.ticketing.app.export.Instants;
+import io.ticketing.app.drawing.ThemeColour;
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.insight.activity.Activity;
 import io.ticketing.app.insight.activity.Marker;
 import io.ticketing.app.insight.series.Series;
@@ -34,54 +34,54 @@ public final class ActivityCharts {
     /** The maximum distance, as a fraction of the chart's width, at which the pointer selects a marker. */
     private static final double NEAR = 0.025;
 
-    private final Texts texts = Texts.beside(ActivityCharts.class);
-    private final Situation situation;
+    private final Texts texts = Texts.forPackageOf(ActivityCharts.class);
+    private final OverviewSnapshot snapshot;
     private final int minutes;
     private final List<Note> notes;
 
     /** What a chart shows. */
     public enum Metric {
-        WAITING(Ink.WAITING),
-        WAIT(Ink.WAITING),
-        HELD(Ink.HELD),
-        GRANTS(Ink.ACCENT),
-        REFUSALS(Ink.EXPIRED);
+        WAITING(ThemeColour.WAITING),
+        WAIT(ThemeColour.WAITING),
+        HELD(ThemeColour.HELD),
+        GRANTS(ThemeColour.ACCENT),
+        REFUSALS(ThemeColour.EXPIRED);
 
-        private final Ink ink;
+        private final ThemeColour colour;
 
-        Metric(Ink ink) {
-            this.ink = ink;
+        Metric(ThemeColour colour) {
+            this.colour = colour;
         }
 
         /** Returns the title in the current language. */
         public String title() {
-            return Texts.beside(Metric.class).text("metric." + this);
+            return Texts.forPackageOf(Metric.class).text("metric." + this);
         }
     }
 
     /** The kinds of marker, in the order of the legend. */
-    private enum Sign {
-        FINDING("▲", Ink.ALARM),
-        LEADER("◆", Ink.ACCENT),
-        RESTART("●", Ink.ALARM),
-        FORCED("■", Ink.TEXT),
-        ELSEWHERE("□", Ink.MUTED);
+    private enum MarkerSymbol {
+        FINDING("▲", ThemeColour.ALARM),
+        LEADER("◆", ThemeColour.ACCENT),
+        RESTART("●", ThemeColour.ALARM),
+        FORCED("■", ThemeColour.TEXT),
+        ELSEWHERE("□", ThemeColour.MUTED);
 
         private final String shape;
-        private final Ink ink;
+        private final ThemeColour colour;
 
-        Sign(String shape, Ink ink) {
+        MarkerSymbol(String shape, ThemeColour colour) {
             this.shape = shape;
-            this.ink = ink;
+            this.colour = colour;
         }
     }
 
     /** A marker with its description and, if it has one, its key. */
-    public record Note(LineChart.Marker marker, String words, Optional<Key> key) {}
+    public record Note(LineChart.Marker marker, String description, Optional<Key> key) {}
 
     /** Chooses the span of the charts, and collects their markers. */
-    public ActivityCharts(Situation situation) {
-        this.situation = situation;
+    public ActivityCharts(OverviewSnapshot snapshot) {
+        this.snapshot = snapshot;
         Series any = series(Metric.WAITING);
         int unknown =
                 (int) any.values().stream().takeWhile(value -> value.isNaN()).count();
@@ -91,8 +91,8 @@ public final class ActivityCharts {
                 .findFirst()
                 .orElse(SPANS_MINUTES.getLast());
         this.notes = Stream.concat(
-                        situation.insight().activity().markers().stream().map(this::note),
-                        situation.allFindings().stream()
+                        snapshot.insight().activity().markers().stream().map(this::note),
+                        snapshot.allFindings().stream()
                                 .filter(finding -> finding.severity().isAtLeast(Severity.WARNING)
                                         && finding.kind() != FindingKind.RESTART)
                                 .map(this::note))
@@ -104,43 +104,43 @@ public final class ActivityCharts {
     private Note note(Marker marker) {
         return switch (marker) {
             case Marker.NewLeader leader ->
-                note(leader.atNanos(), Sign.LEADER, texts.text("note.leader", leader.node()), Optional.empty());
+                note(leader.atNanos(), MarkerSymbol.LEADER, texts.text("note.leader", leader.node()), Optional.empty());
             case Marker.Restart restart ->
                 note(
                         restart.atNanos(),
-                        Sign.RESTART,
+                        MarkerSymbol.RESTART,
                         texts.text(restart.keptLocks() ? "note.restart.kept" : "note.restart"),
                         Optional.empty());
             case Marker.ForcedRelease forced ->
                 note(
                         forced.atNanos(),
-                        forced.isCertain() ? Sign.FORCED : Sign.ELSEWHERE,
+                        forced.isCertain() ? MarkerSymbol.FORCED : MarkerSymbol.ELSEWHERE,
                         texts.text(
                                 forced.isCertain() ? "note.forced" : "note.elsewhere",
-                                situation.names().key(forced.key()),
-                                situation.names().client(forced.address())),
+                                snapshot.lookup().key(forced.key()),
+                                snapshot.lookup().client(forced.address())),
                         Optional.of(forced.key()));
         };
     }
 
     private Note note(Finding finding) {
-        String about = (situation.words().title(finding) + " " + KeyText.escaped(finding.subject())).strip();
+        String about = (snapshot.formatter().title(finding) + " " + KeyText.escaped(finding.subject())).strip();
         return note(
                 finding.sinceNanos(),
-                Sign.FINDING,
+                MarkerSymbol.FINDING,
                 texts.text("note.finding", about),
                 finding.keys().stream().findFirst());
     }
 
-    private Note note(long atNanos, Sign sign, String words, Optional<Key> key) {
+    private Note note(long atNanos, MarkerSymbol symbol, String words, Optional<Key> key) {
         return new Note(
-                new LineChart.Marker(situation.now().wallMillisAt(atNanos), sign.shape, sign.ink),
-                String.join(" ", sign.shape, situation.time(atNanos), words),
+                new LineChart.Marker(snapshot.now().wallMillisAt(atNanos), symbol.shape, symbol.colour),
+                String.join(" ", symbol.shape, snapshot.time(atNanos), words),
                 key);
     }
 
     private Series series(Metric metric) {
-        Activity activity = situation.insight().activity();
+        Activity activity = snapshot.insight().activity();
         return switch (metric) {
             case WAITING -> activity.waiting();
             case WAIT -> activity.waitSeconds();
@@ -151,18 +151,18 @@ public final class ActivityCharts {
     }
 
     private long fromMillis() {
-        return situation.now().nowWallMillis() - TimeUnit.MINUTES.toMillis(minutes);
+        return snapshot.now().nowWallMillis() - TimeUnit.MINUTES.toMillis(minutes);
     }
 
     /** Returns the chart of a metric, including the markers. */
     public LineChart chart(Metric metric) {
-        Instants now = situation.now();
+        ClockMapping now = snapshot.now();
 
         return new LineChart(
                 series(metric).samples(now),
                 fromMillis(),
                 now.nowWallMillis(),
-                metric.ink,
+                metric.colour,
                 notes.stream().map(Note::marker).toList(),
                 metric == Metric.WAIT ? LineChart.Style.SECONDS : LineChart.Style.COUNTS);
     }
@@ -172,12 +172,12 @@ public final class ActivityCharts {
      * and the other metrics come from the newest slot.
      */
     public double now(Metric metric) {
-        if (!situation.state().link().isLive()) {
+        if (!snapshot.state().link().isLive()) {
             return Double.NaN;
         }
-        ServerFacts facts = situation.state().facts();
-        if (facts.figuresNanos() == 0 || (metric != Metric.WAITING && metric != Metric.HELD)) {
-            return chart(metric).valueAt(situation.now().nowWallMillis());
+        ServerFacts facts = snapshot.state().facts();
+        if (facts.statisticsNanos() == 0 || (metric != Metric.WAITING && metric != Metric.HELD)) {
+            return chart(metric).valueAt(snapshot.now().nowWallMillis());
         }
         return metric == Metric.WAITING
                 ? facts.figures().getWaiters()
@@ -185,7 +185,7 @@ public final class ActivityCharts {
     }
 
     /** Formats a value of the metric. An unknown value becomes a dash. */
-    public static String figure(Metric metric, double value) {
+    public static String formatValue(Metric metric, double value) {
         if (Double.isNaN(value)) {
             return "–";
         }
@@ -199,10 +199,10 @@ public final class ActivityCharts {
     /** Returns the legend, which gives the time span of the charts and explains their markers. */
     public String legend() {
         String span =
-                texts.text(situation.diagnosis().scope().isLoadingHistory() ? "legend.loading" : "legend", minutes);
-        Stream<String> signs = Stream.of(Sign.values())
-                .filter(sign ->
-                        notes.stream().anyMatch(note -> note.marker().sign().equals(sign.shape)))
+                texts.text(snapshot.diagnosis().scope().isLoadingHistory() ? "legend.loading" : "legend", minutes);
+        Stream<String> signs = Stream.of(MarkerSymbol.values())
+                .filter(symbol ->
+                        notes.stream().anyMatch(note -> note.marker().sign().equals(symbol.shape)))
                 // A line must not break between a symbol and its meaning.
                 .map(sign ->
                         String.join(" ", sign.shape, texts.text("sign." + sign)).replace(' ', '\u00a0'));
@@ -227,8 +227,8 @@ public final class ActivityCharts {
     }
 
     long nanosAt(long wallMillis) {
-        return situation.now().nowNanos()
-                + TimeUnit.MILLISECONDS.toNanos(wallMillis - situation.now().nowWallMillis());
+        return snapshot.now().nowNanos()
+                + TimeUnit.MILLISECONDS.toNanos(wallMillis - snapshot.now().nowWallMillis());
     }
 
     /** Returns all charts stacked vertically, for export. */
@@ -238,16 +238,16 @@ public final class ActivityCharts {
         return Charts.over(
                 legend(),
                 fromMillis(),
-                situation.now().nowWallMillis(),
+                snapshot.now().nowWallMillis(),
                 Charts.WIDTH,
                 Metric.values().length * each,
                 page -> {
                     double top = 0;
                     for (Metric metric : Metric.values()) {
-                        Sketch sketch = new Sketch(page.width(), each - title, page.em());
-                        chart(metric).draw(sketch);
-                        page.text(0, top + title / 2, metric.title(), Ink.TEXT);
-                        page.put(sketch.done(), 0, top + title);
+                        DrawingBuilder builder = new DrawingBuilder(page.width(), each - title, page.em());
+                        chart(metric).draw(builder);
+                        page.text(0, top + title / 2, metric.title(), ThemeColour.TEXT);
+                        page.put(builder.build(), 0, top + title);
                         top += each;
                     }
                 });

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.overview;
 
+import io.ticketing.app.drawing.DrawingBuilder;
 import io.ticketing.app.drawing.LineChart;
-import io.ticketing.app.drawing.Sketch;
 import io.ticketing.app.ui.kit.DrawingPane;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
@@ -23,10 +23,10 @@ import javafx.scene.layout.VBox;
  * A click opens the history at that time.
  */
 final class ChartsPane extends VBox {
-    private final Texts texts = Texts.beside(ChartsPane.class);
+    private final Texts texts = Texts.forPackageOf(ChartsPane.class);
     private final Label legend = Labels.paragraph("", "hint");
     private final List<Tile> all;
-    private final Tiles tiles;
+    private final TileGrid grid;
     private ActivityCharts charts;
 
     private Optional<Pointer> pointer = Optional.empty();
@@ -36,23 +36,21 @@ final class ChartsPane extends VBox {
     /**
      * Creates the pane.
      *
-     * @param leastTileEms the minimum width of a chart
+     * @param minTileEms the minimum width of a chart
      */
-    ChartsPane(Situation first, Destinations destinations, double leastTileEms) {
+    ChartsPane(OverviewSnapshot first, OverviewRoutes routes, double minTileEms) {
         super(4);
         charts = new ActivityCharts(first);
-        all = Stream.of(Metric.values())
-                .map(metric -> new Tile(metric, destinations))
-                .toList();
-        tiles = new Tiles(leastTileEms, all);
+        all = Stream.of(Metric.values()).map(metric -> new Tile(metric, routes)).toList();
+        grid = new TileGrid(minTileEms, all);
         getStyleClass().add("overview-charts");
         legend.setId("overview-legend");
-        setVgrow(tiles, Priority.ALWAYS);
-        getChildren().addAll(tiles, legend);
+        setVgrow(grid, Priority.ALWAYS);
+        getChildren().addAll(grid, legend);
     }
 
-    void show(Situation situation) {
-        charts = new ActivityCharts(situation);
+    void show(OverviewSnapshot snapshot) {
+        charts = new ActivityCharts(snapshot);
         for (Tile tile : all) {
             tile.chart = charts.chart(tile.metric);
             tile.now = charts.now(tile.metric);
@@ -62,7 +60,7 @@ final class ChartsPane extends VBox {
     }
 
     void fit(int maxColumns) {
-        tiles.fit(maxColumns);
+        grid.fit(maxColumns);
     }
 
     private void point(Optional<Pointer> at) {
@@ -70,7 +68,7 @@ final class ChartsPane extends VBox {
         long millis = at.map(it -> it.over().millisAt(it.x())).orElse(0L);
         for (Tile tile : all) {
             tile.figure.setText(
-                    ActivityCharts.figure(tile.metric, at.isPresent() ? tile.chart.valueAt(millis) : tile.now));
+                    ActivityCharts.formatValue(tile.metric, at.isPresent() ? tile.chart.valueAt(millis) : tile.now));
         }
         legend.setText(
                 at.isEmpty()
@@ -78,7 +76,7 @@ final class ChartsPane extends VBox {
                         : texts.text(
                                 "pointed",
                                 charts.noteNear(millis)
-                                        .map(ActivityCharts.Note::words)
+                                        .map(ActivityCharts.Note::description)
                                         .orElse(Formats.clockTime(millis))));
     }
 
@@ -88,9 +86,9 @@ final class ChartsPane extends VBox {
         private final DrawingPane canvas = new DrawingPane(this::draw);
         private LineChart chart;
         private double now = Double.NaN;
-        private Sketch drawn = new Sketch(0, 0, 0);
+        private DrawingBuilder drawn = new DrawingBuilder(0, 0, 0);
 
-        Tile(Metric metric, Destinations destinations) {
+        Tile(Metric metric, OverviewRoutes routes) {
             this.metric = metric;
             this.chart = charts.chart(metric);
             setId("chart-" + metric.name().toLowerCase(Locale.ROOT));
@@ -101,8 +99,7 @@ final class ChartsPane extends VBox {
             canvas.setOnMouseClicked(event -> {
                 long millis = millisAt(event.getX());
                 Optional<ActivityCharts.Note> note = charts.noteNear(millis);
-                destinations
-                        .moment()
+                routes.moment()
                         .accept(
                                 note.flatMap(ActivityCharts.Note::key),
                                 charts.nanosAt(note.map(near -> near.marker().wallMillis())
@@ -114,9 +111,9 @@ final class ChartsPane extends VBox {
             getChildren().addAll(heading, canvas);
         }
 
-        private void draw(Sketch sketch) {
-            drawn = sketch;
-            chart.draw(sketch);
+        private void draw(DrawingBuilder builder) {
+            drawn = builder;
+            chart.draw(builder);
         }
 
         private long millisAt(double x) {

@@ -1,17 +1,17 @@
 package io.ticketing.app.ui.overview;
 
 import io.ticketing.app.diagnosis.Finding;
+import io.ticketing.app.diagnosis.FindingFormatter;
 import io.ticketing.app.diagnosis.FindingKind;
-import io.ticketing.app.diagnosis.FindingWords;
 import io.ticketing.app.diagnosis.NextStep;
-import io.ticketing.app.insight.client.Party;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.insight.client.ClientSnapshot;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.CopyLabel;
 import io.ticketing.app.ui.kit.DrawingPane;
+import io.ticketing.app.ui.kit.ItemLists;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Panes;
-import io.ticketing.app.ui.kit.ShownLists;
 import io.ticketing.app.ui.kit.ThemeColours;
 import io.ticketing.app.ui.names.ContactPane;
 import io.ticketing.app.words.Texts;
@@ -39,10 +39,10 @@ final class FindingCard extends HBox {
      */
     private static final long BEFORE_END_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final Texts texts = Texts.beside(FindingCard.class);
-    private final Destinations destinations;
+    private final Texts texts = Texts.forPackageOf(FindingCard.class);
+    private final OverviewRoutes routes;
     private final FindingText text = new FindingText();
-    private final SteadyParagraph advice = new SteadyParagraph("finding-advice");
+    private final StableHeightLabel advice = new StableHeightLabel("finding-advice");
     private final ContactPane contact;
     private final CopyLabel clients = new CopyLabel(texts.text("clients.copy"), "finding-clients");
     private final Button step = button("finding-step", this::takeStep);
@@ -53,17 +53,17 @@ final class FindingCard extends HBox {
     private final DrawingPane canvas;
     private final VBox chart;
     private Finding finding;
-    private Situation situation;
-    private Optional<Evidence> evidence = Optional.empty();
+    private OverviewSnapshot snapshot;
+    private Optional<FindingChart> evidence = Optional.empty();
 
-    FindingCard(Finding finding, Situation situation, Destinations destinations, ThemeColours colours) {
+    FindingCard(Finding finding, OverviewSnapshot snapshot, OverviewRoutes routes, ThemeColours colours) {
         this.finding = finding;
-        this.situation = situation;
-        this.destinations = destinations;
-        this.contact = new ContactPane(situation.names());
-        this.thresholds = button("finding-thresholds", destinations.thresholds());
+        this.snapshot = snapshot;
+        this.routes = routes;
+        this.contact = new ContactPane(snapshot.lookup());
+        this.thresholds = button("finding-thresholds", routes.thresholds());
         this.canvas = new DrawingPane(
-                colours, sketch -> evidence.ifPresent(shown -> shown.chart().draw(sketch)));
+                colours, builder -> evidence.ifPresent(shown -> shown.chart().draw(builder)));
         this.chart = Panes.column("finding-chart", 0, chartTitle, canvas);
         getStyleClass().add("finding-card");
         setMinHeight(USE_PREF_SIZE);
@@ -93,56 +93,56 @@ final class FindingCard extends HBox {
         return button;
     }
 
-    void show(Finding next, Situation now) {
+    void show(Finding next, OverviewSnapshot now) {
         finding = next;
-        situation = now;
-        text.show(finding, situation, this);
-        advice.say(situation.advice(finding));
-        showCallees();
+        snapshot = now;
+        text.show(finding, snapshot, this);
+        advice.showText(snapshot.advice(finding));
+        showContacts();
         showButtons();
-        evidence = Evidence.of(finding, situation);
+        evidence = FindingChart.of(finding, snapshot);
         chart.setVisible(evidence.isPresent());
-        chartTitle.setText(evidence.map(Evidence::title).orElse(""));
+        chartTitle.setText(evidence.map(FindingChart::title).orElse(""));
         canvas.draw();
     }
 
-    private void showCallees() {
-        Names names = situation.names();
+    private void showContacts() {
+        NameLookup lookup = snapshot.lookup();
         String named = finding.clients().stream()
-                .map(Party::address)
-                .filter(address -> names.ofAddress(address).isPresent())
+                .map(ClientSnapshot::address)
+                .filter(address -> lookup.ofAddress(address).isPresent())
                 .findFirst()
                 .orElse("");
         finding.keys().stream().findFirst().ifPresent(key -> contact.show(named, key));
-        clients.show(Callees.line(finding, names), String.join(" ", Callees.addresses(finding)));
+        clients.show(FindingContacts.line(finding, lookup), String.join(" ", FindingContacts.addresses(finding)));
     }
 
     private void showButtons() {
-        FindingWords words = situation.words();
+        FindingFormatter formatter = snapshot.formatter();
         NextStep next = finding.nextStep();
         boolean isRelease = next instanceof NextStep.Release;
         boolean hasKeys = !finding.keys().isEmpty() || finding.pattern().isPresent();
-        boolean isOffered = finding.stands()
+        boolean isOffered = finding.isActive()
                 && !(next instanceof NextStep.ShowKeys)
-                && !(isRelease && situation.isLastSeen(finding))
-                && destinations.isPossible().test(next);
-        step.setText(isOffered ? words.step(next) : "");
-        ShownLists.update(step.getStyleClass(), isRelease ? List.of("button", "danger-button") : List.of("button"));
-        back.setText(finding.stands() ? "" : texts.text("step.back"));
-        keys.setText(hasKeys ? words.step(new NextStep.ShowKeys()) : "");
+                && !(isRelease && snapshot.isLastSeen(finding))
+                && routes.isPossible().test(next);
+        step.setText(isOffered ? formatter.step(next) : "");
+        ItemLists.update(step.getStyleClass(), isRelease ? List.of("button", "danger-button") : List.of("button"));
+        back.setText(finding.isActive() ? "" : texts.text("step.back"));
+        keys.setText(hasKeys ? formatter.step(new NextStep.ShowKeys()) : "");
         thresholds.setText(finding.kind() == FindingKind.THRESHOLD ? texts.text("step.thresholds") : "");
     }
 
     private void takeStep() {
-        destinations.step().accept(finding.nextStep());
+        routes.step().accept(finding.nextStep());
     }
 
     private void showKeys() {
-        destinations.keys().accept(situation.words().title(finding), finding::concerns);
+        routes.keys().accept(snapshot.formatter().title(finding), finding::concerns);
     }
 
     private void goBack() {
         long lastNanos = finding.untilNanos().orElseThrow() - BEFORE_END_NANOS;
-        destinations.moment().accept(Optional.empty(), Math.max(finding.sinceNanos(), lastNanos));
+        routes.moment().accept(Optional.empty(), Math.max(finding.sinceNanos(), lastNanos));
     }
 }

@@ -1,24 +1,24 @@
 package io.ticketing.app.ui.overview;
 
 import io.ticketing.app.diagnosis.Finding;
-import io.ticketing.app.diagnosis.FindingWords;
+import io.ticketing.app.diagnosis.FindingFormatter;
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.table.Columns;
 
 /** The columns for exporting findings. */
 final class FindingColumns extends Columns<Finding> {
-    FindingColumns(FindingWords words) {
+    FindingColumns(FindingFormatter formatter) {
         field("kind", finding -> new Cell.Text(finding.kind().id()));
         field("severity", finding -> new Cell.Text(finding.severity().id()));
         field("subject", finding -> Cell.text(finding.subject()));
-        field("clients", finding -> new Cell.Texts(Callees.addresses(finding)));
+        field("clients", finding -> new Cell.Texts(FindingContacts.addresses(finding)));
         field("since", (finding, now) -> now.time(finding.sinceNanos()));
         field(
                 "until",
-                (finding, now) -> finding.stands()
+                (finding, now) -> finding.isActive()
                         ? Cell.NOTHING
                         : now.time(finding.untilNanos().getAsLong()));
-        field("summary", finding -> new Cell.Text(words.summary(finding)));
-        field("advice", finding -> new Cell.Text(words.advice(finding)));
+        field("summary", finding -> new Cell.Text(formatter.summary(finding)));
+        field("advice", finding -> new Cell.Text(formatter.advice(finding)));
     }
 }

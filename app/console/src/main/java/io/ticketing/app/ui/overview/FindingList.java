@@ -2,8 +2,8 @@ package io.ticketing.app.ui.overview;
 
 import io.ticketing.app.diagnosis.Finding;
 import io.ticketing.app.ui.kit.Buttons;
-import io.ticketing.app.ui.kit.RecentTouch;
-import io.ticketing.app.ui.kit.ShownLists;
+import io.ticketing.app.ui.kit.ItemLists;
+import io.ticketing.app.ui.kit.RecentInteraction;
 import io.ticketing.app.ui.kit.ThemeColours;
 import io.ticketing.app.words.Texts;
 import java.util.LinkedHashMap;
@@ -20,12 +20,12 @@ import javafx.scene.layout.VBox;
 final class FindingList extends VBox {
     private static final int PAGE = 10;
 
-    private final Texts texts = Texts.beside(FindingList.class);
-    private final Destinations destinations;
+    private final Texts texts = Texts.forPackageOf(FindingList.class);
+    private final OverviewRoutes routes;
     private final LongSupplier paceNanos;
     private final ThemeColours colours = new ThemeColours();
     private final FindingOrder order = new FindingOrder();
-    private final RecentTouch touch = new RecentTouch();
+    private final RecentInteraction interaction = new RecentInteraction();
     private final VBox cards = new VBox();
     private final Button more;
     private Map<Long, FindingCard> cardsById = Map.of();
@@ -37,8 +37,8 @@ final class FindingList extends VBox {
      *
      * @param heading the nodes to show above the cards
      */
-    FindingList(String id, Destinations destinations, LongSupplier paceNanos, Node... heading) {
-        this.destinations = destinations;
+    FindingList(String id, OverviewRoutes routes, LongSupplier paceNanos, Node... heading) {
+        this.routes = routes;
         this.paceNanos = paceNanos;
         this.more = Buttons.of(id + "-more", "", this::showMore);
         setId(id);
@@ -48,30 +48,30 @@ final class FindingList extends VBox {
         setVisible(false);
         managedProperty().bind(visibleProperty());
         more.managedProperty().bind(more.visibleProperty());
-        addEventFilter(MouseEvent.MOUSE_MOVED, _ -> touch.note(paceNanos.getAsLong()));
-        addEventFilter(ScrollEvent.SCROLL, _ -> touch.note(paceNanos.getAsLong()));
+        addEventFilter(MouseEvent.MOUSE_MOVED, _ -> interaction.note(paceNanos.getAsLong()));
+        addEventFilter(ScrollEvent.SCROLL, _ -> interaction.note(paceNanos.getAsLong()));
         getChildren().addAll(heading);
         getChildren().addAll(colours.node(), cards, more);
     }
 
-    void show(List<Finding> findings, Situation situation) {
-        showAgain = () -> show(findings, situation);
+    void show(List<Finding> findings, OverviewSnapshot snapshot) {
+        showAgain = () -> show(findings, snapshot);
         if (findings.isEmpty()) {
             limit = PAGE;
         }
         long nowNanos = paceNanos.getAsLong();
         Map<Long, FindingCard> next = new LinkedHashMap<>();
-        for (FindingOrder.Entry entry :
-                order.arrange(findings, touch.lasts(nowNanos), nowNanos).subList(0, Math.min(limit, findings.size()))) {
+        for (FindingOrder.Entry entry : order.arrange(findings, interaction.isRecent(nowNanos), nowNanos)
+                .subList(0, Math.min(limit, findings.size()))) {
             FindingCard card = cardsById.get(entry.id());
             if (card == null) {
-                card = new FindingCard(entry.finding(), situation, destinations, colours);
+                card = new FindingCard(entry.finding(), snapshot, routes, colours);
             }
-            card.show(entry.finding(), situation);
+            card.show(entry.finding(), snapshot);
             next.put(entry.id(), card);
         }
         cardsById = next;
-        ShownLists.update(cards.getChildren(), List.copyOf(next.values()));
+        ItemLists.update(cards.getChildren(), List.copyOf(next.values()));
         int hidden = findings.size() - next.size();
         more.setVisible(hidden > 0);
         more.setText(texts.text("more", Math.min(hidden, PAGE), findings.size()));

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.overview;
 
 import io.ticketing.app.diagnosis.Finding;
-import io.ticketing.app.diagnosis.FindingWords;
+import io.ticketing.app.diagnosis.FindingFormatter;
 import io.ticketing.app.diagnosis.Severity;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Icons;
@@ -20,29 +20,30 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
  * JavaFX thread.
  */
 public final class FindingNotifier {
-    private final Texts texts = Texts.beside(FindingNotifier.class);
+    private final Texts texts = Texts.forPackageOf(FindingNotifier.class);
     private final OverviewViewModel model;
     private final BooleanSupplier isQuiet;
-    private final Consumer<String> tell;
+    private final Consumer<String> showNotice;
     private final FontIcon icon = Icons.of(MaterialDesignA.ALERT);
     private final Button badge;
-    private FindingNotices notices = new FindingNotices();
-    private @Nullable Situation shown;
+    private FindingAnnouncer announcer = new FindingAnnouncer();
+    private @Nullable OverviewSnapshot shown;
 
     /**
      * Creates a notifier for the model's findings.
      *
      * @param isQuiet returns whether notices are turned off
-     * @param tell shows a notice
+     * @param showNotice shows a notice
      * @param open opens the view of the findings
      */
-    public FindingNotifier(OverviewViewModel model, BooleanSupplier isQuiet, Consumer<String> tell, Runnable open) {
+    public FindingNotifier(
+            OverviewViewModel model, BooleanSupplier isQuiet, Consumer<String> showNotice, Runnable open) {
         this.model = model;
         this.isQuiet = isQuiet;
-        this.tell = tell;
+        this.showNotice = showNotice;
         this.badge = Buttons.badge("alarm-badge", texts.text("badge.hint"), MaterialDesignA.ALERT, open);
         badge.setGraphic(icon);
-        model.target().addListener((_, _, _) -> notices = new FindingNotices());
+        model.target().addListener((_, _, _) -> announcer = new FindingAnnouncer());
     }
 
     /** Returns the badge that shows the number of urgent findings. It is hidden while there are none. */
@@ -54,30 +55,31 @@ public final class FindingNotifier {
     @SuppressWarnings("ReferenceEquality") // The situation is large, and is the same object while unchanged.
     public void tick(long nowNanos) {
         model.refresh();
-        Situation situation = model.situation();
-        if (situation == shown) {
+        OverviewSnapshot snapshot = model.situation();
+        if (snapshot == shown) {
             return;
         }
-        shown = situation;
-        List<Finding> urgent = situation.diagnosis().standing().stream()
+        shown = snapshot;
+        List<Finding> urgent = snapshot.diagnosis().active().stream()
                 .filter(finding -> finding.severity().isAtLeast(Severity.WARNING))
                 .toList();
         badge.setText(urgent.isEmpty() ? "" : texts.text("badge", urgent.size()));
         urgent.stream().findFirst().map(Finding::severity).ifPresent(worst -> {
-            Tones.mark(badge, worst);
-            icon.setIconCode(Tones.icon(worst));
+            SeverityStyles.mark(badge, worst);
+            icon.setIconCode(SeverityStyles.icon(worst));
         });
-        List<Finding> due = notices.due(urgent, nowNanos).stream()
-                .filter(finding -> !situation.isLastSeen(finding))
+        List<Finding> due = announcer.due(urgent, nowNanos).stream()
+                .filter(finding -> !snapshot.isLastSeen(finding))
                 .toList();
         if (!due.isEmpty() && !isQuiet.getAsBoolean()) {
-            tell.accept(notice(due, situation.words()));
+            showNotice.accept(notice(due, snapshot.formatter()));
         }
     }
 
-    private String notice(List<Finding> due, FindingWords words) {
+    private String notice(List<Finding> due, FindingFormatter formatter) {
         Finding first = due.getFirst();
-        String one = texts.text("notice", words.title(first), words.severity(first.severity()), words.summary(first));
+        String one = texts.text(
+                "notice", formatter.title(first), formatter.severity(first.severity()), formatter.summary(first));
         return due.size() == 1 ? one : texts.text("notice.many", one, due.size() - 1);
     }
 }

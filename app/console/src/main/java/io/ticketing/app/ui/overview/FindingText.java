@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.overview;
 
 import io.ticketing.app.diagnosis.Finding;
-import io.ticketing.app.diagnosis.FindingWords;
+import io.ticketing.app.diagnosis.FindingFormatter;
 import io.ticketing.app.ui.kit.Icons;
 import io.ticketing.app.ui.kit.Labels;
 import javafx.css.PseudoClass;
@@ -21,7 +21,7 @@ final class FindingText extends VBox {
     private final Label title = Labels.uncut("", "finding-title");
     private final Label severity = Labels.uncut("", "finding-severity");
     private final Label when = Labels.uncut("", "finding-when");
-    private final SteadyParagraph summary = new SteadyParagraph("finding");
+    private final StableHeightLabel summary = new StableHeightLabel("finding");
 
     FindingText() {
         getStyleClass().add("finding-text");
@@ -32,14 +32,14 @@ final class FindingText extends VBox {
     }
 
     /** Shows a finding, and gives the surrounding card the finding's color. */
-    void show(Finding finding, Situation situation, Node card) {
-        FindingWords words = situation.words();
-        Tones.mark(card, finding.severity());
-        card.pseudoClassStateChanged(FADED, !finding.stands() || situation.isLastSeen(finding));
-        icon.setIconCode(finding.stands() ? Tones.icon(finding.severity()) : MaterialDesignH.HISTORY);
-        title.setText(words.title(finding));
-        severity.setText(words.severity(finding.severity()));
-        when.setText(situation.when(finding));
-        summary.say(words.summary(finding));
+    void show(Finding finding, OverviewSnapshot snapshot, Node card) {
+        FindingFormatter formatter = snapshot.formatter();
+        SeverityStyles.mark(card, finding.severity());
+        card.pseudoClassStateChanged(FADED, !finding.isActive() || snapshot.isLastSeen(finding));
+        icon.setIconCode(finding.isActive() ? SeverityStyles.icon(finding.severity()) : MaterialDesignH.HISTORY);
+        title.setText(formatter.title(finding));
+        severity.setText(formatter.severity(finding.severity()));
+        when.setText(snapshot.when(finding));
+        summary.showText(formatter.summary(finding));
     }
 }

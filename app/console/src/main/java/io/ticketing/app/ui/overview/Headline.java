@@ -14,7 +14,7 @@ final class Headline extends HBox {
     private final FontIcon icon = Icons.of(MaterialDesignH.HELP_CIRCLE_OUTLINE, "headline-icon");
     private final Label headline = Labels.note("overview-sentence");
     private final Label fault = Labels.note("overview-fault", "warning-text");
-    private final SteadyParagraph scope = new SteadyParagraph("hint");
+    private final StableHeightLabel scope = new StableHeightLabel("hint");
 
     Headline() {
         getStyleClass().add("headline");
@@ -26,10 +26,10 @@ final class Headline extends HBox {
     }
 
     void show(Verdict verdict) {
-        Tones.mark(this, verdict.tone());
-        icon.setIconCode(Tones.icon(verdict.tone()));
+        SeverityStyles.mark(this, verdict.level());
+        icon.setIconCode(SeverityStyles.icon(verdict.level()));
         headline.setText(verdict.headline());
         fault.setText(verdict.fault());
-        scope.say(verdict.scope());
+        scope.showText(verdict.scope());
     }
 }

@@ -16,14 +16,14 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /** Lists each node with its role, or the single server. Each entry is a link to its node. */
 final class NodesLine extends FlowPane {
-    private final Texts texts = Texts.beside(NodesLine.class);
-    private final Destinations destinations;
+    private final Texts texts = Texts.forPackageOf(NodesLine.class);
+    private final OverviewRoutes routes;
     private List<Entry> shown = List.of();
 
-    private record Entry(HostPort client, String words, boolean isLive) {}
+    private record Entry(HostPort client, String label, boolean isLive) {}
 
-    NodesLine(Destinations destinations) {
-        this.destinations = destinations;
+    NodesLine(OverviewRoutes routes) {
+        this.routes = routes;
         getStyleClass().add("nodes-line");
     }
 
@@ -64,11 +64,11 @@ final class NodesLine extends FlowPane {
 
     private Node link(Entry entry) {
         Hyperlink link = new Hyperlink(
-                entry.words(),
+                entry.label(),
                 entry.isLive()
                         ? Icons.of(MaterialDesignC.CHECK_CIRCLE, "mark-good")
                         : Icons.of(MaterialDesignA.ALERT, "mark-alarm"));
-        link.setOnAction(_ -> destinations.node().accept(entry.client()));
+        link.setOnAction(_ -> routes.node().accept(entry.client()));
         return link;
     }
 }

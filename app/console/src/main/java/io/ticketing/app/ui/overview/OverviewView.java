@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.overview;
 
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.export.Exportable;
-import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.ui.alarms.AlarmsView;
 import io.ticketing.app.ui.kit.Buttons;
@@ -35,20 +35,20 @@ public final class OverviewView extends BorderPane implements View {
     private static final int CHART_COLUMNS = 3;
     private static final double TILE_EMS = 20;
 
-    private final Texts texts = Texts.beside(OverviewView.class);
+    private final Texts texts = Texts.forPackageOf(OverviewView.class);
     private final OverviewViewModel model;
     private final NodesLine nodes;
     private final BorderPane top = new BorderPane();
     private final FlowPane tools = new FlowPane();
     private final Headline headline = new Headline();
-    private final FindingList standing;
+    private final FindingList activeList;
     private final FindingList ended;
     private final ChartsPane charts;
     private final AlarmsView alarms;
     private final Hyperlink alarmsSwitch = new Hyperlink();
     private final VBox content;
     private final ScrollPane scroll;
-    private @Nullable Situation shown;
+    private @Nullable OverviewSnapshot shown;
 
     /**
      * Creates the view.
@@ -60,22 +60,22 @@ public final class OverviewView extends BorderPane implements View {
             OverviewViewModel model,
             AlarmsView alarms,
             Node saveIncident,
-            Destinations destinations,
+            OverviewRoutes routes,
             ObjIntConsumer<Scene> dress,
             LongSupplier paceNanos) {
         this.model = model;
         this.alarms = alarms;
-        this.nodes = new NodesLine(destinations);
-        this.charts = new ChartsPane(model.situation(), destinations, TILE_EMS);
-        this.standing = new FindingList("findings-standing", destinations, paceNanos);
+        this.nodes = new NodesLine(routes);
+        this.charts = new ChartsPane(model.situation(), routes, TILE_EMS);
+        this.activeList = new FindingList("findings-standing", routes, paceNanos);
         this.ended = new FindingList(
                 "findings-ended",
-                destinations,
+                routes,
                 paceNanos,
                 new VBox(
                         Labels.paragraph(texts.text("ended"), "view-title"),
                         Labels.paragraph(texts.text("ended.hint"), "hint")));
-        this.content = new VBox(headline, standing, charts, ended, alarmsSwitch, alarms);
+        this.content = new VBox(headline, activeList, charts, ended, alarmsSwitch, alarms);
         this.scroll = Panes.scrolling(content);
         getStyleClass().add("overview");
         tools.getChildren()
@@ -84,12 +84,12 @@ public final class OverviewView extends BorderPane implements View {
                                 "overview-wall",
                                 texts.text("wall"),
                                 MaterialDesignF.FULLSCREEN,
-                                () -> Wall.show(getScene().getWindow(), model, destinations, dress)),
+                                () -> WallDisplay.show(getScene().getWindow(), model, routes, dress)),
                         Buttons.of(
                                 "overview-thresholds",
                                 texts.text("thresholds"),
                                 MaterialDesignT.TUNE,
-                                destinations.thresholds()),
+                                routes.thresholds()),
                         saveIncident);
         layOut();
     }
@@ -122,14 +122,14 @@ public final class OverviewView extends BorderPane implements View {
     @SuppressWarnings("ReferenceEquality") // The situation is large, and is the same object while unchanged.
     public void tick(long nowNanos) {
         model.refresh();
-        Situation situation = model.situation();
-        if (situation != shown) {
-            shown = situation;
-            nodes.show(situation.state());
-            headline.show(Verdict.of(situation));
-            standing.show(situation.standing(), situation);
-            ended.show(situation.diagnosis().ended(), situation);
-            charts.show(situation);
+        OverviewSnapshot snapshot = model.situation();
+        if (snapshot != shown) {
+            shown = snapshot;
+            nodes.show(snapshot.state());
+            headline.show(Verdict.of(snapshot));
+            activeList.show(snapshot.activeFindings(), snapshot);
+            ended.show(snapshot.diagnosis().ended(), snapshot);
+            charts.show(snapshot);
             nameAlarmsSwitch();
         }
         placeTools();
@@ -156,7 +156,7 @@ public final class OverviewView extends BorderPane implements View {
      */
     private void placeCharts() {
         double em = alarmsSwitch.getFont().getSize();
-        boolean hasFindings = standing.isVisible() || ended.isVisible();
+        boolean hasFindings = activeList.isVisible() || ended.isVisible();
         boolean isBeside = hasFindings && getWidth() >= WIDE_EMS * em && getHeight() >= HIGH_EMS * em;
         if (isBeside && getRight() == null) {
             content.getChildren().remove(charts);
@@ -192,10 +192,10 @@ public final class OverviewView extends BorderPane implements View {
     }
 
     @Override
-    public List<Exportable> exports(Supplier<Instants> now) {
+    public List<Exportable> exports(Supplier<ClockMapping> now) {
         Exportable findings = new Exportable.Table("findings", () -> {
-            Situation situation = model.situation();
-            return () -> new FindingColumns(situation.words()).sheet(situation.allFindings(), situation.now());
+            OverviewSnapshot snapshot = model.situation();
+            return () -> new FindingColumns(snapshot.formatter()).sheet(snapshot.allFindings(), snapshot.now());
         });
         Exportable charts =
                 new Exportable.Chart("overview-chart", () -> new ActivityCharts(model.situation()).drawing());

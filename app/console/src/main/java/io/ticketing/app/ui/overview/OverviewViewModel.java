@@ -1,16 +1,16 @@
 package io.ticketing.app.ui.overview;
 
 import io.ticketing.app.diagnosis.Diagnosis;
-import io.ticketing.app.export.Instants;
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.insight.InsightSnapshot;
-import io.ticketing.app.insight.Insights;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.insight.InsightSource;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Target;
-import io.ticketing.app.threshold.Alarms;
+import io.ticketing.app.threshold.AlarmSource;
 import io.ticketing.app.threshold.AlarmsSnapshot;
-import io.ticketing.app.ui.drill.OwnFaults;
+import io.ticketing.app.ui.drill.InjectedFaults;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -22,31 +22,35 @@ import javafx.beans.value.ObservableValue;
  * JavaFX thread.
  */
 public final class OverviewViewModel {
-    private final Insights insights;
-    private final Alarms alarms;
-    private final Supplier<OwnFaults> faults;
-    private final Supplier<Instants> now;
-    private final Names names;
+    private final InsightSource source;
+    private final AlarmSource alarms;
+    private final Supplier<InjectedFaults> faults;
+    private final Supplier<ClockMapping> now;
+    private final NameLookup lookup;
     private final ReadOnlyObjectWrapper<Optional<Target>> target = new ReadOnlyObjectWrapper<>(Optional.empty());
     private ConsoleState state = ConsoleState.EMPTY;
-    private Situation situation;
+    private OverviewSnapshot snapshot;
     private Locale language = Locale.getDefault();
     private long refreshedNanos;
 
     /** Creates the model without a server. {@code now} supplies the displayed time. */
     public OverviewViewModel(
-            Insights insights, Alarms alarms, Supplier<OwnFaults> faults, Supplier<Instants> now, Names names) {
-        this.insights = insights;
+            InsightSource source,
+            AlarmSource alarms,
+            Supplier<InjectedFaults> faults,
+            Supplier<ClockMapping> now,
+            NameLookup lookup) {
+        this.source = source;
         this.alarms = alarms;
         this.faults = faults;
         this.now = now;
-        this.names = names;
-        this.situation = read();
+        this.lookup = lookup;
+        this.snapshot = read();
     }
 
     /** Returns the current situation, which is the same object until something changes. */
-    public Situation situation() {
-        return situation;
+    public OverviewSnapshot situation() {
+        return snapshot;
     }
 
     /** Returns the displayed server. */
@@ -76,15 +80,15 @@ public final class OverviewViewModel {
      */
     @SuppressWarnings("ReferenceEquality") // The values are large, and are the same objects while unchanged.
     private boolean isExactlyOf(long nowNanos) {
-        return situation.now().nowNanos() == nowNanos
-                && situation.state() == state
-                && situation.insight().activity() == insights.newest().activity();
+        return snapshot.now().nowNanos() == nowNanos
+                && snapshot.state() == state
+                && snapshot.insight().activity() == source.newest().activity();
     }
 
     /** Builds a new situation unconditionally. */
     public void update() {
         language = Locale.getDefault();
-        situation = read();
+        snapshot = read();
     }
 
     /**
@@ -93,20 +97,20 @@ public final class OverviewViewModel {
      */
     @SuppressWarnings("ReferenceEquality") // The diagnosis is large, and is the same object while unchanged.
     private boolean isCurrent() {
-        InsightSnapshot insight = insights.newest();
+        InsightSnapshot insight = source.newest();
         return language.equals(Locale.getDefault())
-                && insight.figuresNanos() == situation.insight().figuresNanos()
-                && insight.diagnosis() == situation.insight().diagnosis()
-                && alarms.newest().standing() == situation.alarms().standing()
-                && state.link().equals(situation.state().link())
-                && state.target().equals(situation.state().target())
-                && faults.get().equals(situation.faults());
+                && insight.statisticsNanos() == snapshot.insight().statisticsNanos()
+                && insight.diagnosis() == snapshot.insight().diagnosis()
+                && alarms.newest().activeCount() == snapshot.alarms().activeCount()
+                && state.link().equals(snapshot.state().link())
+                && state.target().equals(snapshot.state().target())
+                && faults.get().equals(snapshot.faults());
     }
 
-    private Situation read() {
-        InsightSnapshot insight = insights.newest();
+    private OverviewSnapshot read() {
+        InsightSnapshot insight = source.newest();
         AlarmsSnapshot newest = alarms.newest();
         Diagnosis diagnosis = state.target().isPresent() ? insight.diagnosisWith(newest) : Diagnosis.NONE;
-        return new Situation(state, insight, newest, diagnosis, faults.get(), now.get(), names);
+        return new OverviewSnapshot(state, insight, newest, diagnosis, faults.get(), now.get(), lookup);
     }
 }

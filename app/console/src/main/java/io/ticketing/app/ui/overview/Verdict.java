@@ -1,11 +1,11 @@
 package io.ticketing.app.ui.overview;
 
 import io.ticketing.app.diagnosis.Diagnosis;
+import io.ticketing.app.diagnosis.DiagnosisScope;
 import io.ticketing.app.diagnosis.FindingKind;
-import io.ticketing.app.diagnosis.Scope;
 import io.ticketing.app.diagnosis.Severity;
 import io.ticketing.app.state.Link;
-import io.ticketing.app.ui.drill.OwnFaults;
+import io.ticketing.app.ui.drill.InjectedFaults;
 import io.ticketing.app.words.Texts;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,12 +20,12 @@ import java.util.stream.Stream;
  * @param scope sentences on what was examined and what could not be
  * @param fault sentences on the faults that this console causes in the server; empty if there are none
  */
-public record Verdict(Tone tone, String headline, String scope, String fault) {
-    private static final long SHORTEST_LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final Texts texts = Texts.beside(Verdict.class);
+public record Verdict(VerdictLevel level, String headline, String scope, String fault) {
+    private static final long MIN_OBSERVATION_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final Texts texts = Texts.forPackageOf(Verdict.class);
 
     /** The level of a verdict, which determines its icon and color. */
-    public enum Tone {
+    public enum VerdictLevel {
         CRITICAL,
         WARNING,
         /** The console cannot determine the server's condition. */
@@ -34,70 +34,70 @@ public record Verdict(Tone tone, String headline, String scope, String fault) {
         CALM
     }
 
-    public static Verdict of(Situation situation) {
-        Tone tone = tone(situation);
-        return new Verdict(tone, headline(tone, situation), scope(situation), fault(situation.faults()));
+    public static Verdict of(OverviewSnapshot snapshot) {
+        VerdictLevel level = tone(snapshot);
+        return new Verdict(level, headline(level, snapshot), scope(snapshot), fault(snapshot.faults()));
     }
 
-    private static Tone tone(Situation situation) {
-        Diagnosis diagnosis = situation.diagnosis();
+    private static VerdictLevel tone(OverviewSnapshot snapshot) {
+        Diagnosis diagnosis = snapshot.diagnosis();
         if (count(diagnosis, Severity.CRITICAL) > 0) {
-            return Tone.CRITICAL;
+            return VerdictLevel.CRITICAL;
         }
-        if (diagnosis.needsAttention() || situation.faults().any()) {
-            return Tone.WARNING;
+        if (diagnosis.needsAttention() || snapshot.faults().any()) {
+            return VerdictLevel.WARNING;
         }
-        Scope scope = diagnosis.scope();
-        boolean hasLooked = scope.heardNanos() - scope.fromNanos() >= SHORTEST_LOOK_NANOS;
-        return situation.seesKeys() && hasLooked && !scope.isLoadingHistory() ? Tone.CALM : Tone.UNKNOWN;
+        DiagnosisScope scope = diagnosis.scope();
+        boolean hasLooked = scope.toNanos() - scope.fromNanos() >= MIN_OBSERVATION_NANOS;
+        return snapshot.seesKeys() && hasLooked && !scope.isLoadingHistory() ? VerdictLevel.CALM : VerdictLevel.UNKNOWN;
     }
 
-    private static String headline(Tone tone, Situation situation) {
-        Diagnosis diagnosis = situation.diagnosis();
+    private static String headline(VerdictLevel level, OverviewSnapshot snapshot) {
+        Diagnosis diagnosis = snapshot.diagnosis();
         if (diagnosis.needsAttention()) {
             return Stream.of(Severity.values())
                     .filter(severity -> count(diagnosis, severity) > 0)
                     .map(severity -> texts.text("count." + severity.id(), count(diagnosis, severity)))
                     .collect(Collectors.joining(", "));
         }
-        if (situation.faults().any()) {
-            return texts.text(situation.faults().isDrillRunning() ? "verdict.drill" : "verdict.fault");
+        if (snapshot.faults().any()) {
+            return texts.text(snapshot.faults().isDrillRunning() ? "verdict.drill" : "verdict.fault");
         }
-        if (tone == Tone.UNKNOWN) {
-            if (situation.state().link() instanceof Link.None) {
+        if (level == VerdictLevel.UNKNOWN) {
+            if (snapshot.state().link() instanceof Link.None) {
                 return texts.text("verdict.unconnected");
             }
-            if (!situation.seesKeys()) {
+            if (!snapshot.seesKeys()) {
                 return texts.text("verdict.unknown");
             }
             return texts.text(diagnosis.scope().isLoadingHistory() ? "verdict.loading" : "verdict.begun");
         }
-        if (!diagnosis.standing().isEmpty()) {
-            return texts.text("verdict.notices", diagnosis.standing().size());
+        if (!diagnosis.active().isEmpty()) {
+            return texts.text("verdict.notices", diagnosis.active().size());
         }
         return texts.text(diagnosis.ended().isEmpty() ? "verdict.calm" : "verdict.calm.again");
     }
 
     private static long count(Diagnosis diagnosis, Severity severity) {
-        return diagnosis.standing().stream()
+        return diagnosis.active().stream()
                 .filter(finding -> finding.severity() == severity)
                 .count();
     }
 
-    private static String scope(Situation situation) {
-        Diagnosis diagnosis = situation.diagnosis();
+    private static String scope(OverviewSnapshot snapshot) {
+        Diagnosis diagnosis = snapshot.diagnosis();
         List<String> sentences = new ArrayList<>();
-        if (situation.state().link() instanceof Link.None) {
+        if (snapshot.state().link() instanceof Link.None) {
             return texts.text("scope.connect");
         }
-        if (diagnosis.scope().sight() != Scope.Sight.NO_SERVER) {
-            sentences.add(situation.words().scope(diagnosis.scope()));
+        if (diagnosis.scope().observationState() != DiagnosisScope.ObservationState.NO_SERVER) {
+            sentences.add(snapshot.formatter().scope(diagnosis.scope()));
         }
-        if (diagnosis.standing().stream().noneMatch(finding -> finding.kind() == FindingKind.UNREACHABLE)) {
-            if (situation.state().link() instanceof Link.Lost lost) {
-                sentences.add(Texts.said(lost.reason()));
-            } else if (situation.state().link() instanceof Link.Refused refused) {
-                sentences.add(Texts.said(refused.problem()));
+        if (diagnosis.active().stream().noneMatch(finding -> finding.kind() == FindingKind.UNREACHABLE)) {
+            if (snapshot.state().link() instanceof Link.Lost lost) {
+                sentences.add(Texts.localized(lost.reason()));
+            } else if (snapshot.state().link() instanceof Link.Refused refused) {
+                sentences.add(Texts.localized(refused.problem()));
             }
         }
         if (diagnosis.leftOut() > 0) {
@@ -106,7 +106,7 @@ public record Verdict(Tone tone, String headline, String scope, String fault) {
         return String.join(" ", sentences);
     }
 
-    private static String fault(OwnFaults faults) {
+    private static String fault(InjectedFaults faults) {
         if (faults.isDrillRunning()) {
             return texts.text("fault.drill");
         }

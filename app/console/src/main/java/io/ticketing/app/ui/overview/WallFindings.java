@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.overview;
 
 import io.ticketing.app.diagnosis.Finding;
-import io.ticketing.app.diagnosis.FindingWords;
+import io.ticketing.app.diagnosis.FindingFormatter;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.KeyText;
@@ -19,7 +19,7 @@ final class WallFindings extends VBox {
     private static final int MAX_CARDS = 6;
     private static final int FEW = 3;
 
-    private final Texts texts = Texts.beside(WallFindings.class);
+    private final Texts texts = Texts.forPackageOf(WallFindings.class);
     private final FindingOrder order = new FindingOrder();
     private final List<FindingText> cards =
             Stream.generate(FindingText::new).limit(MAX_CARDS).toList();
@@ -40,18 +40,18 @@ final class WallFindings extends VBox {
         getChildren().add(rest);
     }
 
-    void show(Situation situation) {
+    void show(OverviewSnapshot snapshot) {
         List<Finding> findings = order
-                .arrange(situation.standing(), false, situation.now().nowNanos())
+                .arrange(snapshot.activeFindings(), false, snapshot.now().nowNanos())
                 .stream()
                 .map(FindingOrder.Entry::finding)
                 .toList();
         for (int i = 0; i < Math.min(MAX_CARDS, findings.size()); i++) {
-            cards.get(i).show(findings.get(i), situation, cards.get(i));
+            cards.get(i).show(findings.get(i), snapshot, cards.get(i));
         }
-        FindingWords words = situation.words();
+        FindingFormatter formatter = snapshot.formatter();
         titles = findings.stream()
-                .map(finding -> (words.title(finding) + " " + KeyText.escaped(finding.subject())).strip())
+                .map(finding -> (formatter.title(finding) + " " + KeyText.escaped(finding.subject())).strip())
                 .toList();
         setVisible(!findings.isEmpty());
         // A few findings leave the remaining space to the charts. Many findings take all that the charts can spare.

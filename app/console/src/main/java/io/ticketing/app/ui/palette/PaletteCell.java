@@ -31,8 +31,8 @@ final class PaletteCell extends ListCell<PaletteCommand> {
             return;
         }
         title.setText(command.title());
-        title.setDisable(!command.isOn());
-        off.setText(command.off());
+        title.setDisable(!command.isEnabled());
+        off.setText(command.disabledReason());
         shortcut.setText(command.shortcut());
         setText(command.title());
         setGraphic(line);

@@ -1,8 +1,8 @@
 package io.ticketing.app.ui.patterns;
 
-import io.ticketing.app.drawing.Ink;
-import io.ticketing.app.drawing.Sketch;
-import io.ticketing.app.insight.pattern.PatternFigures;
+import io.ticketing.app.drawing.DrawingBuilder;
+import io.ticketing.app.drawing.ThemeColour;
+import io.ticketing.app.insight.pattern.PatternSummary;
 import io.ticketing.app.table.PatternColumns;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
@@ -20,62 +20,67 @@ final class LeaseChart {
     private static final double ROW_EMS = 1.8;
     private static final double VALUE_EMS = 6.5;
 
-    private final Texts texts = Texts.beside(LeaseChart.class);
-    private final PatternFigures figures;
+    private final Texts texts = Texts.forPackageOf(LeaseChart.class);
+    private final PatternSummary statistics;
     private final List<Row> rows = new ArrayList<>();
 
-    private record Row(String label, long nanos, String value, Ink ink) {}
+    private record Row(String label, long nanos, String value, ThemeColour colour) {}
 
-    LeaseChart(PatternFigures figures) {
-        this.figures = figures;
-        if (figures.releases() > 0) {
-            addHold(texts.text("chart.p50"), figures.holdP50());
-            addHold(texts.text("chart.p99"), figures.holdP99());
-            addHold(texts.text("chart.longest"), figures.longestHold());
+    LeaseChart(PatternSummary statistics) {
+        this.statistics = statistics;
+        if (statistics.releases() > 0) {
+            addHold(texts.text("chart.p50"), statistics.holdP50());
+            addHold(texts.text("chart.p99"), statistics.holdP99());
+            addHold(texts.text("chart.longest"), statistics.longestHold());
         }
-        if (PatternColumns.hasOneLease(figures)) {
-            addLease(texts.text("chart.lease"), figures.longestLease(), Ink.MUTED);
+        if (PatternColumns.hasOneLease(statistics)) {
+            addLease(texts.text("chart.lease"), statistics.longestLease(), ThemeColour.MUTED);
         } else {
-            addLease(texts.text("chart.lease.shortest"), figures.shortestLease(), Ink.MUTED);
-            addLease(texts.text("chart.lease.longest"), figures.longestLease(), Ink.MUTED);
+            addLease(texts.text("chart.lease.shortest"), statistics.shortestLease(), ThemeColour.MUTED);
+            addLease(texts.text("chart.lease.longest"), statistics.longestLease(), ThemeColour.MUTED);
         }
-        addLease(texts.text("chart.suggested"), TimeUnit.SECONDS.toNanos(figures.suggestedLeaseSeconds()), Ink.ACCENT);
+        addLease(
+                texts.text("chart.suggested"),
+                TimeUnit.SECONDS.toNanos(statistics.suggestedLeaseSeconds()),
+                ThemeColour.ACCENT);
     }
 
     private void addHold(String label, long nanos) {
-        rows.add(new Row(label, nanos, Formats.duration(nanos), Ink.HELD));
+        rows.add(new Row(label, nanos, Formats.duration(nanos), ThemeColour.HELD));
     }
 
-    private void addLease(String label, long nanos, Ink ink) {
+    private void addLease(String label, long nanos, ThemeColour colour) {
         if (nanos > 0) {
-            rows.add(new Row(label, nanos, PatternColumns.wholeSeconds(nanos) + " s", ink));
+            rows.add(new Row(label, nanos, PatternColumns.wholeSeconds(nanos) + " s", colour));
         }
     }
 
-    void draw(Sketch sketch) {
+    void draw(DrawingBuilder builder) {
         double left = rows.stream()
-                        .mapToDouble(row -> sketch.widthOf(row.label()))
+                        .mapToDouble(row -> builder.widthOf(row.label()))
                         .max()
                         .orElse(0)
-                + sketch.em();
-        long mostNanos = Math.max(1, rows.stream().mapToLong(Row::nanos).max().orElse(0));
-        double perNano = Math.max(1, sketch.width() - left - VALUE_EMS * sketch.em()) / mostNanos;
-        double rowHeight = ROW_EMS * sketch.em();
-        double leaseWidth = figures.longestLease() * perNano;
+                + builder.em();
+        long maxNanos = Math.max(1, rows.stream().mapToLong(Row::nanos).max().orElse(0));
+        double perNano = Math.max(1, builder.width() - left - VALUE_EMS * builder.em()) / maxNanos;
+        double rowHeight = ROW_EMS * builder.em();
+        double leaseWidth = statistics.longestLease() * perNano;
         for (int i = 0; i < rows.size(); i++) {
             Row row = rows.get(i);
             double middle = (i + 0.5) * rowHeight;
-            double top = middle - sketch.em() / 2;
+            double top = middle - builder.em() / 2;
             double width = Math.max(2, row.nanos() * perNano);
-            sketch.text(0, middle, row.label(), Ink.MUTED);
-            sketch.box(left, top, width, sketch.em(), row.ink(), 0.85);
-            if (row.ink() == Ink.HELD && figures.longestLease() > 0 && row.nanos() > figures.longestLease()) {
-                sketch.box(left + leaseWidth, top, width - leaseWidth, sketch.em(), Ink.ALARM);
+            builder.text(0, middle, row.label(), ThemeColour.MUTED);
+            builder.box(left, top, width, builder.em(), row.colour(), 0.85);
+            if (row.colour() == ThemeColour.HELD
+                    && statistics.longestLease() > 0
+                    && row.nanos() > statistics.longestLease()) {
+                builder.box(left + leaseWidth, top, width - leaseWidth, builder.em(), ThemeColour.ALARM);
             }
-            sketch.text(left + width + sketch.em() / 2, middle, row.value(), Ink.TEXT);
+            builder.text(left + width + builder.em() / 2, middle, row.value(), ThemeColour.TEXT);
         }
-        if (figures.longestLease() > 0 && figures.releases() > 0) {
-            sketch.line(left + leaseWidth, 0, left + leaseWidth, rows.size() * rowHeight, Ink.MUTED);
+        if (statistics.longestLease() > 0 && statistics.releases() > 0) {
+            builder.line(left + leaseWidth, 0, left + leaseWidth, rows.size() * rowHeight, ThemeColour.MUTED);
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.ticketing.app.ui.patterns;
 
 import io.ticketing.app.insight.pattern.KeyPattern;
-import io.ticketing.app.insight.pattern.PatternFigures;
-import io.ticketing.app.insight.pattern.PatternStatistics;
+import io.ticketing.app.insight.pattern.PatternSummary;
+import io.ticketing.app.insight.pattern.PatternTracker;
 import io.ticketing.app.table.PatternColumns;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.DrawingPane;
@@ -24,20 +24,20 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignK;
  * it only on the JavaFX thread.
  */
 final class LeasePane extends HBox {
-    private final Texts texts = Texts.beside(LeasePane.class);
-    private final LeaseWords words = new LeaseWords();
+    private final Texts texts = Texts.forPackageOf(LeasePane.class);
+    private final LeaseAdviceFormatter formatter = new LeaseAdviceFormatter();
     private final Label pattern = Labels.of("", "view-title");
     private final Label answer = Labels.note("pattern-answer", "strip-title");
     private final Label reasons = Labels.note("pattern-reasons");
     private final Button keys;
-    private Optional<PatternFigures> shown = Optional.empty();
+    private Optional<PatternSummary> shown = Optional.empty();
     private final DrawingPane chart =
-            new DrawingPane(sketch -> shown.ifPresent(row -> new LeaseChart(row).draw(sketch)));
+            new DrawingPane(builder -> shown.ifPresent(row -> new LeaseChart(row).draw(builder)));
 
     LeasePane(Consumer<KeyPattern> showKeys) {
 
         keys = Buttons.of("pattern-keys", texts.text("keys"), MaterialDesignK.KEY_VARIANT, () -> shown.map(
-                        PatternFigures::pattern)
+                        PatternSummary::pattern)
                 .ifPresent(showKeys));
         pattern.setId("pattern-name");
         VBox said = new VBox(6, Panes.row(12, pattern, keys), answer, reasons);
@@ -60,12 +60,12 @@ final class LeasePane extends HBox {
      *
      * @param row the pattern's statistics, or empty if it has none in the chosen time window
      */
-    void show(KeyPattern which, Optional<PatternFigures> row) {
+    void show(KeyPattern which, Optional<PatternSummary> row) {
         shown = row;
         pattern.setText(PatternColumns.ALL.name(which));
-        answer.setText(row.map(words::answer).orElse(""));
-        reasons.setText(row.map(words::reasons).orElseGet(() -> texts.text("quiet")));
-        keys.setVisible(row.isPresent() && !which.equals(PatternStatistics.OTHERS));
+        answer.setText(row.map(formatter::answer).orElse(""));
+        reasons.setText(row.map(formatter::reasons).orElseGet(() -> texts.text("quiet")));
+        keys.setVisible(row.isPresent() && !which.equals(PatternTracker.OTHERS));
         chart.draw();
     }
 }

@@ -1,15 +1,15 @@
 package io.ticketing.app.ui.patterns;
 
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.export.Exportable;
-import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.insight.pattern.KeyPattern;
 import io.ticketing.app.insight.pattern.LeaseFit;
-import io.ticketing.app.insight.pattern.PatternFigures;
+import io.ticketing.app.insight.pattern.PatternSummary;
 import io.ticketing.app.table.PatternColumns;
-import io.ticketing.app.ui.kit.Choice;
 import io.ticketing.app.ui.kit.EmptyReason;
 import io.ticketing.app.ui.kit.EmptyView;
+import io.ticketing.app.ui.kit.EnumToggleBar;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveCell;
 import io.ticketing.app.ui.kit.LiveRow;
@@ -30,11 +30,11 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignI;
 
 /** Lists the key patterns, and shows for each whether its lease is long enough or needlessly long. */
 public final class PatternsView extends BorderPane implements View {
-    private final Texts texts = Texts.beside(PatternsView.class);
+    private final Texts texts = Texts.forPackageOf(PatternsView.class);
     private final PatternsViewModel model;
     private final WindowClocks clocks;
     private final Runnable connect;
-    private final LiveTable<LiveRow<PatternFigures>> table;
+    private final LiveTable<LiveRow<PatternSummary>> table;
     private final EmptyView empty = new EmptyView(MaterialDesignA.ASTERISK, texts, "empty.none");
     private final LeasePane lease;
     private boolean isUpdating;
@@ -60,7 +60,7 @@ public final class PatternsView extends BorderPane implements View {
         setTop(Panes.bar(
                 Labels.title(texts.text("title")),
                 Panes.spacer(),
-                new Choice<>(
+                new EnumToggleBar<>(
                         "patterns", window -> texts.text("window", window.seconds() / 60), model.windowProperty())));
         setCenter(table);
         setBottom(lease);
@@ -74,9 +74,9 @@ public final class PatternsView extends BorderPane implements View {
         table.fillWidth(0.75);
         table.sortBy(
                 (column, ascending) -> keepingSelection(() -> model.sortBy(column, ascending)),
-                PatternsViewModel.FIRST_ORDER,
+                PatternsViewModel.DEFAULT_SORT_COLUMN,
                 true);
-        table.onTouch(() -> model.touch(clocks.paceNanos()));
+        table.onInteraction(() -> model.touch(clocks.paceNanos()));
         table.decorate("VERDICT", (cell, row) -> mark(cell, row.value().fit()));
         table.getSelectionModel().selectedItemProperty().addListener((_, _, row) -> {
             if (!isUpdating && row != null) {
@@ -122,16 +122,16 @@ public final class PatternsView extends BorderPane implements View {
     }
 
     private void explain(EmptyReason reason) {
-        empty.say("empty." + reason.id());
-        empty.offer(reason == EmptyReason.NONE ? texts.text("empty.button") : "", connect);
+        empty.showMessage("empty." + reason.id());
+        empty.setButton(reason == EmptyReason.NONE ? texts.text("empty.button") : "", connect);
     }
 
     @Override
     public void tick(long nowNanos) {
         keepingSelection(() -> model.tick(clocks.paceNanos()));
         table.render(nowNanos);
-        Optional<PatternFigures> row = model.selected().map(LiveRow::value);
-        Optional<KeyPattern> pattern = row.map(PatternFigures::pattern).or(model::chosen);
+        Optional<PatternSummary> row = model.selected().map(LiveRow::value);
+        Optional<KeyPattern> pattern = row.map(PatternSummary::pattern).or(model::chosen);
         lease.setVisible(pattern.isPresent());
         pattern.ifPresent(which -> lease.show(which, row));
     }
@@ -152,7 +152,7 @@ public final class PatternsView extends BorderPane implements View {
     }
 
     @Override
-    public List<Exportable> exports(Supplier<Instants> now) {
+    public List<Exportable> exports(Supplier<ClockMapping> now) {
         return List.of(new Exportable.Table(
                 "patterns", () -> PatternColumns.ALL.sheet(LiveRow.values(model.shown()), now.get())));
     }

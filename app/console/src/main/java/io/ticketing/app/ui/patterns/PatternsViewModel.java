@@ -2,15 +2,15 @@ package io.ticketing.app.ui.patterns;
 
 import io.ticketing.app.insight.InsightQuery;
 import io.ticketing.app.insight.InsightSnapshot;
-import io.ticketing.app.insight.Insights;
+import io.ticketing.app.insight.InsightSource;
 import io.ticketing.app.insight.pattern.KeyPattern;
-import io.ticketing.app.insight.pattern.PatternFigures;
+import io.ticketing.app.insight.pattern.PatternSummary;
 import io.ticketing.app.insight.series.TimeWindow;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.table.PatternColumns;
+import io.ticketing.app.ui.kit.ItemLists;
 import io.ticketing.app.ui.kit.LiveRow;
-import io.ticketing.app.ui.kit.RecentTouch;
-import io.ticketing.app.ui.kit.ShownLists;
+import io.ticketing.app.ui.kit.RecentInteraction;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -24,24 +24,24 @@ import javafx.collections.ObservableList;
  * interacts with the table. Use this class only on the JavaFX thread.
  */
 public final class PatternsViewModel {
-    static final String FIRST_ORDER = "VERDICT";
+    static final String DEFAULT_SORT_COLUMN = "VERDICT";
 
-    private final Insights insights;
-    private final Names names;
-    private final ObservableList<LiveRow<PatternFigures>> shown = FXCollections.observableArrayList();
-    private final ObjectProperty<TimeWindow> window = new SimpleObjectProperty<>(InsightQuery.FIRST.patternWindow());
-    private final RecentTouch touch = new RecentTouch();
-    private List<LiveRow<PatternFigures>> rows = List.of();
-    private List<PatternFigures> taken = List.of();
+    private final InsightSource source;
+    private final NameLookup lookup;
+    private final ObservableList<LiveRow<PatternSummary>> shown = FXCollections.observableArrayList();
+    private final ObjectProperty<TimeWindow> window = new SimpleObjectProperty<>(InsightQuery.DEFAULT.patternWindow());
+    private final RecentInteraction interaction = new RecentInteraction();
+    private List<LiveRow<PatternSummary>> rows = List.of();
+    private List<PatternSummary> taken = List.of();
     private List<String> prefixes = List.of();
     private Optional<KeyPattern> chosen = Optional.empty();
-    private String column = FIRST_ORDER;
+    private String column = DEFAULT_SORT_COLUMN;
     private boolean ascending = true;
 
-    public PatternsViewModel(Insights insights, Names names) {
-        this.insights = insights;
-        this.names = names;
-        window.addListener((_, _, next) -> insights.query(query -> query.patternsOver(next)));
+    public PatternsViewModel(InsightSource source, NameLookup lookup) {
+        this.source = source;
+        this.lookup = lookup;
+        window.addListener((_, _, next) -> source.query(query -> query.withPatternWindow(next)));
     }
 
     /**
@@ -49,14 +49,14 @@ public final class PatternsViewModel {
      * patterns, so this runs whichever view is open.
      */
     public void followNames() {
-        List<String> next = names.prefixes();
+        List<String> next = lookup.prefixes();
         if (!next.equals(prefixes)) {
             prefixes = next;
-            insights.query(query -> query.withPrefixes(next));
+            source.query(query -> query.withPrefixes(next));
         }
     }
 
-    ObservableList<LiveRow<PatternFigures>> shown() {
+    ObservableList<LiveRow<PatternSummary>> shown() {
         return shown;
     }
 
@@ -74,7 +74,7 @@ public final class PatternsViewModel {
     }
 
     /** Returns the row of the chosen pattern, or the first row while none is chosen. */
-    Optional<LiveRow<PatternFigures>> selected() {
+    Optional<LiveRow<PatternSummary>> selected() {
         return shown.stream()
                 .filter(row -> chosen.map(row.value().pattern()::equals).orElse(true))
                 .findFirst();
@@ -87,27 +87,27 @@ public final class PatternsViewModel {
     }
 
     void touch(long paceNanos) {
-        touch.note(paceNanos);
+        interaction.note(paceNanos);
     }
 
     /** Takes the newest statistics if they cover the chosen time window. */
     void tick(long paceNanos) {
-        InsightSnapshot next = insights.newest();
+        InsightSnapshot next = source.newest();
         if (next.query().patternWindow() == window.get() && !next.patterns().equals(taken)) {
             taken = next.patterns();
-            rows = LiveRow.updated(rows, taken, PatternFigures::pattern);
+            rows = LiveRow.updated(rows, taken, PatternSummary::pattern);
         }
-        if (shown.isEmpty() || !touch.lasts(paceNanos)) {
+        if (shown.isEmpty() || !interaction.isRecent(paceNanos)) {
             order();
         }
     }
 
     private void order() {
-        Comparator<PatternFigures> order = PatternColumns.ALL
+        Comparator<PatternSummary> order = PatternColumns.ALL
                 .get(column)
                 .order(ascending, 0)
                 .thenComparing(row -> row.pattern().text());
-        ShownLists.update(
+        ItemLists.update(
                 shown,
                 rows.stream()
                         .sorted(Comparator.comparing(LiveRow::value, order))

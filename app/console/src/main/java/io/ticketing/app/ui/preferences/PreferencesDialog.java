@@ -1,9 +1,9 @@
 package io.ticketing.app.ui.preferences;
 
 import io.ticketing.app.settings.Settings;
-import io.ticketing.app.settings.Settings.Comfort;
-import io.ticketing.app.ui.kit.Choice;
+import io.ticketing.app.settings.Settings.DisplaySettings;
 import io.ticketing.app.ui.kit.Dialogs;
+import io.ticketing.app.ui.kit.EnumToggleBar;
 import io.ticketing.app.ui.kit.Inputs;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Retranslation;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * thread.
  */
 public final class PreferencesDialog {
-    private final Texts texts = Texts.beside(PreferencesDialog.class);
+    private final Texts texts = Texts.forPackageOf(PreferencesDialog.class);
     private final Consumer<UnaryOperator<Settings>> changes;
     private final GridPane grid = new GridPane();
 
@@ -47,14 +47,14 @@ public final class PreferencesDialog {
 
     private void open(@Nullable Window owner, Settings now) {
         Dialog<ButtonType> dialog = new Dialog<>();
-        Dialogs.adopt(dialog, owner);
+        Dialogs.setOwner(dialog, owner);
         Retranslation.bind(dialog.titleProperty(), () -> texts.text("title"));
         grid.getStyleClass().add("form-grid");
-        Comfort comfort = now.comfort();
-        add("language", choice("language.", comfort.language(), next -> comfort(was -> was.with(next))));
+        DisplaySettings settings = now.settings();
+        add("language", choice("language.", settings.language(), next -> comfort(was -> was.with(next))));
         add("theme", choice("theme.", now.theme(), next -> changes.accept(was -> was.withTheme(next))));
-        add("size", size(comfort.percent()));
-        add("motion", choice("motion.", comfort.motion(), next -> comfort(was -> was.with(next))));
+        add("size", size(settings.percent()));
+        add("motion", choice("motion.", settings.motion(), next -> comfort(was -> was.with(next))));
         grid.add(Labels.of(texts.text("hint"), "hint"), 0, grid.getRowCount(), 2, 1);
         dialog.getDialogPane().setId("preferences");
         dialog.getDialogPane().setContent(grid);
@@ -64,25 +64,25 @@ public final class PreferencesDialog {
         dialog.show();
     }
 
-    private void comfort(UnaryOperator<Comfort> change) {
-        changes.accept(was -> was.withComfort(change.apply(was.comfort())));
+    private void comfort(UnaryOperator<DisplaySettings> change) {
+        changes.accept(was -> was.withComfort(change.apply(was.settings())));
     }
 
     private void add(String name, Node control) {
-        grid.addRow(grid.getRowCount(), Labels.naming(texts.text(name), control), control);
+        grid.addRow(grid.getRowCount(), Labels.forControl(texts.text(name), control), control);
     }
 
     private <E extends Enum<E>> Node choice(String stem, E first, Consumer<E> chosen) {
         ObjectProperty<E> property = new SimpleObjectProperty<>(first);
         Function<E, String> words = value -> texts.text(stem + value);
-        Choice<E> choice = new Choice<>("preferences-" + stem.replace(".", ""), words, property);
+        EnumToggleBar<E> bar = new EnumToggleBar<>("preferences-" + stem.replace(".", ""), words, property);
         property.addListener((_, _, next) -> chosen.accept(next));
-        return choice;
+        return bar;
     }
 
     private Node size(int first) {
         ComboBox<Integer> box = Inputs.list(
-                "preferences-size", Comfort.PERCENTS, first, percent -> texts.text("size.percent", percent));
+                "preferences-size", DisplaySettings.PERCENTS, first, percent -> texts.text("size.percent", percent));
         box.valueProperty().addListener((_, _, next) -> comfort(was -> was.with(next.intValue())));
         return box;
     }

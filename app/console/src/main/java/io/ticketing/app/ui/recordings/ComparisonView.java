@@ -23,8 +23,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
 /** Compares the displayed recording with another recording. */
 public final class ComparisonView extends BorderPane implements View {
-    private final Texts texts = Texts.beside(ComparisonView.class);
-    private final RecordingWords words = new RecordingWords(texts);
+    private final Texts texts = Texts.forPackageOf(ComparisonView.class);
+    private final RecordingFormatter formatter = new RecordingFormatter(texts);
     private final ReplayViewModel replay;
     private final ComparisonViewModel model;
     private final FileRow file = new FileRow(texts, "comparison-file", false);
@@ -37,7 +37,9 @@ public final class ComparisonView extends BorderPane implements View {
         this.model = replay.comparison();
         this.tables = Panes.split(
                 0.5,
-                titled("compare.figures", new LiveTable<>("comparison-figures", new FiguresColumns(), model.figures())),
+                titled(
+                        "compare.figures",
+                        new LiveTable<>("comparison-figures", new ComparisonColumns(), model.statistics())),
                 titled("compare.moment", new LiveTable<>("comparison-keys", new KeyPairColumns(), model.keys())));
         setTop(head());
         setCenter(tables);
@@ -69,21 +71,21 @@ public final class ComparisonView extends BorderPane implements View {
         state.setText(
                 model.openingProperty().get() instanceof OpeningStatus.Shown
                         ? model.totals().map(this::lengths).orElse("")
-                        : words.opening(model.openingProperty().get()));
+                        : formatter.opening(model.openingProperty().get()));
     }
 
     private String limitsOf(List<RecordingTotals> both) {
         Stream<String> tooMany = both.stream()
                 .filter(totals -> totals.leftOut() > 0)
                 .map(totals -> texts.text(
-                        "compare.many", totals.file().getFileName(), Formats.count(RecordingTotals.MOST_KEYS)));
+                        "compare.many", totals.file().getFileName(), Formats.count(RecordingTotals.MAX_KEYS)));
         return Stream.concat(Stream.of(flawsOf(both.getLast())), tooMany)
                 .collect(Collectors.joining(" "))
                 .strip();
     }
 
     private String flawsOf(RecordingTotals other) {
-        String found = words.flaws(model.flawsOfOther());
+        String found = formatter.flaws(model.flawsOfOther());
         return found.isEmpty() ? "" : texts.text("compare.flaws", other.file().getFileName(), found);
     }
 

@@ -3,8 +3,8 @@ package io.ticketing.app.ui.recordings;
 import io.ticketing.app.compare.Comparison;
 import io.ticketing.app.compare.KeyPair;
 import io.ticketing.app.compare.RecordingTotals;
-import io.ticketing.app.recording.Flaw;
-import io.ticketing.app.ui.kit.ShownLists;
+import io.ticketing.app.recording.RecordingDefect;
+import io.ticketing.app.ui.kit.ItemLists;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -30,11 +30,11 @@ public final class ComparisonViewModel implements AutoCloseable {
     private final Executor fx;
     private final ReadOnlyObjectWrapper<OpeningStatus> opening =
             new ReadOnlyObjectWrapper<>(new OpeningStatus.Nothing());
-    private final ObservableList<FiguresRow> figures = FXCollections.observableArrayList();
+    private final ObservableList<ComparisonRow> statistics = FXCollections.observableArrayList();
     private final ObservableList<KeyPair> keys = FXCollections.observableArrayList();
     private Optional<Comparison> comparison = Optional.empty();
     private long shownOffsetNanos = NOTHING_SHOWN;
-    private boolean isLooking;
+    private boolean isLoadingKeys;
     private boolean isClosed;
 
     /**
@@ -61,13 +61,13 @@ public final class ComparisonViewModel implements AutoCloseable {
     }
 
     /** Returns the flaws found in the second file. */
-    List<Flaw> flawsOfOther() {
+    List<RecordingDefect> flawsOfOther() {
         return comparison.map(Comparison::flawsOfSecond).orElse(List.of());
     }
 
     /** Returns the statistics over the full length: first the total, then each key, ordered by how much it differs. */
-    ObservableList<FiguresRow> figures() {
-        return figures;
+    ObservableList<ComparisonRow> statistics() {
+        return statistics;
     }
 
     /** Returns the keys at the displayed time, sorted by name. */
@@ -98,38 +98,38 @@ public final class ComparisonViewModel implements AutoCloseable {
             return;
         }
         comparison = Optional.of(opened);
-        figures.setAll(FiguresRow.of(opened));
+        statistics.setAll(ComparisonRow.of(opened));
         shownOffsetNanos = NOTHING_SHOWN;
         opening.set(new OpeningStatus.Shown(second));
     }
 
     /** Loads the keys at the given offset from the start of each recording, unless they are already shown. */
     void tick(long offsetNanos) {
-        if (!isLooking && offsetNanos != shownOffsetNanos) {
-            comparison.ifPresent(both -> look(both, offsetNanos));
+        if (!isLoadingKeys && offsetNanos != shownOffsetNanos) {
+            comparison.ifPresent(both -> loadKeys(both, offsetNanos));
         }
     }
 
-    private void look(Comparison both, long offsetNanos) {
-        isLooking = true;
+    private void loadKeys(Comparison both, long offsetNanos) {
+        isLoadingKeys = true;
         worker.execute(() -> {
             try {
-                List<KeyPair> then = both.after(offsetNanos).keys();
+                List<KeyPair> then = both.stateAt(offsetNanos).keys();
                 fx.execute(() -> show(then, offsetNanos));
             } catch (UncheckedIOException changed) {
-                fx.execute(() -> lose(Objects.requireNonNull(changed.getCause()), offsetNanos));
+                fx.execute(() -> onLoadFailed(Objects.requireNonNull(changed.getCause()), offsetNanos));
             }
         });
     }
 
     private void show(List<KeyPair> then, long offsetNanos) {
-        isLooking = false;
+        isLoadingKeys = false;
         shownOffsetNanos = offsetNanos;
-        ShownLists.update(keys, then);
+        ItemLists.update(keys, then);
     }
 
-    private void lose(IOException cause, long offsetNanos) {
-        isLooking = false;
+    private void onLoadFailed(IOException cause, long offsetNanos) {
+        isLoadingKeys = false;
         shownOffsetNanos = offsetNanos;
         opening.set(OpeningStatus.failed(first, cause));
     }

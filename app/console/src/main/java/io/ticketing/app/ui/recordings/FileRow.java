@@ -38,7 +38,7 @@ final class FileRow extends HBox {
         HBox.setHgrow(field, Priority.ALWAYS);
         Button choose = Buttons.of(id + "-choose", texts.text("choose"), this::choose);
         choose.disableProperty().bind(field.disabledProperty());
-        getChildren().addAll(Labels.naming(texts.text("file"), field), field, choose);
+        getChildren().addAll(Labels.forControl(texts.text("file"), field), field, choose);
     }
 
     private void choose() {

@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.recordings;
 
-import io.ticketing.app.recording.NoRecording;
+import io.ticketing.app.recording.InvalidRecordingException;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
 import java.io.IOException;
@@ -26,7 +26,7 @@ public sealed interface OpeningStatus {
         return new Failed(
                 switch (cause) {
                     case NoSuchFileException _ -> AppProblem.of("file.missing", file);
-                    case NoRecording none -> none.problem();
+                    case InvalidRecordingException none -> none.problem();
                     default -> AppProblem.of("file.unreadable", file, Problem.from(cause));
                 });
     }

@@ -29,16 +29,16 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 /** Records what this console observes, and opens recordings. */
 public final class RecordingsView extends VBox implements View {
     private static final List<Integer> LIMITS = List.of(10, 100, 500, 1_000, 5_000, 20_000, 100_000);
-    private static final int USUAL_LIMIT = 1_000;
+    private static final int DEFAULT_LIMIT = 1_000;
     private static final DateTimeFormatter NAME =
             DateTimeFormatter.ofPattern("'ticketing-'yyyy-MM-dd-HHmm'.rec'", Locale.ROOT);
 
-    private final Texts texts = Texts.beside(RecordingsView.class);
-    private final RecordingWords words = new RecordingWords(texts);
+    private final Texts texts = Texts.forPackageOf(RecordingsView.class);
+    private final RecordingFormatter formatter = new RecordingFormatter(texts);
     private final RecordingsViewModel model;
     private final FileRow newFile = new FileRow(texts, "recordings-new", true);
-    private final ComboBox<Integer> limit =
-            Inputs.list("recordings-limit", LIMITS, USUAL_LIMIT, size -> texts.text("mebibytes", Formats.count(size)));
+    private final ComboBox<Integer> limit = Inputs.list(
+            "recordings-limit", LIMITS, DEFAULT_LIMIT, size -> texts.text("mebibytes", Formats.count(size)));
     private final Button record = new Button();
     private final Label status = Labels.note("recordings-status", "plain");
     private final Label problem = Labels.note("recordings-problem", "problem");
@@ -66,7 +66,7 @@ public final class RecordingsView extends VBox implements View {
         record.setId("recordings-record");
         record.setMinWidth(Region.USE_PREF_SIZE);
         record.setOnAction(_ -> recordOrStop());
-        newFile.getChildren().addAll(Labels.naming(texts.text("limit"), limit), limit, record);
+        newFile.getChildren().addAll(Labels.forControl(texts.text("limit"), limit), limit, record);
         return card("record.title", "record.text", newFile, status, problem);
     }
 
@@ -134,9 +134,9 @@ public final class RecordingsView extends VBox implements View {
         boolean mayRecord = isRecording || model.connectedProperty().get();
         status.setText(
                 mayRecord || !(model.statusProperty().get() instanceof RecordingStatus.Off)
-                        ? words.status(model.statusProperty().get(), nowNanos)
+                        ? formatter.status(model.statusProperty().get(), nowNanos)
                         : texts.text("status.blind"));
-        problem.setText(words.problem(model.statusProperty().get()));
-        opening.setText(words.opening(model.openingProperty().get()));
+        problem.setText(formatter.problem(model.statusProperty().get()));
+        opening.setText(formatter.opening(model.openingProperty().get()));
     }
 }

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.recordings;
 
 import io.ticketing.app.fx.Frame;
-import io.ticketing.app.recording.Recorders;
+import io.ticketing.app.recording.RecordingControl;
 import io.ticketing.app.recording.RecordingStatus;
 import io.ticketing.app.replay.Replay;
 import java.io.IOException;
@@ -21,7 +21,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 public final class RecordingsViewModel {
     private static final long BYTES_PER_MEBIBYTE = 1024L * 1024;
 
-    private final Recorders recorders;
+    private final RecordingControl control;
     private final LongSupplier nanoTime;
     private final Consumer<Replay> show;
     private final Executor worker;
@@ -40,13 +40,13 @@ public final class RecordingsViewModel {
      * @param fx runs tasks on the JavaFX thread
      */
     public RecordingsViewModel(
-            Recorders recorders, LongSupplier nanoTime, Consumer<Replay> show, Executor worker, Executor fx) {
-        this.recorders = recorders;
+            RecordingControl control, LongSupplier nanoTime, Consumer<Replay> show, Executor worker, Executor fx) {
+        this.control = control;
         this.nanoTime = nanoTime;
         this.show = show;
         this.worker = worker;
         this.fx = fx;
-        this.status = new ReadOnlyObjectWrapper<>(recorders.status());
+        this.status = new ReadOnlyObjectWrapper<>(control.status());
     }
 
     ReadOnlyObjectProperty<RecordingStatus> statusProperty() {
@@ -70,7 +70,7 @@ public final class RecordingsViewModel {
 
     /** Polls the status of the recording. */
     public void tick() {
-        status.set(recorders.status());
+        status.set(control.status());
     }
 
     boolean isRecording() {
@@ -78,11 +78,11 @@ public final class RecordingsViewModel {
     }
 
     void start(Path file, int limitMebibytes) {
-        recorders.start(file, limitMebibytes * BYTES_PER_MEBIBYTE);
+        control.start(file, limitMebibytes * BYTES_PER_MEBIBYTE);
     }
 
     void stop() {
-        recorders.stop();
+        control.stop();
     }
 
     /** Opens and shows a recording. If it cannot be read, {@link #openingProperty} gives the reason. */
@@ -99,7 +99,7 @@ public final class RecordingsViewModel {
     }
 
     private void shown(Replay replay) {
-        opening.set(new OpeningStatus.Shown(replay.recorded().file()));
+        opening.set(new OpeningStatus.Shown(replay.metadata().file()));
         show.accept(replay);
     }
 }

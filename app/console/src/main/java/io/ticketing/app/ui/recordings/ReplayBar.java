@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.recordings;
 
-import io.ticketing.app.insight.Insights;
-import io.ticketing.app.replay.RecordingFacts;
+import io.ticketing.app.insight.InsightSource;
+import io.ticketing.app.replay.RecordingMetadata;
 import io.ticketing.app.replay.ReplayStatus;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Ems;
@@ -37,14 +37,14 @@ public final class ReplayBar extends VBox {
     /** The banner mentions loading only after this many ticks, which is a quarter of a second. */
     private static final int SHORT_TICKS = 5;
 
-    private final Texts texts = Texts.beside(ReplayBar.class);
-    private final RecordingWords words = new RecordingWords(texts);
+    private final Texts texts = Texts.forPackageOf(ReplayBar.class);
+    private final RecordingFormatter formatter = new RecordingFormatter(texts);
     private final ReplayViewModel model;
     private final Label banner = new Label("", Icons.of(MaterialDesignH.HISTORY));
     private final Label problem = Labels.note("replay-problem", "replay-problem");
     private final Label partial = Labels.note("replay-partial", "replay-problem");
-    private final Insights insights;
-    private final Label place = new Label();
+    private final InsightSource source;
+    private final Label position = new Label();
     /** An invisible label that reserves the width of the longest position text. */
     private final Label longest = new Label();
 
@@ -54,17 +54,17 @@ public final class ReplayBar extends VBox {
     private int ticksReading;
     private int ticksPartly;
 
-    /** Creates the bar. If {@code past} is present, the bar has a button that returns to live data. */
-    public ReplayBar(ReplayViewModel model, Optional<PastViewModel> past, Insights insights) {
-        this.insights = insights;
-        this.isHistory = past.isPresent();
+    /** Creates the bar. If {@code history} is present, the bar has a button that returns to live data. */
+    public ReplayBar(ReplayViewModel model, Optional<HistoryViewModel> history, InsightSource source) {
+        this.source = source;
+        this.isHistory = history.isPresent();
         this.model = model;
         this.slider = slider();
         getStyleClass().add("replay-bar");
         banner.setId("replay-banner");
         banner.setWrapText(true);
         HBox head = Panes.row(6, banner, Panes.spacer());
-        past.ifPresent(way -> {
+        history.ifPresent(way -> {
             Button now = Buttons.of("back-to-now", texts.text("past.now"), way::returnToNow);
             now.getStyleClass().add("accent");
             head.getChildren().add(now);
@@ -80,20 +80,20 @@ public final class ReplayBar extends VBox {
     private HBox controls() {
         Button previous = button("previous", MaterialDesignS.SKIP_PREVIOUS, model::toPreviousEvent);
         Button next = button("next", MaterialDesignS.SKIP_NEXT, model::toNextEvent);
-        place.setId("replay-place");
-        return Panes.row(6, previous, play, next, slider, placeWithRoom(), speeds());
+        position.setId("replay-place");
+        return Panes.row(6, previous, play, next, slider, fixedWidthPosition(), speeds());
     }
 
     /** Reserves space for the longest position text, so that the slider does not move under the mouse. */
-    private StackPane placeWithRoom() {
+    private StackPane fixedWidthPosition() {
         longest.setVisible(false);
-        StackPane room = new StackPane(longest, place);
+        StackPane room = new StackPane(longest, position);
         room.setAlignment(Pos.CENTER_RIGHT);
         room.setMinWidth(Region.USE_PREF_SIZE);
         return room;
     }
 
-    private String placeText(long offsetNanos) {
+    private String positionText(long offsetNanos) {
         return texts.text(
                 "place",
                 Formats.seconds(offsetNanos),
@@ -115,7 +115,7 @@ public final class ReplayBar extends VBox {
         made.setAccessibleText(texts.text("slider"));
         made.setBlockIncrement(Math.max(0.1, model.lengthSeconds() / 100));
         made.valueProperty().bindBidirectional(model.secondsProperty());
-        made.valueChangingProperty().addListener((_, _, isInHand) -> model.hold(isInHand));
+        made.valueChangingProperty().addListener((_, _, isInHand) -> model.setDragging(isInHand));
         HBox.setHgrow(made, Priority.ALWAYS);
         return made;
     }
@@ -134,9 +134,9 @@ public final class ReplayBar extends VBox {
     public void tick() {
         model.tick();
         ReplayStatus now = model.statusProperty().get();
-        RecordingFacts recorded = model.recorded();
+        RecordingMetadata recorded = model.recorded();
         banner.setText(texts.text(
-                whatIsThere(now),
+                bannerKey(now),
                 isHistory
                         ? texts.text("past.source")
                         : texts.text(
@@ -145,19 +145,19 @@ public final class ReplayBar extends VBox {
                                 recorded.nodes().stream().map(Object::toString).collect(Collectors.joining(", "))),
                 Formats.dayAndTime(model.shownInstant().toEpochMilli()),
                 Formats.timeOfDay(recorded.wallMillis(now.partlySinceNanos().orElse(now.shownNanos())))));
-        longest.setText(placeText(recorded.lengthNanos()));
-        place.setText(placeText(now.shownNanos() - recorded.startNanos()));
+        longest.setText(positionText(recorded.lengthNanos()));
+        position.setText(positionText(now.shownNanos() - recorded.startNanos()));
         problem.setText(
                 now.problem().isEmpty()
-                        ? words.flaws(recorded.flaws())
+                        ? formatter.flaws(recorded.defects())
                         : texts.text("unreadable", now.problem().get()));
-        int leftOut = insights.newest().leftOut().keys();
+        int leftOut = source.newest().leftOut().keys();
         partial.setText(leftOut == 0 ? "" : texts.text("past.partial", Formats.count(leftOut)));
         showPlaying(now.isPlaying());
     }
 
     /** Returns the resource key of the banner. Loading that finishes quickly is not mentioned. */
-    private String whatIsThere(ReplayStatus now) {
+    private String bannerKey(ReplayStatus now) {
         ticksReading = now.isReading() ? ticksReading + 1 : 0;
         ticksPartly = now.partlySinceNanos().isPresent() ? ticksPartly + 1 : 0;
         if (ticksReading > SHORT_TICKS) {

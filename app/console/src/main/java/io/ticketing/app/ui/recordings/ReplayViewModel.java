@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.recordings;
 
 import io.ticketing.app.replay.Player;
-import io.ticketing.app.replay.RecordingFacts;
+import io.ticketing.app.replay.RecordingMetadata;
 import io.ticketing.app.replay.ReplayStatus;
 import java.time.Instant;
 import java.util.List;
@@ -23,20 +23,20 @@ public final class ReplayViewModel {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final Player player;
-    private final RecordingFacts recorded;
+    private final RecordingMetadata recorded;
     private final ComparisonViewModel comparison;
     private final ReadOnlyObjectWrapper<ReplayStatus> status;
     private final DoubleProperty seconds = new SimpleDoubleProperty();
     private final ObjectProperty<Double> speed = new SimpleObjectProperty<>(1.0);
     private boolean isFollowing;
-    private boolean isHeld;
+    private boolean isDragging;
 
     /**
      * Creates the model for a player.
      *
      * @param comparison the comparison of the same recording with another one
      */
-    public ReplayViewModel(Player player, RecordingFacts recorded, ComparisonViewModel comparison) {
+    public ReplayViewModel(Player player, RecordingMetadata recorded, ComparisonViewModel comparison) {
         this.comparison = comparison;
         this.player = player;
         this.recorded = recorded;
@@ -50,7 +50,7 @@ public final class ReplayViewModel {
     }
 
     /** Returns the facts about the recording that is replayed. */
-    public RecordingFacts recorded() {
+    public RecordingMetadata recorded() {
         return recorded;
     }
 
@@ -90,8 +90,8 @@ public final class ReplayViewModel {
     }
 
     /** Sets whether the user is dragging the slider. The position does not follow the player during a drag. */
-    void hold(boolean isInHand) {
-        isHeld = isInHand;
+    void setDragging(boolean isInHand) {
+        isDragging = isInHand;
     }
 
     /** Pauses at the given time of the recording's clock. */
@@ -120,7 +120,7 @@ public final class ReplayViewModel {
     public void tick() {
         ReplayStatus now = player.status();
         status.set(now);
-        if (!isHeld && !now.isReading()) {
+        if (!isDragging && !now.isReading()) {
             isFollowing = true;
             seconds.set((now.shownNanos() - recorded.startNanos()) / NANOS_PER_SECOND);
             isFollowing = false;

@@ -22,18 +22,18 @@ public record AcquireForm(String key, String waitSeconds, String leaseSeconds, S
     }
 
     /** Returns the wait in seconds, or empty if the text is invalid. */
-    public OptionalInt waiting() {
+    public OptionalInt parsedWaitSeconds() {
         return DurationText.wholeInRange(waitSeconds, ChronoUnit.SECONDS, 0, MAX_SECONDS);
     }
 
     /** Returns the lease in seconds, or empty if the text is invalid. */
-    public OptionalInt leasing() {
+    public OptionalInt parsedLeaseSeconds() {
         return DurationText.wholeInRange(leaseSeconds, ChronoUnit.SECONDS, 1, MAX_SECONDS);
     }
 
     /** Returns whether the owner is a number or is blank, in which case the console chooses one. */
-    public boolean isOwnerRight() {
-        return owner.isBlank() || UnsignedText.read(owner).isPresent();
+    public boolean isOwnerValid() {
+        return owner.isBlank() || UnsignedText.parse(owner).isPresent();
     }
 
     /**
@@ -42,11 +42,17 @@ public record AcquireForm(String key, String waitSeconds, String leaseSeconds, S
      * @param owners generates an owner if none was typed
      */
     public Optional<Intent> intent(LongSupplier owners) {
-        if (keyProblem().isPresent() || waiting().isEmpty() || leasing().isEmpty() || !isOwnerRight()) {
+        if (keyProblem().isPresent()
+                || parsedWaitSeconds().isEmpty()
+                || parsedLeaseSeconds().isEmpty()
+                || !isOwnerValid()) {
             return Optional.empty();
         }
-        OptionalLong typed = UnsignedText.read(owner);
+        OptionalLong typed = UnsignedText.parse(owner);
         return Optional.of(new Intent.Acquire(
-                Key.of(KeyText.ofField(key)), waiting().getAsInt(), leasing().getAsInt(), typed.orElseGet(owners)));
+                Key.of(KeyText.ofField(key)),
+                parsedWaitSeconds().getAsInt(),
+                parsedLeaseSeconds().getAsInt(),
+                typed.orElseGet(owners)));
     }
 }

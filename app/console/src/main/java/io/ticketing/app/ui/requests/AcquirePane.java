@@ -26,9 +26,12 @@ final class AcquirePane extends RequestPane {
         send.setOnAction(_ -> typed().intent(owners).ifPresent(intents));
         List.of(key, waitSeconds, leaseSeconds, owner).forEach(field -> field.setOnAction(_ -> send.fire()));
         field("key", key, () -> keyProblem(key, typed().keyProblem()));
-        field("wait", waitSeconds, () -> problemIf(typed().waiting().isEmpty(), "problem.wait"));
-        field("lease", leaseSeconds, () -> problemIf(typed().leasing().isEmpty(), "problem.lease"));
-        field("owner", owner, () -> problemIf(!typed().isOwnerRight(), "problem.owner"));
+        field("wait", waitSeconds, () -> problemIf(typed().parsedWaitSeconds().isEmpty(), "problem.wait"));
+        field(
+                "lease",
+                leaseSeconds,
+                () -> problemIf(typed().parsedLeaseSeconds().isEmpty(), "problem.lease"));
+        field("owner", owner, () -> problemIf(!typed().isOwnerValid(), "problem.owner"));
         finish(send, () -> typed().intent(owners).isEmpty(), key);
     }
 

@@ -19,23 +19,23 @@ import javafx.scene.layout.VBox;
 /** Shows the bytes of one frame field by field, each with its name and decoded value. */
 public final class FrameLine extends HBox {
     /** The width taken by padding, gaps and a scroll bar. */
-    private static final double BESIDE_BOTH = 44;
+    private static final double MARGIN_WIDTH = 44;
     /** The width of one byte, which is two digits and a space. */
     private static final double BYTE_EMS = 1.85;
 
-    private static final String UNTOLD = "·· ·· ·· ·· ·· ·· ·· ··";
+    private static final String UNKNOWN_BYTES = "·· ·· ·· ·· ·· ·· ·· ··";
 
-    private final Texts texts = Texts.beside(FrameLine.class);
-    private final Set<Field> untold;
+    private final Texts texts = Texts.forPackageOf(FrameLine.class);
+    private final Set<Field> unknownFields;
 
     /** Shows a frame whose fields are all known. {@code width} is the width of the container. */
     public FrameLine(Frame frame, ObservableDoubleValue width) {
         this(frame, width, Set.of());
     }
 
-    private FrameLine(Frame frame, ObservableDoubleValue width, Set<Field> untold) {
+    private FrameLine(Frame frame, ObservableDoubleValue width, Set<Field> unknownFields) {
         super(8);
-        this.untold = untold;
+        this.unknownFields = unknownFields;
         Label direction = Labels.of(texts.text(frame.sent() ? "bytes.sent" : "bytes.received"), "hint");
         Ems.minWidth(direction, 76);
         FlowPane fields = new FlowPane(12, 4);
@@ -45,7 +45,7 @@ public final class FrameLine extends HBox {
         // Give the pane its available width, or it computes its height for a narrower one.
         fields.prefWrapLengthProperty()
                 .bind(Bindings.createDoubleBinding(
-                        () -> Math.max(120, width.get() - direction.getWidth() - BESIDE_BOTH),
+                        () -> Math.max(120, width.get() - direction.getWidth() - MARGIN_WIDTH),
                         width,
                         direction.widthProperty()));
         getChildren().addAll(direction, fields);
@@ -57,12 +57,12 @@ public final class FrameLine extends HBox {
     }
 
     private Node cell(FrameField field, FlowPane place) {
-        boolean told = !untold.contains(field.name());
+        boolean told = !unknownFields.contains(field.name());
         Label hex = Labels.of("", "hex");
         // Insert the line breaks here, because a FlowPane does not give a label the height for text that wraps.
         hex.textProperty()
                 .bind(Bindings.createStringBinding(
-                        () -> inLines(told ? field.hex() : UNTOLD, (int)
+                        () -> inLines(told ? field.hex() : UNKNOWN_BYTES, (int)
                                 (place.getPrefWrapLength() / (hex.getFont().getSize() * BYTE_EMS))),
                         place.prefWrapLengthProperty(),
                         hex.fontProperty()));

@@ -17,7 +17,7 @@ public record ReleaseForm(String key, String token) {
 
     /** Returns the token, or empty if the text is not a valid token. */
     public OptionalLong fencingToken() {
-        OptionalLong number = UnsignedText.read(token);
+        OptionalLong number = UnsignedText.parse(token);
         return number.isPresent() && number.getAsLong() == 0 ? OptionalLong.empty() : number;
     }
 

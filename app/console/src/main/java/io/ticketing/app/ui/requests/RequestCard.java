@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.requests;
 
 import io.ticketing.app.intent.Intent;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.RequestStatus;
 import io.ticketing.app.ui.kit.Labels;
@@ -20,37 +20,37 @@ import javafx.scene.layout.VBox;
 final class RequestCard extends VBox {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
-    private final Texts texts = Texts.beside(RequestCard.class);
-    private final RequestStatusWords words;
+    private final Texts texts = Texts.forPackageOf(RequestCard.class);
+    private final RequestStatusFormatter formatter;
     private final Label what = Labels.title("");
     private final Label asked = new Label();
     private final Label elapsed = Labels.uncut("", "muted");
     private final Label status = Labels.wrapped("");
     private final Label lease = new Label();
     private final VBox bytes = new VBox(6);
-    private final Button giveBack = new Button(texts.text("hold.release"));
+    private final Button releaseButton = new Button(texts.text("hold.release"));
     private RequestEntry entry;
     private List<RequestEntry.Frame> shownFrames = List.of();
 
-    RequestCard(RequestEntry first, Names names, Consumer<Intent> intents) {
-        this.words = new RequestStatusWords(names);
+    RequestCard(RequestEntry first, NameLookup lookup, Consumer<Intent> intents) {
+        this.formatter = new RequestStatusFormatter(lookup);
         entry = first;
         getStyleClass().add("card");
         what.setMinWidth(0);
-        giveBack.setMinWidth(USE_PREF_SIZE);
-        giveBack.managedProperty().bind(giveBack.visibleProperty());
+        releaseButton.setMinWidth(USE_PREF_SIZE);
+        releaseButton.managedProperty().bind(releaseButton.visibleProperty());
         for (Label label : List.of(asked, lease)) {
             label.getStyleClass().add("hint");
             label.setWrapText(true);
         }
         lease.managedProperty().bind(lease.textProperty().isNotEmpty());
-        HBox top = Panes.row(8, what, Panes.spacer(), elapsed, giveBack);
+        HBox top = Panes.row(8, what, Panes.spacer(), elapsed, releaseButton);
         getChildren().addAll(top, asked, status, lease, bytes);
-        giveBack.setOnAction(_ -> intents.accept(new Intent.Release(entry.key(), entry.fencingToken())));
+        releaseButton.setOnAction(_ -> intents.accept(new Intent.Release(entry.key(), entry.fencingToken())));
         if (first.kind() != RequestEntry.Kind.FORCE_RELEASE_BATCH) {
             bytes.getChildren().setAll(noBytes());
         }
-        Retranslation.whenDone(this, this::showAgain);
+        Retranslation.onLanguageChange(this, this::showAgain);
     }
 
     private void showAgain() {
@@ -62,11 +62,11 @@ final class RequestCard extends VBox {
 
     void show(RequestEntry next) {
         entry = next;
-        what.setText(String.join("  ", texts.text("kind." + entry.kind()), words.subjectOf(entry)));
+        what.setText(String.join("  ", texts.text("kind." + entry.kind()), formatter.subjectOf(entry)));
         asked.setText(askedOf(entry));
-        status.setText(words.of(entry.status()));
-        status.getStyleClass().setAll("label", words.styleOf(entry.status()));
-        giveBack.setVisible(isHeld());
+        status.setText(formatter.of(entry.status()));
+        status.getStyleClass().setAll("label", formatter.styleOf(entry.status()));
+        releaseButton.setVisible(isHeld());
         if (!entry.frames().equals(shownFrames)) {
             shownFrames = entry.frames();
             bytes.getChildren()
@@ -108,14 +108,14 @@ final class RequestCard extends VBox {
     void tick(long nowNanos) {
         long end = entry.isRunning() ? nowNanos : entry.endedNanos();
         elapsed.setText(Formats.duration(end - entry.startedNanos()));
-        lease.setText(isHeld() ? leaseWords(nowNanos) : "");
+        lease.setText(isHeld() ? leaseText(nowNanos) : "");
     }
 
     /**
      * Formats the remaining lease. This is an estimate that counts from the reply, so it ends later than the server's
      * lease, which the key table shows.
      */
-    private String leaseWords(long nowNanos) {
+    private String leaseText(long nowNanos) {
         long leftNanos = entry.endedNanos() + entry.leaseSeconds() * NANOS_PER_SECOND - nowNanos;
         return leftNanos > 0
                 ? texts.text("hold.left", Formats.seconds(leftNanos), entry.leaseSeconds())

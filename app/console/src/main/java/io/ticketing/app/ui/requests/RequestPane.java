@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.requests;
 
 import io.ticketing.app.ui.kit.Ems;
-import io.ticketing.app.ui.kit.FieldChecks;
+import io.ticketing.app.ui.kit.FieldValidator;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.Retranslation;
 import io.ticketing.app.words.Texts;
@@ -25,8 +25,8 @@ import javafx.scene.layout.VBox;
  * problem, and a button.
  */
 abstract class RequestPane extends VBox {
-    final Texts texts = Texts.beside(RequestPane.class);
-    private final FieldChecks checks = new FieldChecks();
+    final Texts texts = Texts.forPackageOf(RequestPane.class);
+    private final FieldValidator validator = new FieldValidator();
     private final GridPane grid = new GridPane();
     private final Label reason = Labels.wrapped("");
     private final List<TextField> fields = new ArrayList<>();
@@ -46,7 +46,7 @@ abstract class RequestPane extends VBox {
         grid.addRow(fields.size(), label, field);
         fields.add(field);
         problems.add(problem);
-        checks.check(field, problem);
+        validator.check(field, problem);
     }
 
     /** Adds the button, which is disabled while a field is invalid or missing. */
@@ -54,15 +54,15 @@ abstract class RequestPane extends VBox {
         getChildren().add(send);
         Runnable look = () -> {
             send.setDisable(isOff.getAsBoolean());
-            say(key);
+            showHint(key);
         };
         fields.forEach(field -> field.textProperty().addListener(_ -> look.run()));
-        Retranslation.whenDone(this, look);
+        Retranslation.onLanguageChange(this, look);
         look.run();
     }
 
     /** Shows the first problem or, if there is none, the size of the key. */
-    private void say(TextField key) {
+    private void showHint(TextField key) {
         Optional<String> first =
                 problems.stream().map(Supplier::get).flatMap(Optional::stream).findFirst();
         String meant = KeyText.ofField(key.getText());
@@ -74,7 +74,7 @@ abstract class RequestPane extends VBox {
 
     /** Returns the message for a key's problem. An empty field does not count as an error. */
     final Optional<String> keyProblem(TextField key, Optional<KeyProblem> problem) {
-        return key.getText().isEmpty() ? Optional.empty() : problem.map(found -> Texts.said(found.problem()));
+        return key.getText().isEmpty() ? Optional.empty() : problem.map(found -> Texts.localized(found.problem()));
     }
 
     final Optional<String> problemIf(boolean wrong, String name) {

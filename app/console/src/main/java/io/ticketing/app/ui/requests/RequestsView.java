@@ -1,10 +1,10 @@
 package io.ticketing.app.ui.requests;
 
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.export.Exportable;
-import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.intent.Intent;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.ui.kit.EmptyView;
 import io.ticketing.app.ui.kit.Ems;
@@ -35,11 +35,11 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
  * bytes.
  */
 public final class RequestsView extends BorderPane implements View {
-    private final Texts texts = Texts.beside(RequestsView.class);
+    private final Texts texts = Texts.forPackageOf(RequestsView.class);
     private final Consumer<Intent> intents;
     private final AcquirePane acquire;
     private final ReleasePane release;
-    private final Names names;
+    private final NameLookup lookup;
     private final VBox list = Panes.column("request-cards", 0);
     private final EmptyView nothing = new EmptyView(MaterialDesignS.SWAP_HORIZONTAL, texts, "list.none");
     private final Button clear = new Button(texts.text("clear"));
@@ -53,8 +53,8 @@ public final class RequestsView extends BorderPane implements View {
      * @param intents receives the operator's requests
      * @param owners generates the owner of an acquire if none is typed
      */
-    public RequestsView(Consumer<Intent> intents, Names names, LongSupplier owners) {
-        this.names = names;
+    public RequestsView(Consumer<Intent> intents, NameLookup lookup, LongSupplier owners) {
+        this.lookup = lookup;
         this.intents = intents;
         this.typedReleases = intents::accept;
         this.acquire = new AcquirePane(intents, owners);
@@ -107,7 +107,7 @@ public final class RequestsView extends BorderPane implements View {
     }
 
     @Override
-    public List<Exportable> exports(Supplier<Instants> now) {
+    public List<Exportable> exports(Supplier<ClockMapping> now) {
         return List.of(new Exportable.Table("requests", () -> new RequestColumns()
                 .sheet(shown.stream().flatMap(entry -> entry.parts().stream()).toList(), now.get())));
     }
@@ -126,7 +126,7 @@ public final class RequestsView extends BorderPane implements View {
     }
 
     private RequestCard cardOf(RequestEntry entry) {
-        RequestCard card = cards.computeIfAbsent(entry.id(), _ -> new RequestCard(entry, names, intents));
+        RequestCard card = cards.computeIfAbsent(entry.id(), _ -> new RequestCard(entry, lookup, intents));
         card.show(entry);
         return card;
     }

@@ -1,10 +1,10 @@
 package io.ticketing.app.ui.shell;
 
-import io.ticketing.app.fx.SystemLook;
+import io.ticketing.app.fx.SystemTheme;
 import io.ticketing.app.settings.Settings;
-import io.ticketing.app.settings.Settings.Comfort;
+import io.ticketing.app.settings.Settings.DisplaySettings;
 import io.ticketing.app.settings.Settings.Theme;
-import io.ticketing.app.settings.SettingsKeeper;
+import io.ticketing.app.settings.SettingsStore;
 import io.ticketing.app.ui.kit.Dialogs;
 import java.util.List;
 import java.util.function.DoubleConsumer;
@@ -22,58 +22,58 @@ import org.jspecify.annotations.Nullable;
  * it. Use this class only on the JavaFX thread.
  */
 final class Appearance {
-    private final SettingsKeeper settings;
+    private final SettingsStore settings;
     private final DoubleConsumer resized;
     private final InvalidationListener systemChanged = _ -> refresh();
     private @Nullable Scene scene;
-    private int percent = Comfort.USUAL_PERCENT;
+    private int percent = DisplaySettings.DEFAULT_PERCENT;
 
     /**
      * Creates the appearance of one window.
      *
      * @param resized receives the factor by which the size has changed
      */
-    Appearance(SettingsKeeper settings, DoubleConsumer resized) {
+    Appearance(SettingsStore settings, DoubleConsumer resized) {
         this.settings = settings;
         this.resized = resized;
-        SystemLook.colours().addListener(new WeakInvalidationListener(systemChanged));
+        SystemTheme.colours().addListener(new WeakInvalidationListener(systemChanged));
     }
 
     /** Styles the given scene and keeps it up to date. */
-    void dress(Scene next) {
+    void attachTo(Scene next) {
         scene = next;
         refresh();
     }
 
     /** Applies the current settings to all console windows. */
     void refresh() {
-        dressAgain();
+        applySettings();
         for (Window window : List.copyOf(Window.getWindows())) {
             Scene other = window.getScene();
             if (other != null && !other.equals(scene) && other.getRoot() instanceof ConsoleWindow console) {
-                console.dressAgain();
+                console.applyAppearance();
             }
         }
     }
 
     /** Applies the current settings to this window only. */
-    void dressAgain() {
+    void applySettings() {
         Scene dressed = scene;
         if (dressed == null) {
             return;
         }
-        Settings now = settings.now();
-        Theming.apply(dressed, now.theme(), now.comfort().percent());
-        List.copyOf(Window.getWindows()).forEach(window -> redress(window, dressed.getStylesheets()));
-        if (percent != now.comfort().percent()) {
-            double ratio = (double) now.comfort().percent() / percent;
-            percent = now.comfort().percent();
+        Settings now = settings.current();
+        Theming.apply(dressed, now.theme(), now.settings().percent());
+        List.copyOf(Window.getWindows()).forEach(window -> restyleDialog(window, dressed.getStylesheets()));
+        if (percent != now.settings().percent()) {
+            double ratio = (double) now.settings().percent() / percent;
+            percent = now.settings().percent();
             resized.accept(ratio);
         }
     }
 
     /** Updates a dialog's stylesheets, which are a copy of its owner's from when it opened. */
-    private static void redress(Window window, ObservableList<String> rules) {
+    private static void restyleDialog(Window window, ObservableList<String> rules) {
         Parent root = window.getScene() == null ? null : window.getScene().getRoot();
         if (root instanceof DialogPane pane) {
             pane.getStylesheets().setAll(rules);
@@ -88,26 +88,26 @@ final class Appearance {
 
     /** Switches between the light and the dark theme, even if the system chose the current one. */
     void switchTheme() {
-        choose(Theming.isDark(settings.now().theme()) ? Theme.LIGHT : Theme.DARK);
+        choose(Theming.isDark(settings.current().theme()) ? Theme.LIGHT : Theme.DARK);
     }
 
     /** Makes everything one step larger (1) or smaller (-1). */
     void step(int direction) {
-        int at = Comfort.PERCENTS.indexOf(settings.now().comfort().percent());
-        resize(Comfort.PERCENTS.get(Math.clamp((long) at + direction, 0, Comfort.PERCENTS.size() - 1)));
+        int at = DisplaySettings.PERCENTS.indexOf(settings.current().settings().percent());
+        resize(DisplaySettings.PERCENTS.get(Math.clamp((long) at + direction, 0, DisplaySettings.PERCENTS.size() - 1)));
     }
 
     void resize(int percentWanted) {
-        settings.change(now -> now.withComfort(now.comfort().with(percentWanted)));
+        settings.change(now -> now.withComfort(now.settings().with(percentWanted)));
         refresh();
     }
 
     /** Returns whether animations are turned off. */
-    boolean isStill() {
-        return switch (settings.now().comfort().motion()) {
+    boolean isMotionReduced() {
+        return switch (settings.current().settings().motion()) {
             case FULL -> false;
             case REDUCED -> true;
-            case SYSTEM -> SystemLook.isMotionReduced();
+            case SYSTEM -> SystemTheme.isMotionReduced();
         };
     }
 }

@@ -1,6 +1,6 @@
 package io.ticketing.app.ui.shell;
 
-import io.ticketing.app.ui.kit.SceneWalk;
+import io.ticketing.app.ui.kit.SceneWalker;
 import java.util.Collection;
 import java.util.List;
 import javafx.scene.Node;
@@ -13,7 +13,7 @@ final class ColumnSizes {
 
     /** Multiplies the column widths of every table under the node by the ratio. */
     static void multiply(Node root, double ratio) {
-        SceneWalk.over(root, node -> {
+        SceneWalker.walk(root, node -> {
             if (node instanceof TableView<?> table) {
                 multiply(table.getColumns(), ratio);
             }

@@ -41,22 +41,22 @@ final class ConnectionLosses {
         record NodeLost(String name, Problem reason) implements Loss {}
     }
 
-    private record Open(Loss loss, long sinceNanos, boolean isTold) {}
+    private record Open(Loss loss, long sinceNanos, boolean isReported) {}
 
     /** Updates the open losses from the current state. */
-    void look(ConsoleState state, long nowNanos) {
+    void update(ConsoleState state, long nowNanos) {
         if (!state.target().equals(target)) {
             target = state.target();
             open.clear();
             seen.clear();
             isMajorityLost = false;
         }
-        lookAtLink(state, nowNanos);
-        lookAtNodes(state.nodes(), nowNanos);
+        updateLink(state, nowNanos);
+        updateNodes(state.nodes(), nowNanos);
     }
 
     /** Updates the losses of the link. A connection attempt in progress neither starts nor ends a loss. */
-    private void lookAtLink(ConsoleState state, long nowNanos) {
+    private void updateLink(ConsoleState state, long nowNanos) {
         switch (state.link()) {
             case Link.Live _ -> {
                 isMajorityLost = false;
@@ -88,7 +88,7 @@ final class ConnectionLosses {
         note(Loss.NoLeader.class, loss, nowNanos);
     }
 
-    private void lookAtNodes(Nodes nodes, long nowNanos) {
+    private void updateNodes(Nodes nodes, long nowNanos) {
         boolean anyLive = nodes.all().stream().anyMatch(NodeState::isLive);
         for (NodeState node : nodes.all()) {
             if (node.isLive()) {
@@ -106,12 +106,12 @@ final class ConnectionLosses {
         open.merge(
                 what,
                 new Open(loss, nowNanos, false),
-                (known, _) -> new Open(loss, known.sinceNanos(), known.isTold()));
+                (known, _) -> new Open(loss, known.sinceNanos(), known.isReported()));
     }
 
     /** Returns the losses that have lasted long enough and have not been reported, and marks them as reported. */
     List<Loss> due(long nowNanos) {
-        Predicate<Open> isDue = one -> !one.isTold() && nowNanos - one.sinceNanos() >= LASTING_NANOS;
+        Predicate<Open> isDue = one -> !one.isReported() && nowNanos - one.sinceNanos() >= LASTING_NANOS;
         List<Loss> due = open.values().stream().filter(isDue).map(Open::loss).toList();
         if (!due.isEmpty()) {
             open.replaceAll((_, one) -> isDue.test(one) ? new Open(one.loss(), one.sinceNanos(), true) : one);

@@ -2,19 +2,19 @@ package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.archive.Archive;
 import io.ticketing.app.audit.AuditFile;
-import io.ticketing.app.export.Instants;
-import io.ticketing.app.insight.Insights;
+import io.ticketing.app.export.ClockMapping;
+import io.ticketing.app.history.HistoryRecordings;
+import io.ticketing.app.insight.InsightSource;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.names.ServerNames;
-import io.ticketing.app.past.PastRecordings;
-import io.ticketing.app.settings.SettingsKeeper;
+import io.ticketing.app.settings.SettingsStore;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Target;
-import io.ticketing.app.threshold.Alarms;
+import io.ticketing.app.threshold.AlarmSource;
 import io.ticketing.app.ui.connect.ConnectViewModel;
 import io.ticketing.app.ui.drill.DrillViewModel;
 import io.ticketing.app.ui.kit.WindowClocks;
-import io.ticketing.app.ui.recordings.PastViewModel;
+import io.ticketing.app.ui.recordings.HistoryViewModel;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -34,14 +34,14 @@ import java.util.function.Supplier;
  * @param fx runs tasks on the JavaFX thread
  * @param owners generates the owners of acquire requests
  * @param drill the model of drills
- * @param insights the statistics and findings derived from the events
+ * @param source the statistics and findings derived from the events
  * @param alarms the alarms for exceeded thresholds
  * @param audit the log of what operators did
  * @param archive the events stored on disk
  * @param recordings access to recordings, or the recording that the window shows
  */
 public record ConsoleServices(
-        SettingsKeeper settings,
+        SettingsStore settings,
         ConnectViewModel servers,
         ServerNames names,
         Path documents,
@@ -51,16 +51,16 @@ public record ConsoleServices(
         Executor fx,
         LongSupplier owners,
         DrillViewModel drill,
-        Insights insights,
-        Alarms alarms,
+        InsightSource source,
+        AlarmSource alarms,
         AuditFile audit,
         Archive archive,
-        RecordingsPart recordings) {
+        WindowMode recordings) {
     /**
      * Returns a copy that binds each request to the server that is displayed when the request is made, so that it can
      * never go to another server.
      */
-    ConsoleServices asking(Supplier<Optional<Target>> shown) {
+    ConsoleServices boundTo(Supplier<Optional<Target>> shown) {
         return new ConsoleServices(
                 settings,
                 servers,
@@ -72,7 +72,7 @@ public record ConsoleServices(
                 fx,
                 owners,
                 drill,
-                insights,
+                source,
                 alarms,
                 audit,
                 archive,
@@ -86,11 +86,11 @@ public record ConsoleServices(
      */
     CompletableFuture<Void> saveLastHour(Path file) {
         return switch (recordings) {
-            case RecordingsPart.OfPresent present ->
-                PastRecordings.saveLastHour(
-                        present.past().map(PastViewModel::live).orElse(ConsoleState.EMPTY), file);
-            case RecordingsPart.OfPast past ->
-                PastRecordings.copy(past.model().recorded().file(), file);
+            case WindowMode.LiveMode mode ->
+                HistoryRecordings.saveLastHour(
+                        mode.history().map(HistoryViewModel::live).orElse(ConsoleState.EMPTY), file);
+            case WindowMode.ReplayMode past ->
+                HistoryRecordings.copy(past.model().recorded().file(), file);
         };
     }
 
@@ -101,18 +101,18 @@ public record ConsoleServices(
     }
 
     /** Returns the displayed time. */
-    Instants now() {
+    ClockMapping now() {
         long nanos = clocks.shownNanos();
         // Derive both from one reading, because after a replay jumps, its wall clock catches up only at the next tick.
-        return new Instants(
+        return new ClockMapping(
                 nanos,
-                recordings instanceof RecordingsPart.OfPast past
-                        ? past.model().recorded().wallMillis(nanos)
+                recordings instanceof WindowMode.ReplayMode mode
+                        ? mode.model().recorded().wallMillis(nanos)
                         : recordings.wall().millis());
     }
 
     /** Returns whether the window shows a recording or history, where no actions are possible. */
-    boolean isPast() {
-        return recordings.isPast();
+    boolean isReplay() {
+        return recordings.isReplay();
     }
 }

@@ -1,23 +1,23 @@
 package io.ticketing.app.ui.shell;
 
-import io.ticketing.app.desktop.DesktopNotices;
+import io.ticketing.app.desktop.DesktopNotifier;
 import io.ticketing.app.fx.Frame;
-import io.ticketing.app.insight.Insights;
+import io.ticketing.app.insight.InsightSource;
 import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.settings.Settings.Language;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.support.SupportBundle;
 import io.ticketing.app.ui.alarms.ThresholdsForm;
-import io.ticketing.app.ui.drill.OwnFaults;
+import io.ticketing.app.ui.drill.InjectedFaults;
 import io.ticketing.app.ui.keys.KeysViewModel;
-import io.ticketing.app.ui.kit.CutTextTooltip;
 import io.ticketing.app.ui.kit.LiveTable;
 import io.ticketing.app.ui.kit.Retranslation;
+import io.ticketing.app.ui.kit.TruncatedTextTooltip;
 import io.ticketing.app.ui.names.NamesViewModel;
 import io.ticketing.app.ui.overview.FindingNotifier;
 import io.ticketing.app.ui.overview.OverviewViewModel;
-import io.ticketing.app.ui.palette.Palette;
+import io.ticketing.app.ui.palette.CommandPalette;
 import io.ticketing.app.ui.tour.TourPane;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.Key;
@@ -32,19 +32,19 @@ import org.jspecify.annotations.Nullable;
 
 /** The root of the console's window. It assembles the window's parts and forwards each frame and tick to them. */
 public final class ConsoleWindow extends BorderPane {
-    private final Texts texts = Texts.beside(ConsoleWindow.class);
+    private final Texts texts = Texts.forPackageOf(ConsoleWindow.class);
     private final ConsoleServices services;
     private final Views views = new Views();
     private final Navigation navigation;
     private final Appearance appearance;
     private final LanguageSwitch languages;
-    private final LayoutPerServer layouts;
+    private final ServerLayouts layouts;
     private final Notices notices;
-    private final FindingNotifier bell;
+    private final FindingNotifier findingNotifier;
     private final CurrentServer server;
     private final KeyActions actions;
     private final NamesViewModel names;
-    private final KeysPage keysRoom;
+    private final KeysPage keysPage;
     private final WindowDialogs dialogs;
     private final TopBar topBar;
     private final Footer footer;
@@ -54,24 +54,25 @@ public final class ConsoleWindow extends BorderPane {
 
     /** Creates the window's content, which has no server until the first frame arrives. */
     public ConsoleWindow(ConsoleServices given) {
-        Theming.applyBase(given.settings().now().theme());
-        this.services = given.asking(() -> state.target());
-        this.navigation = Navigation.between(views, services);
+        Theming.applyBase(given.settings().current().theme());
+        this.services = given.boundTo(() -> state.target());
+        this.navigation = Navigation.create(views, services);
         this.appearance = new Appearance(services.settings(), views::resizeColumns);
         this.languages = new LanguageSwitch(services.settings(), this);
-        this.layouts = new LayoutPerServer(services.settings());
-        this.notices = new Notices(services.clocks().pace(), services.names(), appearance::isStill);
+        this.layouts = new ServerLayouts(services.settings());
+        this.notices = new Notices(services.clocks().pace(), services.names(), appearance::isMotionReduced);
         OverviewViewModel overview = new OverviewViewModel(
-                services.insights(),
+                services.source(),
                 services.alarms(),
-                services.isPast() ? () -> OwnFaults.NONE : services.drill()::ownFaults,
+                services.isReplay() ? () -> InjectedFaults.NONE : services.drill()::injectedFaults,
                 services::now,
                 services.names());
-        this.bell = new FindingNotifier(overview, this::isQuiet, notices::sayWhereSeen, () -> open(Views.OVERVIEW));
+        this.findingNotifier = new FindingNotifier(
+                overview, this::isQuiet, notices::showInWindowOrOnDesktop, () -> open(Views.OVERVIEW));
         this.topBar = new TopBar(
                 services,
                 views,
-                bell.badge(),
+                findingNotifier.badge(),
                 () -> Optional.ofNullable(keys().selectedKeyProperty().get()));
         this.server = new CurrentServer(layouts, topBar, views, notices);
         this.actions = new KeyActions(
@@ -81,8 +82,8 @@ public final class ConsoleWindow extends BorderPane {
                 navigation::prepareAcquire,
                 this::window,
                 services.names(),
-                services.isPast());
-        this.keysRoom = new KeysPage(services, navigation, actions, layouts);
+                services.isReplay());
+        this.keysPage = new KeysPage(services, navigation, actions, layouts);
         this.dialogs = dialogs();
         // The names file gets its own thread, because a shared directory may hang and must not block the worker.
         this.names = new NamesViewModel(
@@ -91,29 +92,29 @@ public final class ConsoleWindow extends BorderPane {
                 Executors.newSingleThreadExecutor(
                         Thread.ofVirtual().name("console-names").factory()),
                 services.fx(),
-                problem -> say(Texts.said(problem)));
-        LiveTable.nameWithin(this, services.names());
-        views.offer(new FeatureMaker(services, navigation, keysRoom, dialogs)
-                .make(overview, names, this::beginTour, notices::say));
-        this.tour = new TourPane(services.isPast() ? List.of() : tourStops().all());
+                problem -> showNotice(Texts.localized(problem)));
+        LiveTable.installNames(this, services.names());
+        views.setViews(new ViewFactory(services, navigation, keysPage, dialogs)
+                .createViews(overview, names, this::beginTour, notices::show));
+        this.tour = new TourPane(services.isReplay() ? List.of() : tourStops().all());
         this.footer = new Footer(tour, dialogs::openExport);
         this.commands = new PaletteCommands(views, actions, navigation.keys(), windowCommands()::all);
         layOut();
-        views.open(services.isPast() ? Views.KEYS : Views.START);
-        if (!services.isPast()) {
+        views.open(services.isReplay() ? Views.KEYS : Views.START);
+        if (!services.isReplay()) {
             server.follow(services.servers());
         }
-        hearKeys();
-        CutTextTooltip.install(this);
+        installShortcuts();
+        TruncatedTextTooltip.install(this);
     }
 
     private boolean isQuiet() {
-        return services.isPast() || services.settings().now().alarms().quiet();
+        return services.isReplay() || services.settings().current().alarms().quiet();
     }
 
     private WindowDialogs dialogs() {
-        SupportCommand support =
-                new SupportCommand(SupportBundle.ofThisProgram(), services.worker(), services.fx(), notices::say);
+        SupportBundleAction support =
+                new SupportBundleAction(SupportBundle.ofThisProgram(), services.worker(), services.fx(), notices::show);
         return new WindowDialogs(
                 this::window,
                 services.settings(),
@@ -131,35 +132,36 @@ public final class ConsoleWindow extends BorderPane {
     }
 
     private TourStops tourStops() {
-        return new TourStops(navigation, keysRoom, topBar.bar(), () -> state, services.intents());
+        return new TourStops(navigation, keysPage, topBar.bar(), () -> state, services.intents());
     }
 
     private WindowCommands windowCommands() {
-        return new WindowCommands(dialogs, services.intents(), this::beginTour, services.isPast());
+        return new WindowCommands(dialogs, services.intents(), this::beginTour, services.isReplay());
     }
 
     private void layOut() {
-        if (services.isPast()) {
+        if (services.isReplay()) {
             getStyleClass().add("past");
         }
         setTop(topBar);
-        setLeft(new Rail(views, dialogs, this::openPalette));
-        setCenter(new OpenView(views));
+        setLeft(new NavigationBar(views, dialogs, this::openPalette));
+        setCenter(new ViewContainer(views));
         setBottom(footer);
         getChildren().add(tour.frame());
     }
 
     private void openPalette() {
-        Palette.show(window(), commands::offer, commands::offerKeys);
+        CommandPalette.show(window(), commands::offer, commands::offerKeys);
     }
 
     /** Installs the shortcuts on the scene, which receives key events even while no node has the focus. */
-    private void hearKeys() {
-        Keyboard keyboard = new Keyboard(navigation, keysRoom, dialogs, this::openPalette, topBar.replay());
+    private void installShortcuts() {
+        ShortcutHandler handler =
+                new ShortcutHandler(navigation, keysPage, dialogs, this::openPalette, topBar.replay());
         sceneProperty().addListener((_, _, scene) -> {
             if (scene != null) {
-                keyboard.listenTo(scene);
-                appearance.dress(scene);
+                handler.listenTo(scene);
+                appearance.attachTo(scene);
             }
         });
     }
@@ -182,15 +184,15 @@ public final class ConsoleWindow extends BorderPane {
         names.moveTo(state.target());
         views.accept(frame);
         topBar.accept(state);
-        if (!services.isPast()) {
+        if (!services.isReplay()) {
             notices.accept(frame);
         }
         actions.refresh();
         if (isChosenNow) {
-            server.enter();
+            server.openOverviewIfWaiting();
         }
-        if (!services.isPast()) {
-            services.recordings().past().ifPresent(past -> past.accept(state));
+        if (!services.isReplay()) {
+            services.recordings().history().ifPresent(history -> history.accept(state));
         }
     }
 
@@ -199,7 +201,7 @@ public final class ConsoleWindow extends BorderPane {
         topBar.tick(state, nowNanos);
         footer.tick(state, nowNanos);
         notices.tick(nowNanos);
-        bell.tick(nowNanos);
+        findingNotifier.tick(nowNanos);
         navigation.patterns().followNames();
         views.tick(nowNanos);
         tour.tick();
@@ -207,37 +209,37 @@ public final class ConsoleWindow extends BorderPane {
     }
 
     /** Shows a notice at the bottom left. Repeated notices are suppressed. */
-    public void say(String notice) {
-        notices.say(texts.text("notice.settings", notice));
+    public void showNotice(String notice) {
+        notices.show(texts.text("notice.settings", notice));
     }
 
     /** Shows a notice about an unexpected error, with a button that copies the details. The console keeps running. */
-    public void sayError(String line, String details) {
-        notices.sayError(texts.text("notice.error", line), details);
+    public void showError(String line, String details) {
+        notices.showError(texts.text("notice.error", line), details);
     }
 
     /** Switches the language, and keeps selections, typed text and filters. Call it on the JavaFX thread. */
-    public void speak(Language language) {
-        languages.speak(language);
+    public void switchLanguage(Language language) {
+        languages.switchTo(language);
     }
 
     /** Translates the whole window into the current language. */
-    void sayAgain() {
-        Retranslation.of(this);
-        views.sayAgain();
-        accept(Frame.again(state));
+    void retranslate() {
+        Retranslation.translateTree(this);
+        views.retranslate();
+        accept(Frame.unchanged(state));
     }
 
     /** Applies the theme and size that were chosen in another window. */
-    void dressAgain() {
-        appearance.dressAgain();
+    void applyAppearance() {
+        appearance.applySettings();
     }
 
     /** Restores the window's saved position and size. Call it before the stage is shown. */
-    public void placeIn(Stage stage) {
-        WindowPlace.show(stage, layouts.now());
-        layouts.add(new LayoutPerServer.Part(
-                layout -> WindowPlace.note(stage, layout), layout -> WindowPlace.show(stage, layout)));
+    public void restoreBounds(Stage stage) {
+        WindowBounds.restore(stage, layouts.now());
+        layouts.add(new ServerLayouts.Part(
+                layout -> WindowBounds.save(stage, layout), layout -> WindowBounds.restore(stage, layout)));
     }
 
     /** Sets the window over which notices appear. Call it once that window is shown. */
@@ -246,13 +248,13 @@ public final class ConsoleWindow extends BorderPane {
     }
 
     /** Enables desktop notifications. */
-    public void tellOutside(DesktopNotices desktop) {
-        notices.outside(desktop);
+    public void enableDesktopNotices(DesktopNotifier desktop) {
+        notices.useDesktop(desktop);
     }
 
     /** Saves the current layout. Call it while the window is still on the screen. */
     public void saveLayout() {
-        layouts.note();
+        layouts.saveCurrent();
     }
 
     /** Closes an open force-release dialog, so that the window can close. */
@@ -260,26 +262,26 @@ public final class ConsoleWindow extends BorderPane {
         actions.closeDialog();
     }
 
-    /** Opens the view with the given id, as defined in {@link FeatureMaker} or {@link FormerViews}. */
+    /** Opens the view with the given id, as defined in {@link ViewFactory} or {@link LegacyViewIds}. */
     public void open(String featureId) {
         views.open(featureId);
     }
 
     /** Opens the Keys view and selects the given key. */
     public void show(Key key) {
-        navigation.lead(new Subject.OfKey(key));
+        navigation.navigateTo(new Subject.OfKey(key));
     }
 
     /** Opens the view that is open in the other window, if this window has it, and selects the same key. */
-    public void lookLike(ConsoleWindow other) {
+    public void copyViewAndSelection(ConsoleWindow other) {
         keys().selectedKeyProperty().set(other.keys().selectedKeyProperty().get());
         open(other.views.openId());
     }
 
     /** Applies the theme and the language that were chosen while this window was hidden. */
     public void shownAgain() {
-        dressAgain();
-        sayAgain();
+        applyAppearance();
+        retranslate();
     }
 
     public KeysViewModel keys() {
@@ -287,7 +289,7 @@ public final class ConsoleWindow extends BorderPane {
     }
 
     /** Returns the statistics and findings that the views show. */
-    public Insights insights() {
-        return services.insights();
+    public InsightSource insights() {
+        return services.source();
     }
 }

@@ -2,7 +2,7 @@ package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.connect.ConnectViewModel;
-import io.ticketing.app.ui.connect.PromptWords;
+import io.ticketing.app.ui.connect.PromptFormatter;
 import java.util.Optional;
 
 /**
@@ -10,13 +10,13 @@ import java.util.Optional;
  * the view to open next. Use this class only on the JavaFX thread.
  */
 final class CurrentServer {
-    private final LayoutPerServer layouts;
+    private final ServerLayouts layouts;
     private final TopBar topBar;
     private final Views views;
     private final Notices notices;
     private Optional<Target> target = Optional.empty();
 
-    CurrentServer(LayoutPerServer layouts, TopBar topBar, Views views, Notices notices) {
+    CurrentServer(ServerLayouts layouts, TopBar topBar, Views views, Notices notices) {
         this.layouts = layouts;
         this.topBar = topBar;
         this.views = views;
@@ -25,15 +25,15 @@ final class CurrentServer {
 
     /** Listens for changes to the saved servers and for prompts from connection attempts. */
     void follow(ConnectViewModel servers) {
-        servers.promptProperty().addListener((_, _, now) -> tell(now));
+        servers.promptProperty().addListener((_, _, now) -> onPrompt(now));
         servers.profilesProperty().addListener(_ -> paint());
     }
 
-    private void tell(ConnectViewModel.Prompt prompt) {
-        if (prompt.isInTheWay()) {
+    private void onPrompt(ConnectViewModel.Prompt prompt) {
+        if (prompt.blocksConnection()) {
             views.openConnect();
-        } else if (prompt.isAfterwards()) {
-            notices.say(new PromptWords().of(prompt));
+        } else if (prompt.isNotice()) {
+            notices.show(new PromptFormatter().of(prompt));
         }
     }
 
@@ -56,7 +56,7 @@ final class CurrentServer {
     }
 
     /** Opens the overview if the Connect view or the start page is open. */
-    void enter() {
+    void openOverviewIfWaiting() {
         if (views.isOpen(Views.CONNECT) || views.isOpen(Views.START)) {
             views.open(Views.OVERVIEW);
         }

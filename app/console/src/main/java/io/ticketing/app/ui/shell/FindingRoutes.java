@@ -3,15 +3,15 @@ package io.ticketing.app.ui.shell;
 import io.ticketing.app.diagnosis.NextStep;
 import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.insight.pattern.KeyPattern;
-import io.ticketing.app.ui.overview.Destinations;
+import io.ticketing.app.ui.overview.OverviewRoutes;
 import io.ticketing.app.ui.overview.OverviewViewModel;
 import io.ticketing.protocol.Key;
 import java.util.function.Predicate;
 
 /** Navigates from a finding to the view or dialog for its next step. Use it only on the JavaFX thread. */
-record FindingRoutes(Navigation navigation, KeysPage keys, OverviewViewModel model, boolean isPast) {
-    Destinations destinations(Runnable thresholds) {
-        return new Destinations(
+record FindingRoutes(Navigation navigation, KeysPage keys, OverviewViewModel model, boolean isReplay) {
+    OverviewRoutes destinations(Runnable thresholds) {
+        return new OverviewRoutes(
                 this::showKeys, this::take, this::isPossible, navigation::showNode, navigation::showAt, thresholds);
     }
 
@@ -25,7 +25,7 @@ record FindingRoutes(Navigation navigation, KeysPage keys, OverviewViewModel mod
         switch (step) {
             case NextStep.Release release -> keys.actions().forceReleaseAll(release.keys());
             case NextStep.ShowKeys _ -> views.open(Views.KEYS);
-            case NextStep.ShowTimeLine(Key key) -> navigation.showTimeLine(new Subject.OfKey(key));
+            case NextStep.ShowTimeline(Key key) -> navigation.showTimeline(new Subject.OfKey(key));
             case NextStep.ShowPattern(KeyPattern pattern) -> navigation.showPattern(pattern);
             case NextStep.ShowNodes _ -> views.open("nodes");
             case NextStep.ShowEvents _ -> views.open("events");
@@ -35,10 +35,10 @@ record FindingRoutes(Navigation navigation, KeysPage keys, OverviewViewModel mod
 
     private boolean isPossible(NextStep step) {
         return switch (step) {
-            case NextStep.Release _ -> !isPast && !isReadOnly();
-            case NextStep.CheckConnection _ -> !isPast;
+            case NextStep.Release _ -> !isReplay && !isReadOnly();
+            case NextStep.CheckConnection _ -> !isReplay;
             case NextStep.ShowKeys _,
-                    NextStep.ShowTimeLine _,
+                    NextStep.ShowTimeline _,
                     NextStep.ShowPattern _,
                     NextStep.ShowNodes _,
                     NextStep.ShowEvents _ -> true;

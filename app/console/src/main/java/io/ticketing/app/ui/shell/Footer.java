@@ -12,7 +12,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignE;
 
 /** The area below every view: the status bar with the export button and, while it is running, the tour. */
 final class Footer extends VBox {
-    private final Texts texts = Texts.beside(Footer.class);
+    private final Texts texts = Texts.forPackageOf(Footer.class);
     private final ConsoleStatusBar status;
 
     Footer(TourPane tour, Runnable openExport) {

@@ -1,11 +1,11 @@
 package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.intent.Intent;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
-import io.ticketing.app.ui.forcerelease.ForceReleases;
+import io.ticketing.app.ui.forcerelease.ForceReleaseController;
 import io.ticketing.app.ui.keys.KeyRow;
 import io.ticketing.app.ui.keys.KeysViewModel;
 import io.ticketing.app.ui.kit.Icons;
@@ -34,9 +34,9 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
  * disabled and never apply to a neighboring key.
  */
 final class KeyActions {
-    private final Texts texts = Texts.beside(KeyActions.class);
+    private final Texts texts = Texts.forPackageOf(KeyActions.class);
     private final KeysViewModel keys;
-    private final ForceReleases dialogs;
+    private final ForceReleaseController dialogs;
     private final Supplier<ConsoleState> state;
     private final Consumer<Intent> intents;
     private final Consumer<Optional<Key>> prepareAcquire;
@@ -45,7 +45,7 @@ final class KeyActions {
     private final ReadOnlyStringWrapper clientOff = new ReadOnlyStringWrapper("");
     private final ReadOnlyStringWrapper acquireOff = new ReadOnlyStringWrapper("");
     /** Whether the window shows a recording or history, where no action is possible. */
-    private final boolean isPast;
+    private final boolean isReplay;
 
     KeyActions(
             KeysViewModel keys,
@@ -53,10 +53,10 @@ final class KeyActions {
             Consumer<Intent> intents,
             Consumer<Optional<Key>> prepareAcquire,
             Supplier<@Nullable Window> window,
-            Names names,
-            boolean isPast) {
-        this.dialogs = new ForceReleases(keys, state, intents, window, names);
-        this.isPast = isPast;
+            NameLookup lookup,
+            boolean isReplay) {
+        this.dialogs = new ForceReleaseController(keys, state, intents, window, lookup);
+        this.isReplay = isReplay;
         this.keys = keys;
         this.state = state;
         this.intents = intents;
@@ -70,7 +70,7 @@ final class KeyActions {
     void refresh() {
         Optional<KeyRow> row = selectedRow();
         String none = keys.selectedKeyProperty().get() == null ? texts.text("off.none") : "";
-        String never = whyNever().orElse(none);
+        String never = whyAllDisabled().orElse(none);
         acquireOff.set(never);
         String held = never.isEmpty() ? whyNotHeld(row) : never;
         boolean ours = row.map(KeyRow::isOurs).orElse(false);
@@ -80,15 +80,15 @@ final class KeyActions {
         dialogs.refresh();
     }
 
-    private Optional<String> whyNever() {
-        if (isPast) {
+    private Optional<String> whyAllDisabled() {
+        if (isReplay) {
             return Optional.of(texts.text("off.recorded"));
         }
         return safeguards().readOnly() ? Optional.of(texts.text("off.readonly")) : Optional.empty();
     }
 
     private Safeguards safeguards() {
-        return state.get().target().map(Target::safeguards).orElse(Safeguards.USUAL);
+        return state.get().target().map(Target::safeguards).orElse(Safeguards.NONE);
     }
 
     private boolean isLive() {
@@ -135,7 +135,8 @@ final class KeyActions {
 
     /** Sends a typed release at once if the lock is this console's own, and otherwise asks for confirmation. */
     void releaseTyped(Intent.Release typed) {
-        boolean willBeRefused = state.get().target().isEmpty() || whyNever().isPresent();
+        boolean willBeRefused =
+                state.get().target().isEmpty() || whyAllDisabled().isPresent();
         if (willBeRefused || typed.isOursIn(state.get())) {
             intents.accept(typed);
         } else {
@@ -172,14 +173,14 @@ final class KeyActions {
 
     /** Asks whether to release exactly these keys, each with the token in its given state. */
     void forceReleaseAll(List<ReportedKey> seen) {
-        if (!isPast) {
+        if (!isReplay) {
             dialogs.askAboutAll(List.copyOf(seen).stream());
         }
     }
 
     /** Asks whether to release all keys that the holder of this key holds. */
     void forceReleaseClientOf(ReportedKey key) {
-        if (!isPast) {
+        if (!isReplay) {
             dialogs.askAboutClientOf(key);
         }
     }

@@ -1,12 +1,12 @@
 package io.ticketing.app.ui.shell;
 
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.export.Exportable;
-import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.settings.Layout;
-import io.ticketing.app.settings.Settings.Comfort;
-import io.ticketing.app.settings.SettingsKeeper;
+import io.ticketing.app.settings.Settings.DisplaySettings;
+import io.ticketing.app.settings.SettingsStore;
 import io.ticketing.app.ui.details.DetailsView;
 import io.ticketing.app.ui.details.DetailsViewModel;
 import io.ticketing.app.ui.events.EventsView;
@@ -33,8 +33,8 @@ final class KeysPage implements View {
     private static final double HEIGHT_FOR_EVENTS = 480;
     private static final double HEIGHT_FOR_EMPTY_EVENTS = 660;
 
-    private final SettingsKeeper settings;
-    private final LayoutPerServer layouts;
+    private final SettingsStore settings;
+    private final ServerLayouts layouts;
     private final SavedColumns columns;
     private final KeysViewModel model;
     private final EventsViewModel events;
@@ -49,7 +49,7 @@ final class KeysPage implements View {
      *
      * @param actions the actions to offer for the selected key
      */
-    KeysPage(ConsoleServices services, Navigation navigation, KeyActions actions, LayoutPerServer layouts) {
+    KeysPage(ConsoleServices services, Navigation navigation, KeyActions actions, ServerLayouts layouts) {
         this.settings = services.settings();
         this.layouts = layouts;
         this.columns = new SavedColumns(settings, layouts);
@@ -63,23 +63,23 @@ final class KeysPage implements View {
                         model,
                         events,
                         wanted -> services.intents().accept(new Intent.WatchQueues(wanted)),
-                        services.insights()),
+                        services.source()),
                 services.names(),
                 services::now,
-                navigation::showTimeLineOfSelectedKey);
+                navigation::showTimelineOfSelectedKey);
         this.tables = new SideSplit(Orientation.VERTICAL, 0.7, keys, new EventsView(events));
         this.view = new SideSplit(Orientation.HORIZONTAL, 0.73, tables, details);
-        tables.keepIn(layouts, "events");
-        view.keepIn(layouts, "details");
-        keys.offer(actions.menuItems());
-        keys.offerForSeveral(actions.buttonForSeveral());
+        tables.persistIn(layouts, "events");
+        view.persistIn(layouts, "details");
+        keys.setRowActions(actions.menuItems());
+        keys.setMultiSelectionAction(actions.buttonForSeveral());
         navigation.requests().releaseThrough(actions::releaseTyped);
-        details.offer(actions.buttons());
-        layouts.add(new LayoutPerServer.Part(this::noteTable, this::arrangeTable));
+        details.setActions(actions.buttons());
+        layouts.add(new ServerLayouts.Part(this::saveTable, this::arrangeTable));
     }
 
     /** Hides panes in a small window: first the empty ones, then the events. */
-    private void shareRoom() {
+    private void fitPanes() {
         double ratio = textRatio();
         boolean hasEvents = !events.shown().isEmpty()
                 || !events.filterProperty().get().isEmpty()
@@ -91,14 +91,14 @@ final class KeysPage implements View {
     }
 
     private double textRatio() {
-        return (double) settings.now().comfort().percent() / Comfort.USUAL_PERCENT;
+        return (double) settings.current().settings().percent() / DisplaySettings.DEFAULT_PERCENT;
     }
 
     /**
      * Stores the filter in the layout, but only for a saved server. A filter hides keys, so it must not carry over to
      * an unrelated server.
      */
-    private Layout noteTable(Layout layout) {
+    private Layout saveTable(Layout layout) {
         KeyFilter now = model.ownFilter();
         return layout.with(
                 layouts.profile().isPresent()
@@ -119,7 +119,7 @@ final class KeysPage implements View {
 
     @Override
     public void tick(long nowNanos) {
-        shareRoom();
+        fitPanes();
         keys.tick(nowNanos);
         details.tick(nowNanos);
         actions.refresh();
@@ -162,7 +162,7 @@ final class KeysPage implements View {
     }
 
     @Override
-    public List<Exportable> exports(Supplier<Instants> now) {
+    public List<Exportable> exports(Supplier<ClockMapping> now) {
         return keys.exports(now);
     }
 }

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.settings.Settings.Language;
-import io.ticketing.app.settings.SettingsKeeper;
+import io.ticketing.app.settings.SettingsStore;
 import io.ticketing.app.ui.kit.Languages;
 import io.ticketing.app.ui.kit.Retranslation;
 import java.util.stream.Stream;
@@ -14,24 +14,24 @@ import javafx.stage.Window;
  *
  * @param window a window that is translated even while it is not shown
  */
-record LanguageSwitch(SettingsKeeper settings, ConsoleWindow window) {
+record LanguageSwitch(SettingsStore settings, ConsoleWindow window) {
     /** Switches the language, and keeps selections, typed text and filters. */
-    void speak(Language language) {
-        settings.change(now -> now.withComfort(now.comfort().with(language)));
+    void switchTo(Language language) {
+        settings.change(now -> now.withComfort(now.settings().with(language)));
         Languages.choose(language);
-        window.sayAgain();
+        window.retranslate();
         Window.getWindows().stream()
                 .flatMap(shown -> Stream.ofNullable(shown.getScene()))
                 .map(Scene::getRoot)
                 .filter(root -> root != window)
-                .forEach(LanguageSwitch::sayAgain);
+                .forEach(LanguageSwitch::retranslate);
     }
 
-    private static void sayAgain(Parent root) {
+    private static void retranslate(Parent root) {
         if (root instanceof ConsoleWindow other) {
-            other.sayAgain();
+            other.retranslate();
         } else {
-            Retranslation.of(root);
+            Retranslation.translateTree(root);
         }
     }
 }

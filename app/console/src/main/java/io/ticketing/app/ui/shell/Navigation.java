@@ -11,8 +11,8 @@ import io.ticketing.app.ui.nodes.NodesViewModel;
 import io.ticketing.app.ui.patterns.PatternsView;
 import io.ticketing.app.ui.patterns.PatternsViewModel;
 import io.ticketing.app.ui.requests.RequestsView;
-import io.ticketing.app.ui.timeline.TimeLineView;
-import io.ticketing.app.ui.timeline.TimeLineViewModel;
+import io.ticketing.app.ui.timeline.TimelineView;
+import io.ticketing.app.ui.timeline.TimelineViewModel;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.time.Instant;
@@ -23,25 +23,26 @@ record Navigation(
         Views views,
         KeysViewModel keys,
         NodesViewModel nodes,
-        TimeLineView timeLine,
+        TimelineView timeline,
         PatternsView patterns,
         RequestsView requests,
         ConsoleServices services) {
     /** Creates the navigation, together with the models and views that it navigates to. */
-    static Navigation between(Views views, ConsoleServices services) {
+    static Navigation create(Views views, ConsoleServices services) {
         KeysViewModel keys = new KeysViewModel(services.clocks(), services.names(), services.worker(), services.fx());
         return new Navigation(
                 views,
                 keys,
-                new NodesViewModel(node -> services.intents().accept(new Intent.ShowReplica(node)), services.isPast()),
-                new TimeLineView(
-                        new TimeLineViewModel(services.insights(), services::now),
+                new NodesViewModel(
+                        node -> services.intents().accept(new Intent.ShowReplica(node)), services.isReplay()),
+                new TimelineView(
+                        new TimelineViewModel(services.source(), services::now),
                         services.names(),
                         services.clocks().pace(),
                         views::openConnect,
                         () -> views.open("blocking")),
                 new PatternsView(
-                        new PatternsViewModel(services.insights(), services.names()),
+                        new PatternsViewModel(services.source(), services.names()),
                         services.clocks(),
                         pattern -> {
                             keys.showOnly(pattern.shown(), pattern::matches);
@@ -52,29 +53,29 @@ record Navigation(
                 services);
     }
 
-    void lead(Subject subject) {
+    void navigateTo(Subject subject) {
         if (subject instanceof Subject.OfKey(Key key)) {
             keys.reveal(key);
             views.open(Views.KEYS);
         } else {
-            showTimeLine(subject);
+            showTimeline(subject);
         }
     }
 
     /** Moves the whole window to the given time of its displayed clock, and selects the key if there is one. */
     void showAt(Optional<Key> key, long atNanos) {
-        if (services.recordings() instanceof RecordingsPart.OfPast past) {
-            past.model().moveTo(atNanos);
-            key.map(Subject.OfKey::new).ifPresent(this::lead);
+        if (services.recordings() instanceof WindowMode.ReplayMode mode) {
+            mode.model().moveTo(atNanos);
+            key.map(Subject.OfKey::new).ifPresent(this::navigateTo);
         } else {
             Instant moment = Instant.now().minusNanos(services.clocks().shownNanos() - atNanos);
-            services.recordings().past().ifPresent(past -> past.goTo(moment, key));
+            services.recordings().history().ifPresent(history -> history.goTo(moment, key));
         }
     }
 
-    void lead(Alarm alarm) {
+    void navigateTo(Alarm alarm) {
         switch (alarm.about()) {
-            case AlarmSubject.OfKey(Key key) -> lead(new Subject.OfKey(key));
+            case AlarmSubject.OfKey(Key key) -> navigateTo(new Subject.OfKey(key));
             case AlarmSubject.OfNode(HostPort client) -> showNode(client);
             case AlarmSubject.OfServer _ ->
                 views.open(alarm.threshold() instanceof Threshold.LeaderChanges ? "nodes" : "contention");
@@ -89,8 +90,8 @@ record Navigation(
         views.open(nodes.select(client) ? "nodes" : Views.CONNECT);
     }
 
-    void showTimeLine(Subject subject) {
-        timeLine.show(subject);
+    void showTimeline(Subject subject) {
+        timeline.show(subject);
         views.open("timeline");
     }
 
@@ -101,10 +102,10 @@ record Navigation(
     }
 
     /** Opens the timeline of the selected key. Does nothing if no key is selected. */
-    void showTimeLineOfSelectedKey() {
+    void showTimelineOfSelectedKey() {
         Key selected = keys.selectedKeyProperty().get();
         if (selected != null) {
-            showTimeLine(new Subject.OfKey(selected));
+            showTimeline(new Subject.OfKey(selected));
         }
     }
 
@@ -116,7 +117,7 @@ record Navigation(
     /** Clears all selections and forms, because the same key on another server is a different lock. */
     void leaveServer() {
         keys.leaveServer();
-        timeLine.clear();
+        timeline.clear();
         patterns.clear();
         requests.clearForms();
     }

@@ -1,8 +1,8 @@
 package io.ticketing.app.ui.shell;
 
-import io.ticketing.app.desktop.DesktopNotices;
+import io.ticketing.app.desktop.DesktopNotifier;
 import io.ticketing.app.fx.Frame;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.state.ConsoleState;
 import io.ticketing.app.state.LeaderChange;
 import io.ticketing.app.state.Link;
@@ -11,7 +11,7 @@ import io.ticketing.app.state.Nodes;
 import io.ticketing.app.state.RequestEntry;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.ui.kit.Clipboards;
-import io.ticketing.app.ui.requests.RequestStatusWords;
+import io.ticketing.app.ui.requests.RequestStatusFormatter;
 import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import java.util.HashMap;
@@ -38,18 +38,18 @@ final class Notices {
      * The maximum delay of a request's notice. A reply often arrives just before the state and the events that show its
      * consequences.
      */
-    private static final long REST_OF_THE_STORY_NANOS = 1_000_000_000L;
+    private static final long MAX_REQUEST_DELAY_NANOS = 1_000_000_000L;
 
-    private final Texts texts = Texts.beside(Notices.class);
-    private final RequestStatusWords words;
+    private final Texts texts = Texts.forPackageOf(Notices.class);
+    private final RequestStatusFormatter formatter;
     private final LongSupplier nanoTime;
     private final BooleanSupplier isStill;
     private final UnanimatedNotice still = new UnanimatedNotice();
-    private final Map<String, Long> said = new HashMap<>();
+    private final Map<String, Long> recentlyShown = new HashMap<>();
     private final Map<Long, Long> heldBack = new HashMap<>();
     private final ConnectionLosses losses = new ConnectionLosses();
     private @Nullable Window owner;
-    private DesktopNotices desktop = DesktopNotices.NONE;
+    private DesktopNotifier desktop = DesktopNotifier.NONE;
     private ConsoleState before = ConsoleState.EMPTY;
 
     /**
@@ -57,8 +57,8 @@ final class Notices {
      *
      * @param isStill returns whether animations are turned off
      */
-    Notices(LongSupplier nanoTime, Names names, BooleanSupplier isStill) {
-        this.words = new RequestStatusWords(names);
+    Notices(LongSupplier nanoTime, NameLookup lookup, BooleanSupplier isStill) {
+        this.formatter = new RequestStatusFormatter(lookup);
         this.nanoTime = nanoTime;
         this.isStill = isStill;
     }
@@ -67,8 +67,8 @@ final class Notices {
         owner = window;
     }
 
-    void outside(DesktopNotices notices) {
-        desktop = notices;
+    void useDesktop(DesktopNotifier notifier) {
+        desktop = notifier;
     }
 
     void accept(Frame frame) {
@@ -77,7 +77,7 @@ final class Notices {
         clusterNotices(before.nodes(), now.nodes());
         now.requests().forEach(entry -> requestNotice(before.requests(), entry));
         before = now;
-        losses.look(now, nanoTime.getAsLong());
+        losses.update(now, nanoTime.getAsLong());
         tick(nanoTime.getAsLong());
     }
 
@@ -86,28 +86,30 @@ final class Notices {
      * out.
      */
     void tick(long nowNanos) {
-        losses.due(nowNanos).forEach(loss -> say(wordsOf(loss)));
+        losses.due(nowNanos).forEach(loss -> show(describe(loss)));
         if (heldBack.isEmpty()) {
             return;
         }
-        before.requests().stream().filter(entry -> isTold(entry, nowNanos)).forEach(entry -> {
-            heldBack.remove(entry.id());
-            say(texts.text("notice.request", words.subjectOf(entry), words.of(entry.status())));
-        });
+        before.requests().stream()
+                .filter(entry -> isReadyToShow(entry, nowNanos))
+                .forEach(entry -> {
+                    heldBack.remove(entry.id());
+                    show(texts.text("notice.request", formatter.subjectOf(entry), formatter.of(entry.status())));
+                });
     }
 
-    private boolean isTold(RequestEntry entry, long nowNanos) {
+    private boolean isReadyToShow(RequestEntry entry, long nowNanos) {
         Long until = heldBack.get(entry.id());
         return until != null && (!entry.status().isIncomplete() || nowNanos - until >= 0);
     }
 
     private void refusalNotice(Link was, Link is) {
         if (is instanceof Link.Refused refused && !(was instanceof Link.Refused)) {
-            say(texts.text("notice.link.refused", refused.problem()));
+            show(texts.text("notice.link.refused", refused.problem()));
         }
     }
 
-    private String wordsOf(ConnectionLosses.Loss loss) {
+    private String describe(ConnectionLosses.Loss loss) {
         return switch (loss) {
             case ConnectionLosses.Loss.LinkLost lost -> texts.text("notice.link.lost", lost.reason());
             case ConnectionLosses.Loss.NoLeader none ->
@@ -121,32 +123,32 @@ final class Notices {
                 .limit(1)
                 .filter(change ->
                         !change.isFirst() && !was.leadership().changes().contains(change))
-                .forEach(this::sayLeader);
+                .forEach(this::showLeaderChange);
         is.divergences()
-                .unseen()
+                .firstUnacknowledged()
                 .filter(found -> !was.divergences().all().contains(found))
-                .ifPresent(found -> say(
+                .ifPresent(found -> show(
                         texts.text("notice.differ", NodeState.nameOf(found.one()), NodeState.nameOf(found.other()))));
     }
 
-    private void sayLeader(LeaderChange change) {
-        say(texts.text(
+    private void showLeaderChange(LeaderChange change) {
+        show(texts.text(
                 "notice.leader",
                 NodeState.nameOf(change.to()),
                 Formats.unsigned(change.term()),
-                Formats.seconds(change.withoutNanos())));
+                Formats.seconds(change.leaderlessNanos())));
     }
 
     private void requestNotice(List<RequestEntry> earlier, RequestEntry entry) {
         boolean wasRunning = earlier.stream().anyMatch(known -> known.id() == entry.id() && known.isRunning());
         if (wasRunning && !entry.isRunning()) {
-            heldBack.put(entry.id(), nanoTime.getAsLong() + REST_OF_THE_STORY_NANOS);
+            heldBack.put(entry.id(), nanoTime.getAsLong() + MAX_REQUEST_DELAY_NANOS);
         }
     }
 
-    void say(String text) {
+    void show(String text) {
         Window over = owner;
-        if (!isNews(text) || over == null) {
+        if (!shouldShow(text) || over == null) {
             return;
         }
         if (isStill.getAsBoolean()) {
@@ -157,20 +159,20 @@ final class Notices {
     }
 
     /** Shows a notice in the window if it has the focus, and otherwise as a desktop notification. */
-    void sayWhereSeen(String text) {
+    void showInWindowOrOnDesktop(String text) {
         Window over = owner;
         if (over == null || over.isFocused()) {
-            say(text);
+            show(text);
         } else {
             String title = before.target().map(Target::name).orElseGet(() -> texts.text("notice.title"));
-            desktop.offer(title, text, () -> say(text));
+            desktop.show(title, text, () -> show(text));
         }
     }
 
     /** Shows an error notice that stays long enough for the user to copy the details. */
-    void sayError(String text, String details) {
+    void showError(String text, String details) {
         Window over = owner;
-        if (!isNews(text) || over == null) {
+        if (!shouldShow(text) || over == null) {
             return;
         }
         Action copy = new Action(texts.text("notice.error.copy"), _ -> Clipboards.copy(details));
@@ -181,10 +183,10 @@ final class Notices {
         }
     }
 
-    private boolean isNews(String text) {
+    private boolean shouldShow(String text) {
         long now = nanoTime.getAsLong();
-        said.values().removeIf(at -> now - at > QUIET_NANOS);
-        return owner != null && owner.isShowing() && said.put(text, now) == null;
+        recentlyShown.values().removeIf(at -> now - at > QUIET_NANOS);
+        return owner != null && owner.isShowing() && recentlyShown.put(text, now) == null;
     }
 
     private Notifications notice(String text) {

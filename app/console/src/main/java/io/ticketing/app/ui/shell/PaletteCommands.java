@@ -15,9 +15,9 @@ import java.util.stream.Stream;
  * to.
  */
 final class PaletteCommands {
-    private static final int MOST_KEYS = 20;
+    private static final int MAX_KEYS = 20;
 
-    private final Texts texts = Texts.beside(PaletteCommands.class);
+    private final Texts texts = Texts.forPackageOf(PaletteCommands.class);
     private final Views views;
     private final KeyActions actions;
     private final KeysViewModel keys;
@@ -38,19 +38,20 @@ final class PaletteCommands {
     /** Returns all commands for the typed text, except those that go to a key. */
     List<PaletteCommand> offer(String typed) {
         List<PaletteCommand> offered = new ArrayList<>();
-        Stream<String> former = typed.isBlank() ? Stream.empty() : FormerViews.ids().stream();
-        Stream.concat(views.all().stream().map(Feature::id), former).distinct().forEach(id -> views.named(id)
-                .ifPresent(feature -> offered.add(show(id, feature))));
+        Stream<String> former = typed.isBlank() ? Stream.empty() : LegacyViewIds.ids().stream();
+        Stream.concat(views.all().stream().map(ViewEntry::id), former)
+                .distinct()
+                .forEach(id -> views.named(id).ifPresent(entry -> offered.add(show(id, entry))));
         offered.addAll(actions.commands());
         offered.addAll(ofWindow.get());
         return offered;
     }
 
-    private PaletteCommand show(String id, Feature feature) {
+    private PaletteCommand show(String id, ViewEntry entry) {
         String name = texts.text("feature." + id);
-        String title = id.equals(feature.id())
+        String title = id.equals(entry.id())
                 ? texts.text("palette.view", name)
-                : texts.text("palette.part", name, texts.text("feature." + feature.id()));
+                : texts.text("palette.part", name, texts.text("feature." + entry.id()));
         return new PaletteCommand(title, views.shortcutOf(id), () -> views.open(id));
     }
 
@@ -58,7 +59,7 @@ final class PaletteCommands {
     void offerKeys(String typed, Consumer<List<PaletteCommand>> answer) {
         keys.search(
                 typed.strip(),
-                MOST_KEYS,
+                MAX_KEYS,
                 found -> answer.accept(found.stream().map(this::goTo).toList()));
     }
 

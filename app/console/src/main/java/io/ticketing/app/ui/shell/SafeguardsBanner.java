@@ -13,7 +13,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignE;
 
 /** Shows a banner while the server is marked as production or read-only, and takes no space otherwise. */
 final class SafeguardsBanner extends VBox {
-    private final Texts texts = Texts.beside(SafeguardsBanner.class);
+    private final Texts texts = Texts.forPackageOf(SafeguardsBanner.class);
     private final Label production = new Label("", Icons.of(MaterialDesignA.ALERT));
     private final Label readOnly = new Label("", Icons.of(MaterialDesignE.EYE_OUTLINE));
     private final HBox productionLine = line("safeguards-production", production);
@@ -33,7 +33,7 @@ final class SafeguardsBanner extends VBox {
     }
 
     void show(ConsoleState state) {
-        Safeguards safeguards = state.target().map(Target::safeguards).orElse(Safeguards.USUAL);
+        Safeguards safeguards = state.target().map(Target::safeguards).orElse(Safeguards.NONE);
         String name = state.target().map(Target::name).orElse("");
         production.setText(texts.text("safeguards.production", name));
         readOnly.setText(texts.text("safeguards.readonly", name));

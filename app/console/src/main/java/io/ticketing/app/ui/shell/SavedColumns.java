@@ -1,17 +1,17 @@
 package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.settings.Layout.Column;
-import io.ticketing.app.settings.Settings.Comfort;
-import io.ticketing.app.settings.SettingsKeeper;
+import io.ticketing.app.settings.Settings.DisplaySettings;
+import io.ticketing.app.settings.SettingsStore;
 import io.ticketing.app.table.KeyColumns;
-import io.ticketing.app.ui.keys.ColumnChoice;
+import io.ticketing.app.ui.keys.ColumnPreferences;
 
 /** Stores the key table's columns in the settings. Widths are stored as they would be at the default text size. */
-final class SavedColumns implements ColumnChoice {
-    private final SettingsKeeper settings;
-    private final LayoutPerServer layouts;
+final class SavedColumns implements ColumnPreferences {
+    private final SettingsStore settings;
+    private final ServerLayouts layouts;
 
-    SavedColumns(SettingsKeeper settings, LayoutPerServer layouts) {
+    SavedColumns(SettingsStore settings, ServerLayouts layouts) {
         this.settings = settings;
         this.layouts = layouts;
     }
@@ -30,7 +30,9 @@ final class SavedColumns implements ColumnChoice {
 
     @Override
     public void setWidth(String id, double width) {
-        double usual = width * Comfort.USUAL_PERCENT / settings.now().comfort().percent();
+        double usual = width
+                * DisplaySettings.DEFAULT_PERCENT
+                / settings.current().settings().percent();
         layouts.change(now -> now.withColumn(id, new Column(of(id).visible(), usual)));
     }
 }

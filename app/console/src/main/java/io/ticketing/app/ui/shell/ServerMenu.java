@@ -11,7 +11,7 @@ import javafx.scene.control.SeparatorMenuItem;
  * only on the JavaFX thread.
  */
 final class ServerMenu extends MenuButton {
-    private final Texts texts = Texts.beside(ServerMenu.class);
+    private final Texts texts = Texts.forPackageOf(ServerMenu.class);
 
     ServerMenu(ConsoleServices services, Views views) {
         setId("server-menu");

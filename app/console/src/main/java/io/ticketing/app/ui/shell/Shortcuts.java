@@ -17,17 +17,17 @@ final class Shortcuts {
     static final KeyCombination HELP = new KeyCodeCombination(KeyCode.F1);
     static final KeyCombination LARGER = new KeyCodeCombination(KeyCode.PLUS, KeyCombination.SHORTCUT_DOWN);
     static final KeyCombination SMALLER = new KeyCodeCombination(KeyCode.MINUS, KeyCombination.SHORTCUT_DOWN);
-    static final KeyCombination USUAL_SIZE = new KeyCodeCombination(KeyCode.DIGIT0, KeyCombination.SHORTCUT_DOWN);
+    static final KeyCombination DEFAULT_SIZE = new KeyCodeCombination(KeyCode.DIGIT0, KeyCombination.SHORTCUT_DOWN);
 
     private static final Set<KeyCode> PLUS_KEYS = Set.of(KeyCode.PLUS, KeyCode.EQUALS, KeyCode.ADD);
     private static final Set<KeyCode> MINUS_KEYS = Set.of(KeyCode.MINUS, KeyCode.SUBTRACT);
     private static final int DIGITS = 9;
-    private static final Texts TEXTS = Texts.beside(Shortcuts.class);
+    private static final Texts TEXTS = Texts.forPackageOf(Shortcuts.class);
 
     private Shortcuts() {}
 
     /** Formats a shortcut with the key names of the current language. */
-    static String written(KeyCombination keys) {
+    static String format(KeyCombination keys) {
         return keys.getDisplayText().replace("Ctrl", TEXTS.text("key.control"));
     }
 
@@ -59,7 +59,7 @@ final class Shortcuts {
 
     /** Formats the shortcut of the view at the given index, or returns an empty string after the ninth view. */
     static String ofView(int place) {
-        return combinationOf(place).map(Shortcuts::written).orElse("");
+        return combinationOf(place).map(Shortcuts::format).orElse("");
     }
 
     private static Optional<KeyCombination> combinationOf(int place) {

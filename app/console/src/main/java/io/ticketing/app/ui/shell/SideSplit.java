@@ -41,24 +41,24 @@ final class SideSplit extends SplitPane {
     }
 
     /** Saves and restores the divider's position in the layouts, under the given name. */
-    void keepIn(LayoutPerServer layouts, String name) {
+    void persistIn(ServerLayouts layouts, String name) {
         Consumer<Layout> show = layout -> {
             share = layout.splits().getOrDefault(name, share);
             isPlaced = false;
         };
-        layouts.add(new LayoutPerServer.Part(layout -> layout.withSplit(name, share), show));
+        layouts.add(new ServerLayouts.Part(layout -> layout.withSplit(name, share), show));
         show.accept(layouts.now());
     }
 
     /** Shows the side pane with the given minimum width in pixels, or hides it. */
-    void showSide(boolean isWanted, double leastWidth) {
-        double least = isWanted ? leastWidth : 0;
-        if (!isPlaced || isWanted != side.isVisible() || least != side.getMinWidth()) {
+    void showSide(boolean isWanted, double minWidth) {
+        double min = isWanted ? minWidth : 0;
+        if (!isPlaced || isWanted != side.isVisible() || min != side.getMinWidth()) {
             isPlaced = true;
             side.setVisible(isWanted);
-            side.setMinWidth(least);
-            double most = isWanted ? Double.MAX_VALUE : 0;
-            side.setMaxSize(most, most);
+            side.setMinWidth(min);
+            double max = isWanted ? Double.MAX_VALUE : 0;
+            side.setMaxSize(max, max);
             setDividerPositions(isWanted ? share : 1);
         }
     }

@@ -2,7 +2,7 @@ package io.ticketing.app.ui.shell;
 
 import atlantafx.base.theme.PrimerDark;
 import atlantafx.base.theme.PrimerLight;
-import io.ticketing.app.fx.SystemLook;
+import io.ticketing.app.fx.SystemTheme;
 import io.ticketing.app.settings.Settings.Theme;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,12 +46,12 @@ final class Theming {
         return switch (theme) {
             case LIGHT -> false;
             case DARK -> true;
-            case SYSTEM -> SystemLook.isDark();
+            case SYSTEM -> SystemTheme.isDark();
         };
     }
 
     private static String rules(int percent) {
-        return percent == 100 ? address("console.css") : asAddress(SizedCss.of(read("console.css"), percent));
+        return percent == 100 ? address("console.css") : asAddress(CssScaler.of(read("console.css"), percent));
     }
 
     private static String asAddress(String css) {

@@ -7,7 +7,7 @@ import io.ticketing.app.ui.connect.ProfileColours;
 import io.ticketing.app.ui.help.HelpDialog;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.nodes.DivergenceBanner;
-import io.ticketing.app.ui.recordings.PastControls;
+import io.ticketing.app.ui.recordings.HistoryControls;
 import io.ticketing.app.ui.recordings.ReplayBar;
 import io.ticketing.app.ui.status.ConnectionBar;
 import io.ticketing.app.ui.waitgraph.WaitBadge;
@@ -24,11 +24,11 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 
 /** The area above every view, which shows the connected server and any warnings. Use it only on the JavaFX thread. */
 final class TopBar extends VBox {
-    private final Texts texts = Texts.beside(TopBar.class);
+    private final Texts texts = Texts.forPackageOf(TopBar.class);
     private final Optional<ReplayBar> replay;
     private final WaitBadge waits;
     private final ConnectionBar bar;
-    private final Optional<PastControls> goingBack;
+    private final Optional<HistoryControls> goingBack;
     private final SafeguardsBanner safeguards = new SafeguardsBanner();
     private final DivergenceBanner banner;
 
@@ -38,14 +38,14 @@ final class TopBar extends VBox {
      * @param bell the badge that opens the findings
      */
     TopBar(ConsoleServices services, Views views, Node bell, Supplier<Optional<Key>> selected) {
-        this.replay = services.recordings() instanceof RecordingsPart.OfPast past
-                ? Optional.of(new ReplayBar(past.model(), past.past(), services.insights()))
+        this.replay = services.recordings() instanceof WindowMode.ReplayMode mode
+                ? Optional.of(new ReplayBar(mode.model(), mode.history(), services.source()))
                 : Optional.empty();
-        this.waits = new WaitBadge(services.insights(), () -> views.open("waitgraph"));
+        this.waits = new WaitBadge(services.source(), () -> views.open("waitgraph"));
 
         this.goingBack = services.recordings()
-                .past()
-                .map(model -> new PastControls(model, services.recordings().wall(), selected));
+                .history()
+                .map(model -> new HistoryControls(model, services.recordings().wall(), selected));
         List<Node> tools = new ArrayList<>();
         goingBack.ifPresent(tools::add);
         this.banner = new DivergenceBanner(
@@ -56,12 +56,12 @@ final class TopBar extends VBox {
                 MaterialDesignH.HELP_CIRCLE_OUTLINE,
                 () -> HelpDialog.show(
                         getScene().getWindow(),
-                        FormerViews.successorOf(views.openId()).orElse(views.openId()))));
+                        LegacyViewIds.successorOf(views.openId()).orElse(views.openId()))));
         this.bar = new ConnectionBar(
-                services.isPast() ? new Label() : new ServerMenu(services, views),
+                services.isReplay() ? new Label() : new ServerMenu(services, views),
                 List.of(bell, waits.button()),
                 tools);
-        bar.setPast(services.isPast());
+        bar.setReplay(services.isReplay());
         replay.ifPresent(getChildren()::add);
         getChildren().addAll(bar, safeguards, banner);
     }
@@ -87,7 +87,7 @@ final class TopBar extends VBox {
 
     void tick(ConsoleState state, long nowNanos) {
         replay.ifPresent(ReplayBar::tick);
-        goingBack.ifPresent(PastControls::tick);
+        goingBack.ifPresent(HistoryControls::tick);
         bar.show(state, nowNanos);
         waits.tick();
     }

@@ -16,17 +16,17 @@ import javafx.scene.Node;
  * @param state supplies the displayed state
  */
 record TourStops(
-        Navigation navigation, KeysPage keysRoom, Node bar, Supplier<ConsoleState> state, Consumer<Intent> intents) {
+        Navigation navigation, KeysPage keysPage, Node bar, Supplier<ConsoleState> state, Consumer<Intent> intents) {
     List<TourStep> all() {
         return List.of(
                 new TourStep(
                         "start", view(Views.START), () -> navigation.views().open(Views.START)),
                 new TourStep("bar", bar, this::showSandbox),
                 stopAt(Views.OVERVIEW),
-                new TourStep("keys", keysRoom.keys(), this::showKeys),
-                new TourStep("details", keysRoom.details(), this::showBusiestKey),
+                new TourStep("keys", keysPage.keys(), this::showKeys),
+                new TourStep("details", keysPage.details(), this::showBusiestKey),
                 stopAt("blocking"),
-                new TourStep("timeline", navigation.timeLine(), this::showTimeLine),
+                new TourStep("timeline", navigation.timeline(), this::showTimeline),
                 stopAt("events"),
                 stopAt("nodes"),
                 stopAt("requests"),
@@ -60,8 +60,8 @@ record TourStops(
     }
 
     /** Opens the timeline, for the selected key if there is one. */
-    private void showTimeLine() {
-        navigation.showTimeLineOfSelectedKey();
+    private void showTimeline() {
+        navigation.showTimelineOfSelectedKey();
         navigation.views().open("timeline");
     }
 }

@@ -24,26 +24,28 @@ final class Views {
     /** These views open from the server menu, not from the navigation bar. */
     static final List<String> IN_SERVER_MENU = List.of(CONNECT, "names", "recordings", START);
 
-    private final ReadOnlyObjectWrapper<Optional<Feature>> open = new ReadOnlyObjectWrapper<>(Optional.empty());
-    private List<Feature> all = List.of();
+    private final ReadOnlyObjectWrapper<Optional<ViewEntry>> open = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private List<ViewEntry> all = List.of();
 
     /** Sets the views without opening any of them. */
-    void offer(List<Feature> features) {
+    void setViews(List<ViewEntry> features) {
         all = List.copyOf(features);
     }
 
-    List<Feature> all() {
+    List<ViewEntry> all() {
         return all;
     }
 
     /** Finds a view by its id, or by the id of a former view that was merged into it. */
-    Optional<Feature> named(String id) {
-        return withId(id).or(() -> FormerViews.successorOf(id).flatMap(this::withId));
+    Optional<ViewEntry> named(String id) {
+        return withId(id).or(() -> LegacyViewIds.successorOf(id).flatMap(this::withId));
     }
 
     /** Returns the ids that Ctrl+1, Ctrl+2 and so on open. */
     List<String> byDigit() {
-        return FormerViews.BY_DIGIT.stream().filter(id -> named(id).isPresent()).toList();
+        return LegacyViewIds.BY_DIGIT.stream()
+                .filter(id -> named(id).isPresent())
+                .toList();
     }
 
     /** Formats the shortcut that opens the given view, or returns an empty string if there is none. */
@@ -51,18 +53,18 @@ final class Views {
         List<String> ids = byDigit();
         return IntStream.range(0, ids.size())
                 .filter(place -> ids.get(place).equals(id)
-                        || FormerViews.successorOf(ids.get(place)).equals(Optional.of(id)))
+                        || LegacyViewIds.successorOf(ids.get(place)).equals(Optional.of(id)))
                 .mapToObj(Shortcuts::ofView)
                 .findFirst()
                 .orElse("");
     }
 
-    private Optional<Feature> withId(String id) {
-        return all.stream().filter(feature -> feature.id().equals(id)).findFirst();
+    private Optional<ViewEntry> withId(String id) {
+        return all.stream().filter(entry -> entry.id().equals(id)).findFirst();
     }
 
     /** Returns the open view, which is empty only until the first view is opened. */
-    ReadOnlyObjectProperty<Optional<Feature>> openProperty() {
+    ReadOnlyObjectProperty<Optional<ViewEntry>> openProperty() {
         return open.getReadOnlyProperty();
     }
 
@@ -71,21 +73,21 @@ final class Views {
     }
 
     String openId() {
-        return open.get().map(Feature::id).orElse("");
+        return open.get().map(ViewEntry::id).orElse("");
     }
 
     /** Opens the view with the given id. Does nothing if there is no such view. */
     void open(String id) {
-        named(id).ifPresent(feature -> {
-            open(feature);
-            if (!feature.id().equals(id) && feature.view() instanceof View view) {
+        named(id).ifPresent(entry -> {
+            open(entry);
+            if (!entry.id().equals(id) && entry.view() instanceof View view) {
                 view.showPart(id);
             }
         });
     }
 
-    void open(Feature feature) {
-        open.set(Optional.of(feature));
+    void open(ViewEntry entry) {
+        open.set(Optional.of(entry));
     }
 
     void openConnect() {
@@ -94,28 +96,28 @@ final class Views {
 
     /** Scales the columns of all tables by the given factor. */
     void resizeColumns(double ratio) {
-        all.forEach(feature -> ColumnSizes.multiply(feature.view(), ratio));
+        all.forEach(entry -> ColumnSizes.multiply(entry.view(), ratio));
     }
 
     /** Translates all views, including hidden ones, into the current language. */
-    void sayAgain() {
-        all.forEach(feature -> Retranslation.of(feature.view()));
+    void retranslate() {
+        all.forEach(entry -> Retranslation.translateTree(entry.view()));
     }
 
     /** Passes a frame to all views, including hidden ones. */
     void accept(Frame frame) {
-        all.forEach(feature -> feature.accept().accept(frame));
+        all.forEach(entry -> entry.accept().accept(frame));
     }
 
     /** Returns the exports of all views, starting with the open view. Each export reads its data when it is run. */
     List<Exportable> exports(LongSupplier nanoTime) {
-        return Stream.concat(open.get().stream(), all.stream().filter(feature -> !isOpen(feature.id())))
+        return Stream.concat(open.get().stream(), all.stream().filter(entry -> !isOpen(entry.id())))
                 .flatMap(feature -> feature.exportsAt(nanoTime))
                 .toList();
     }
 
     /** Passes a tick to the open view. */
     void tick(long nowNanos) {
-        open.get().ifPresent(feature -> feature.tick().accept(nowNanos));
+        open.get().ifPresent(entry -> entry.tick().accept(nowNanos));
     }
 }

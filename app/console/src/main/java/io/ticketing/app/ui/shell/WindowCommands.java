@@ -10,54 +10,54 @@ import java.util.stream.Stream;
 
 /** The palette commands of the window itself, which do not depend on the open view. */
 final class WindowCommands {
-    private final Texts texts = Texts.beside(WindowCommands.class);
+    private final Texts texts = Texts.forPackageOf(WindowCommands.class);
     private final WindowDialogs dialogs;
     private final Consumer<Intent> intents;
     private final Runnable beginTour;
-    private final boolean isPast;
+    private final boolean isReplay;
 
     /**
      * Creates the commands.
      *
-     * @param isPast whether the window shows a recording, which has no tour and no connection
+     * @param isReplay whether the window shows a recording, which has no tour and no connection
      */
-    WindowCommands(WindowDialogs dialogs, Consumer<Intent> intents, Runnable beginTour, boolean isPast) {
+    WindowCommands(WindowDialogs dialogs, Consumer<Intent> intents, Runnable beginTour, boolean isReplay) {
         this.dialogs = dialogs;
         this.intents = intents;
         this.beginTour = beginTour;
-        this.isPast = isPast;
+        this.isReplay = isReplay;
     }
 
     /** Returns the commands in the current language. */
     List<PaletteCommand> all() {
-        return Stream.concat(ofAnyWindow(), isPast ? Stream.empty() : ofPresent())
+        return Stream.concat(ofAnyWindow(), isReplay ? Stream.empty() : liveOnly())
                 .toList();
     }
 
     private Stream<PaletteCommand> ofAnyWindow() {
         Appearance look = dialogs.appearance();
         return Stream.of(
-                command("palette.theme", Shortcuts.written(Shortcuts.THEME), look::switchTheme),
-                command("palette.shortcuts", Shortcuts.written(Shortcuts.HELP), dialogs::openShortcuts),
-                command("palette.export", Shortcuts.written(Shortcuts.EXPORT), dialogs::openExport),
+                command("palette.theme", Shortcuts.format(Shortcuts.THEME), look::switchTheme),
+                command("palette.shortcuts", Shortcuts.format(Shortcuts.HELP), dialogs::openShortcuts),
+                command("palette.export", Shortcuts.format(Shortcuts.EXPORT), dialogs::openExport),
                 command("palette.preferences", "", dialogs::openPreferences),
                 command("palette.thresholds", "", dialogs::openThresholds),
-                command("palette.larger", Shortcuts.written(Shortcuts.LARGER), () -> look.step(1)),
-                command("palette.smaller", Shortcuts.written(Shortcuts.SMALLER), () -> look.step(-1)),
+                command("palette.larger", Shortcuts.format(Shortcuts.LARGER), () -> look.step(1)),
+                command("palette.smaller", Shortcuts.format(Shortcuts.SMALLER), () -> look.step(-1)),
                 command("palette.support", "", dialogs::openSupport),
-                speaking("palette.language.system", Language.SYSTEM),
-                speaking("palette.language.english", Language.ENGLISH),
-                speaking("palette.language.german", Language.GERMAN));
+                languageCommand("palette.language.system", Language.SYSTEM),
+                languageCommand("palette.language.english", Language.ENGLISH),
+                languageCommand("palette.language.german", Language.GERMAN));
     }
 
-    private Stream<PaletteCommand> ofPresent() {
+    private Stream<PaletteCommand> liveOnly() {
         return Stream.of(
                 command("palette.tour", "", beginTour),
                 command("palette.disconnect", "", () -> intents.accept(new Intent.Disconnect())));
     }
 
-    private PaletteCommand speaking(String name, Language language) {
-        return command(name, "", () -> dialogs.languages().speak(language));
+    private PaletteCommand languageCommand(String name, Language language) {
+        return command(name, "", () -> dialogs.languages().switchTo(language));
     }
 
     private PaletteCommand command(String name, String shortcut, Runnable action) {

@@ -2,7 +2,7 @@ package io.ticketing.app.ui.shell;
 
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.Settings.Language;
-import io.ticketing.app.settings.SettingsKeeper;
+import io.ticketing.app.settings.SettingsStore;
 import io.ticketing.app.ui.alarms.ThresholdsDialog;
 import io.ticketing.app.ui.alarms.ThresholdsForm;
 import io.ticketing.app.ui.export.ExportDialog;
@@ -24,16 +24,16 @@ import org.jspecify.annotations.Nullable;
  */
 record WindowDialogs(
         Supplier<@Nullable Window> owner,
-        SettingsKeeper settings,
+        SettingsStore settings,
         Appearance appearance,
         LanguageSwitch languages,
         Views views,
         LongSupplier shownNanos,
-        SupportCommand support,
+        SupportBundleAction support,
         ThresholdsForm thresholds,
         Executor fx) {
     void openShortcuts() {
-        ShortcutsPane.show(owner.get());
+        ShortcutsDialog.show(owner.get());
     }
 
     void openThresholds() {
@@ -55,15 +55,15 @@ record WindowDialogs(
     }
 
     void openPreferences() {
-        PreferencesDialog.show(owner.get(), settings.now(), this::prefer);
+        PreferencesDialog.show(owner.get(), settings.current(), this::prefer);
     }
 
     private void prefer(UnaryOperator<Settings> change) {
-        Language before = settings.now().comfort().language();
+        Language before = settings.current().settings().language();
         settings.change(change);
-        Language now = settings.now().comfort().language();
+        Language now = settings.current().settings().language();
         if (now != before) {
-            languages.speak(now);
+            languages.switchTo(now);
         }
         appearance.refresh();
     }

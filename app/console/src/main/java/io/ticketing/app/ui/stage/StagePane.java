@@ -14,10 +14,10 @@ import javafx.scene.layout.StackPane;
  * Shows the stage on the screen, and describes it in a sentence for screen readers. Use it only on the JavaFX thread.
  */
 public final class StagePane extends StackPane {
-    private final Texts texts = Texts.beside(StagePane.class);
+    private final Texts texts = Texts.forPackageOf(StagePane.class);
     private Optional<StageState> shown = Optional.empty();
     private final DrawingPane drawing =
-            new DrawingPane(sketch -> shown.ifPresent(state -> StageDrawing.draw(sketch, state)));
+            new DrawingPane(builder -> shown.ifPresent(state -> StageRenderer.draw(builder, state)));
 
     public StagePane() {
         setId("stage");

@@ -1,8 +1,8 @@
 package io.ticketing.app.ui.stage;
 
-import io.ticketing.app.drawing.Ink;
-import io.ticketing.app.drawing.Mark;
-import io.ticketing.app.drawing.Sketch;
+import io.ticketing.app.drawing.DrawingBuilder;
+import io.ticketing.app.drawing.DrawingElement;
+import io.ticketing.app.drawing.ThemeColour;
 
 /**
  * Draws the shapes of the stage in the stage's own units, scaled to fill a sketch. The x coordinate is measured from
@@ -18,41 +18,42 @@ final class StageSketch {
     private static final double LETTER_EMS = 0.58;
     private static final double BOLD_LETTER_EMS = 0.7;
 
-    private final Sketch sketch;
+    private final DrawingBuilder builder;
     private final double scale;
     private final double top;
 
-    StageSketch(Sketch sketch, double width, double height) {
-        this.sketch = sketch;
-        this.scale = scale(sketch, width, height);
-        this.top = (sketch.height() - scale * height) / 2;
+    StageSketch(DrawingBuilder builder, double width, double height) {
+        this.builder = builder;
+        this.scale = scale(builder, width, height);
+        this.top = (builder.height() - scale * height) / 2;
     }
 
-    static double scale(Sketch sketch, double width, double height) {
-        return Math.min(sketch.width() / width, sketch.height() / height);
+    static double scale(DrawingBuilder builder, double width, double height) {
+        return Math.min(builder.width() / width, builder.height() / height);
     }
 
     /** Draws centered text, which shrinks before it is truncated. */
-    void note(double x, double y, String text, Ink ink, double room) {
+    void note(double x, double y, String text, ThemeColour colour, double room) {
         double size = Math.clamp(room / (LETTER_EMS * Math.max(1, text.length())), SMALL, LABEL);
-        sketch.add(new Mark.CentredText(
-                pixelX(x), pixelY(y), cut(text, room / (LETTER_EMS * SMALL)), ink, size * scale, false));
+        builder.add(new DrawingElement.CentredText(
+                pixelX(x), pixelY(y), cut(text, room / (LETTER_EMS * SMALL)), colour, size * scale, false));
     }
 
     /** Draws bold, centered text. If that would have to be smaller than a note, it is drawn as a note. */
-    void heading(double x, double y, String text, Ink ink, double size, double room) {
+    void heading(double x, double y, String text, ThemeColour colour, double size, double room) {
         double fitting = Math.floor(room / (BOLD_LETTER_EMS * Math.max(1, text.length())));
         if (fitting < LABEL) {
-            note(x, y, text, ink, room);
+            note(x, y, text, colour, room);
         } else {
-            sketch.add(new Mark.CentredText(pixelX(x), pixelY(y), text, ink, Math.min(size, fitting) * scale, true));
+            builder.add(new DrawingElement.CentredText(
+                    pixelX(x), pixelY(y), text, colour, Math.min(size, fitting) * scale, true));
         }
     }
 
     /** Draws small text that starts at the given point. */
-    void entry(double x, double y, String text, Ink ink, double room) {
-        sketch.add(
-                new Mark.Text(pixelX(x), pixelY(y), cut(text, room / (LETTER_EMS * SMALL)), ink, SMALL * scale, text));
+    void entry(double x, double y, String text, ThemeColour colour, double room) {
+        builder.add(new DrawingElement.Text(
+                pixelX(x), pixelY(y), cut(text, room / (LETTER_EMS * SMALL)), colour, SMALL * scale, text));
     }
 
     private static String cut(String text, double letters) {
@@ -62,34 +63,34 @@ final class StageSketch {
     }
 
     /** Draws a head and shoulders, 56 units high, standing on the given point. */
-    void person(double x, double y, Ink ink) {
-        sector(x, y - 43, 13, 0, 1, ink);
-        sector(x, y, 27, 0.75, 0.5, ink);
+    void person(double x, double y, ThemeColour colour) {
+        sector(x, y - 43, 13, 0, 1, colour);
+        sector(x, y, 27, 0.75, 0.5, colour);
     }
 
     /** Draws a key, 44 units wide, that starts at the given point. */
-    void key(double x, double y, Ink ink) {
-        line(x + 20, y, x + 42, y, ink, 5);
-        line(x + 33, y, x + 33, y + 7, ink, 4);
-        line(x + 42, y, x + 42, y + 9, ink, 4);
-        sector(x + 11, y, 12, 0, 1, ink);
-        sector(x + 11, y, 5, 0, 1, Ink.SURFACE);
+    void key(double x, double y, ThemeColour colour) {
+        line(x + 20, y, x + 42, y, colour, 5);
+        line(x + 33, y, x + 33, y + 7, colour, 4);
+        line(x + 42, y, x + 42, y + 9, colour, 4);
+        sector(x + 11, y, 12, 0, 1, colour);
+        sector(x + 11, y, 5, 0, 1, ThemeColour.SURFACE);
     }
 
-    void sector(double x, double y, double radius, double start, double extent, Ink ink) {
-        sketch.add(new Mark.Sector(pixelX(x), pixelY(y), radius * scale, start, extent, ink));
+    void sector(double x, double y, double radius, double start, double extent, ThemeColour colour) {
+        builder.add(new DrawingElement.Sector(pixelX(x), pixelY(y), radius * scale, start, extent, colour));
     }
 
-    void line(double fromX, double fromY, double toX, double toY, Ink ink, double width) {
-        sketch.line(pixelX(fromX), pixelY(fromY), pixelX(toX), pixelY(toY), ink, width * scale);
+    void line(double fromX, double fromY, double toX, double toY, ThemeColour colour, double width) {
+        builder.line(pixelX(fromX), pixelY(fromY), pixelX(toX), pixelY(toY), colour, width * scale);
     }
 
-    void box(double x, double y, double width, double height, Ink ink, double opacity) {
-        sketch.box(pixelX(x), pixelY(y), width * scale, height * scale, ink, opacity);
+    void box(double x, double y, double width, double height, ThemeColour colour, double opacity) {
+        builder.box(pixelX(x), pixelY(y), width * scale, height * scale, colour, opacity);
     }
 
     private double pixelX(double x) {
-        return sketch.width() / 2 + x * scale;
+        return builder.width() / 2 + x * scale;
     }
 
     private double pixelY(double y) {

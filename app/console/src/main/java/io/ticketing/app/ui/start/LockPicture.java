@@ -13,7 +13,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignK;
 
 /** A labeled picture of a lock: the queue in front of a key, and the holder with its lease and token. */
 final class LockPicture extends FlowPane {
-    private final Texts texts = Texts.beside(LockPicture.class);
+    private final Texts texts = Texts.forPackageOf(LockPicture.class);
 
     LockPicture() {
         getStyleClass().add("lock-picture");

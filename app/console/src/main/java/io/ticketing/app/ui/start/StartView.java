@@ -26,7 +26,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 public final class StartView extends ScrollPane implements View {
     private static final int RECENT_SERVERS = 4;
 
-    private final Texts texts = Texts.beside(StartView.class);
+    private final Texts texts = Texts.forPackageOf(StartView.class);
 
     /** Creates the page with the actions of its three buttons. It also links to the most recently used servers. */
     public StartView(ConnectViewModel servers, Runnable startDemo, Runnable openConnect, Runnable beginTour) {

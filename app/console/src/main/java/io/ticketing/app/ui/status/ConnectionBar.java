@@ -31,18 +31,18 @@ public final class ConnectionBar extends VBox {
      */
     private static final double ONE_LINE_EMS = 70;
 
-    private final Texts texts = Texts.beside(ConnectionBar.class);
-    private final LinkWords words = new LinkWords();
+    private final Texts texts = Texts.forPackageOf(ConnectionBar.class);
+    private final LinkFormatter formatter = new LinkFormatter();
     private final FontIcon sign = Icons.of(MaterialDesignC.CIRCLE_OUTLINE, "link-sign");
     private final Region stripe = new Region();
     private final Labeled who;
     private final Label link = Labels.of("", "link-words");
     private final Label insecure = new Label(texts.text("insecure"), Icons.of(MaterialDesignA.ALERT));
-    private final FiguresLabel figures = new FiguresLabel();
+    private final StatisticsLabel statistics = new StatisticsLabel();
     private final HBox status = Panes.row(10, insecure);
     private final HBox besideName = new HBox(status);
     private final HBox belowName = new HBox();
-    private boolean isPast;
+    private boolean isReplay;
 
     /**
      * Creates an empty bar.
@@ -68,7 +68,7 @@ public final class ConnectionBar extends VBox {
         insecure.setVisible(false);
         status.getStyleClass().add("bar-status");
         status.getChildren().addAll(badges);
-        status.getChildren().addAll(link, figures);
+        status.getChildren().addAll(link, statistics);
         HBox.setHgrow(status, Priority.ALWAYS);
         besideName.setPrefWidth(0);
         HBox.setHgrow(besideName, Priority.ALWAYS);
@@ -97,25 +97,25 @@ public final class ConnectionBar extends VBox {
     }
 
     /** Sets whether the window shows a recording, in which case the link is not described as live. */
-    public void setPast(boolean past) {
-        isPast = past;
+    public void setReplay(boolean past) {
+        isReplay = past;
     }
 
     /** Shows the state at the given time. */
     public void show(ConsoleState state, long nowNanos) {
         arrange(state.target().isPresent());
-        who.setText(words.who(state));
+        who.setText(formatter.server(state));
         insecure.setVisible(state.target().filter(Target::isInsecure).isPresent());
         link.setText(state.target().isEmpty() ? "" : words(state, nowNanos));
         showSign(state.link());
-        figures.show(state.facts().asOfNanos() == 0 ? List.of() : figuresOf(state, nowNanos));
+        statistics.show(state.facts().asOfNanos() == 0 ? List.of() : statisticsOf(state, nowNanos));
     }
 
     private String words(ConsoleState state, long nowNanos) {
-        return isPast && state.link().isLive() ? texts.text("link.past") : words.link(state, nowNanos);
+        return isReplay && state.link().isLive() ? texts.text("link.past") : formatter.link(state, nowNanos);
     }
 
-    private List<String> figuresOf(ConsoleState state, long nowNanos) {
+    private List<String> statisticsOf(ConsoleState state, long nowNanos) {
         return List.of(
                 texts.text("keys", Formats.count(state.facts().keysInAll())),
                 state.link().isLive()

@@ -19,22 +19,22 @@ import javafx.scene.layout.HBox;
 public final class ConsoleStatusBar extends HBox {
     private static final long LARGE_OFFSET_MILLIS = 60_000;
 
-    private final Texts texts = Texts.beside(ConsoleStatusBar.class);
-    private final LinkWords words = new LinkWords();
+    private final Texts texts = Texts.forPackageOf(ConsoleStatusBar.class);
+    private final LinkFormatter formatter = new LinkFormatter();
     private final Label client = new Label();
-    private final FiguresLabel figures = new FiguresLabel();
+    private final StatisticsLabel statistics = new StatisticsLabel();
     private final Label largeOffset = Labels.uncut("", "warning-text");
 
     /** Creates an empty bar with the given button at its end. */
     public ConsoleStatusBar(Node button) {
         getStyleClass().add("console-status");
         largeOffset.setTooltip(new Tooltip());
-        getChildren().addAll(client, figures, largeOffset, button);
+        getChildren().addAll(client, statistics, largeOffset, button);
     }
 
     /** Shows the state at the given time. */
     public void show(ConsoleState state, long nowNanos) {
-        client.setText(words.client(state.client()));
+        client.setText(formatter.client(state.client()));
         ServerFacts facts = state.facts();
         List<String> known = new ArrayList<>();
         if (facts.asOfNanos() != 0) {
@@ -51,7 +51,7 @@ public final class ConsoleStatusBar extends HBox {
                 known.add(offset);
             }
         }
-        figures.show(known);
+        statistics.show(known);
         largeOffset.setText(isLarge ? offset : "");
         largeOffset
                 .getTooltip()

@@ -1,13 +1,13 @@
 package io.ticketing.app.ui.timeline;
 
 import io.ticketing.app.export.Cell;
-import io.ticketing.app.insight.locks.Bar;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.insight.locks.LockSpan;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.table.Columns;
 import java.util.function.LongUnaryOperator;
 
 /** The columns for exporting holds and waits. */
-final class BarColumns extends Columns<Bar> {
+final class BarColumns extends Columns<LockSpan> {
     private static final double NANOS_PER_MILLI = 1e6;
 
     /**
@@ -15,8 +15,8 @@ final class BarColumns extends Columns<Bar> {
      *
      * @param wallAt converts a monotonic time to the server's wall clock
      */
-    BarColumns(long nowNanos, LongUnaryOperator wallAt, Names names) {
-        field("kind", bar -> new Cell.Text(bar.kind().name()));
+    BarColumns(long nowNanos, LongUnaryOperator wallAt, NameLookup lookup) {
+        field("kind", span -> new Cell.Text(span.kind().name()));
         field("keys", bar -> Cell.keys(bar.keys()));
         field("fencingToken", bar -> Cell.unsigned(bar.fencingToken()));
         field("owner", bar -> new Cell.Unsigned(bar.owner()));
@@ -27,14 +27,14 @@ final class BarColumns extends Columns<Bar> {
         field("millis", bar -> new Cell.Fraction((Lanes.end(bar, nowNanos) - bar.fromNanos()) / NANOS_PER_MILLI));
         field(
                 "outcome",
-                bar -> new Cell.Text(
-                        (bar.outcome() == Bar.Ending.FORCED || bar.outcome() == Bar.Ending.RELEASED_ELSEWHERE
-                                        ? Bar.Ending.RELEASED
-                                        : bar.outcome())
-                                .name()));
+                bar -> new Cell.Text((bar.outcome() == LockSpan.SpanOutcome.FORCED
+                                        || bar.outcome() == LockSpan.SpanOutcome.RELEASED_ELSEWHERE
+                                ? LockSpan.SpanOutcome.RELEASED
+                                : bar.outcome())
+                        .name()));
         field("beginSeen", bar -> new Cell.Flag(bar.beginSeen()));
-        field("forced", bar -> new Cell.Flag(bar.outcome() == Bar.Ending.FORCED));
-        field("client", bar -> Cell.text(names.client(bar.address())));
+        field("forced", bar -> new Cell.Flag(bar.outcome() == LockSpan.SpanOutcome.FORCED));
+        field("client", bar -> Cell.text(lookup.client(bar.address())));
         field(
                 "lateRelease",
                 bar -> bar.lateReleaseNanos().isPresent()

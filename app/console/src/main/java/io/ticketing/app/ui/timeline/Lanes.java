@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.timeline;
 
 import io.ticketing.app.insight.client.Subject;
-import io.ticketing.app.insight.locks.Bar;
+import io.ticketing.app.insight.locks.LockSpan;
 import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,12 +20,12 @@ import java.util.Optional;
  */
 record Lanes(List<PlacedBar> bars, List<Optional<Key>> keys, int leftOut) {
     static final Lanes NONE = new Lanes(List.of(), List.of(), 0);
-    private static final int MOST = 1_000;
+    private static final int MAX_LANES = 1_000;
 
     /** Returns the bars that overlap the span, sorted by start time. A bar that has not ended extends to now. */
-    static List<Bar> within(List<Bar> bars, Span span, long nowNanos) {
-        List<Bar> visible = new ArrayList<>();
-        for (Bar bar : bars) {
+    static List<LockSpan> within(List<LockSpan> bars, Span span, long nowNanos) {
+        List<LockSpan> visible = new ArrayList<>();
+        for (LockSpan bar : bars) {
             if (bar.fromNanos() - span.endNanos() < 0
                     && bar.lateReleaseNanos().orElse(end(bar, nowNanos)) - span.beginNanos() > 0) {
                 visible.add(bar);
@@ -40,36 +40,36 @@ record Lanes(List<PlacedBar> bars, List<Optional<Key>> keys, int leftOut) {
      *
      * @param visible the bars, sorted by start time
      */
-    static Lanes of(Subject subject, List<Bar> visible, long nowNanos) {
+    static Lanes of(Subject subject, List<LockSpan> visible, long nowNanos) {
         return subject instanceof Subject.OfKey ? ofKey(visible, nowNanos) : ofKeys(visible, nowNanos);
     }
 
-    static long end(Bar bar, long nowNanos) {
-        return bar.outcome() == Bar.Ending.LASTS ? nowNanos : bar.toNanos();
+    static long end(LockSpan span, long nowNanos) {
+        return span.outcome() == LockSpan.SpanOutcome.LASTS ? nowNanos : span.toNanos();
     }
 
-    private static Lanes ofKey(List<Bar> visible, long nowNanos) {
-        Packing waits = new Packing(MOST - 1);
+    private static Lanes ofKey(List<LockSpan> visible, long nowNanos) {
+        Packing waits = new Packing(MAX_LANES - 1);
         List<PlacedBar> placed = new ArrayList<>();
-        for (Bar bar : visible) {
-            if (bar.kind() == Bar.Kind.HOLD) {
-                placed.add(new PlacedBar(bar, 0));
+        for (LockSpan span : visible) {
+            if (span.kind() == LockSpan.Kind.HOLD) {
+                placed.add(new PlacedBar(span, 0));
             } else {
-                waits.place(bar, nowNanos, 1, placed);
+                waits.place(span, nowNanos, 1, placed);
             }
         }
         return new Lanes(placed, List.of(), waits.leftOut);
     }
 
-    private static Lanes ofKeys(List<Bar> visible, long nowNanos) {
-        Map<Key, List<Bar>> byKey = new LinkedHashMap<>();
-        visible.forEach(bar -> bar.keys().forEach(key -> byKey.computeIfAbsent(key, _ -> new ArrayList<>())
-                .add(bar)));
+    private static Lanes ofKeys(List<LockSpan> visible, long nowNanos) {
+        Map<Key, List<LockSpan>> byKey = new LinkedHashMap<>();
+        visible.forEach(span -> span.keys().forEach(key -> byKey.computeIfAbsent(key, _ -> new ArrayList<>())
+                .add(span)));
         List<PlacedBar> placed = new ArrayList<>();
         List<Optional<Key>> keys = new ArrayList<>();
         int leftOut = 0;
-        for (Map.Entry<Key, List<Bar>> each : byKey.entrySet()) {
-            Packing lanes = new Packing(MOST - keys.size());
+        for (Map.Entry<Key, List<LockSpan>> each : byKey.entrySet()) {
+            Packing lanes = new Packing(MAX_LANES - keys.size());
             int first = keys.size();
             each.getValue().forEach(bar -> lanes.place(bar, nowNanos, first, placed));
             for (int i = 0; i < lanes.endsNanos.size(); i++) {
@@ -88,22 +88,22 @@ record Lanes(List<PlacedBar> bars, List<Optional<Key>> keys, int leftOut) {
 
     /** Puts each bar into the first free lane. */
     private static final class Packing {
-        private final int most;
+        private final int maxLanes;
         private final List<Long> endsNanos = new ArrayList<>();
         private int leftOut;
 
-        Packing(int most) {
-            this.most = most;
+        Packing(int maxLanes) {
+            this.maxLanes = maxLanes;
         }
 
-        void place(Bar bar, long nowNanos, int firstLane, List<PlacedBar> placed) {
-            int lane = free(bar.fromNanos());
+        void place(LockSpan span, long nowNanos, int firstLane, List<PlacedBar> placed) {
+            int lane = free(span.fromNanos());
             if (lane < 0) {
                 leftOut++;
                 return;
             }
-            endsNanos.set(lane, end(bar, nowNanos));
-            placed.add(new PlacedBar(bar, firstLane + lane));
+            endsNanos.set(lane, end(span, nowNanos));
+            placed.add(new PlacedBar(span, firstLane + lane));
         }
 
         private int free(long fromNanos) {
@@ -112,7 +112,7 @@ record Lanes(List<PlacedBar> bars, List<Optional<Key>> keys, int leftOut) {
                     return lane;
                 }
             }
-            if (endsNanos.size() >= most) {
+            if (endsNanos.size() >= maxLanes) {
                 return -1;
             }
             endsNanos.add(fromNanos);

@@ -1,9 +1,9 @@
 package io.ticketing.app.ui.timeline;
 
-import io.ticketing.app.drawing.Ink;
-import io.ticketing.app.drawing.Sketch;
-import io.ticketing.app.insight.locks.Bar;
-import io.ticketing.app.insight.locks.Waiters;
+import io.ticketing.app.drawing.DrawingBuilder;
+import io.ticketing.app.drawing.ThemeColour;
+import io.ticketing.app.insight.locks.LockSpan;
+import io.ticketing.app.insight.locks.WaiterGroup;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -23,13 +23,13 @@ final class QueueDepth {
      *
      * @param unseen the waiters that have no bar
      */
-    QueueDepth(List<Bar> bars, List<Waiters> unseen) {
-        unseen.forEach(waiters -> steps.add(new Step(waiters.sinceNanos(), waiters.count())));
-        for (Bar bar : bars) {
-            if (bar.kind() == Bar.Kind.WAIT) {
-                steps.add(new Step(bar.fromNanos(), 1));
-                if (bar.outcome() != Bar.Ending.LASTS) {
-                    steps.add(new Step(bar.toNanos(), -1));
+    QueueDepth(List<LockSpan> bars, List<WaiterGroup> unseen) {
+        unseen.forEach(group -> steps.add(new Step(group.sinceNanos(), group.count())));
+        for (LockSpan span : bars) {
+            if (span.kind() == LockSpan.Kind.WAIT) {
+                steps.add(new Step(span.fromNanos(), 1));
+                if (span.outcome() != LockSpan.SpanOutcome.LASTS) {
+                    steps.add(new Step(span.toNanos(), -1));
                 }
             }
         }
@@ -65,22 +65,22 @@ final class QueueDepth {
     }
 
     /** Fills the sketch with an area chart of the span, including its scale. */
-    void draw(Sketch sketch, Span span, TimeLineWords words) {
-        int[] peaks = peaks(span, Math.max(1, (int) sketch.width()));
+    void draw(DrawingBuilder builder, Span span, TimelineFormatter formatter) {
+        int[] peaks = peaks(span, Math.max(1, (int) builder.width()));
         int highest = Arrays.stream(peaks).max().orElse(0);
-        double top = 2 * sketch.em();
-        double base = Math.floor(sketch.height() - sketch.em() / 2);
-        sketch.line(0, top, sketch.width(), top, Ink.TRACK);
-        sketch.line(0, base, sketch.width(), base, Ink.LINE);
+        double top = 2 * builder.em();
+        double base = Math.floor(builder.height() - builder.em() / 2);
+        builder.line(0, top, builder.width(), top, ThemeColour.TRACK);
+        builder.line(0, base, builder.width(), base, ThemeColour.LINE);
         int from = 0;
         for (int x = 1; x <= peaks.length; x++) {
             if (x == peaks.length || peaks[x] != peaks[from]) {
                 double height = (base - top) * peaks[from] / Math.max(1, highest);
-                sketch.box(from, base - height, x - from, height, Ink.WAITING, 0.3);
-                sketch.box(from, base - height, x - from, Math.min(1.5, height), Ink.WAITING);
+                builder.box(from, base - height, x - from, height, ThemeColour.WAITING, 0.3);
+                builder.box(from, base - height, x - from, Math.min(1.5, height), ThemeColour.WAITING);
                 from = x;
             }
         }
-        sketch.text(8, top - 0.7 * sketch.em(), words.depth(highest), Ink.WAITING);
+        builder.text(8, top - 0.7 * builder.em(), formatter.depth(highest), ThemeColour.WAITING);
     }
 }

@@ -32,7 +32,7 @@ public final class TourPane extends HBox {
     private static final int NOWHERE = -1;
     private static final double TEXT_WIDTH = 900;
 
-    private final Texts texts = Texts.beside(TourPane.class);
+    private final Texts texts = Texts.forPackageOf(TourPane.class);
     private final List<TourStep> steps;
     private final IntegerProperty at = new SimpleIntegerProperty(NOWHERE);
     private final Region frame = new Region();
@@ -51,7 +51,7 @@ public final class TourPane extends HBox {
         frame.setManaged(false);
         frame.setMouseTransparent(true);
         frame.setVisible(false);
-        getChildren().addAll(words(), back, next, leave);
+        getChildren().addAll(textPane(), back, next, leave);
         back.disableProperty().bind(at.lessThanOrEqualTo(0));
         next.textProperty().bind(text(() -> texts.text(at.get() == this.steps.size() - 1 ? "finish" : "next")));
         visibleProperty().bind(at.isNotEqualTo(NOWHERE));
@@ -59,7 +59,7 @@ public final class TourPane extends HBox {
         addEventHandler(KeyEvent.KEY_PRESSED, this::keyPressed);
     }
 
-    private VBox words() {
+    private VBox textPane() {
         Label title = Labels.title("");
         title.setId("tour-title");
         title.textProperty().bind(text(this::title));
@@ -75,7 +75,7 @@ public final class TourPane extends HBox {
     }
 
     private ObservableValue<String> text(Callable<String> words) {
-        return Bindings.createStringBinding(words, at, Languages.spoken());
+        return Bindings.createStringBinding(words, at, Languages.currentLocale());
     }
 
     private String title() {

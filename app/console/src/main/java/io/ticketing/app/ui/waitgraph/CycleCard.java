@@ -2,7 +2,7 @@ package io.ticketing.app.ui.waitgraph;
 
 import io.ticketing.app.insight.blocking.WaitCycle;
 import io.ticketing.app.insight.blocking.WaitLink;
-import io.ticketing.app.insight.client.Party;
+import io.ticketing.app.insight.client.ClientSnapshot;
 import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.ui.kit.Icons;
@@ -30,7 +30,7 @@ final class CycleCard extends VBox {
     private static final PseudoClass PASSING = PseudoClass.getPseudoClass("passing");
 
     private final WaitCycle cycle;
-    private final WaitWords words;
+    private final WaitGraphFormatter formatter;
     private final Consumer<Subject> open;
     private final Map<Hyperlink, Supplier<String>> links = new HashMap<>();
     private final Label end = Labels.paragraph("", "cycle-end");
@@ -39,12 +39,12 @@ final class CycleCard extends VBox {
     private final Label explanation = Labels.paragraph("", "muted");
     private final Button release;
 
-    CycleCard(WaitCycle cycle, WaitWords words, Consumer<Subject> open, Runnable forceRelease) {
+    CycleCard(WaitCycle cycle, WaitGraphFormatter formatter, Consumer<Subject> open, Runnable forceRelease) {
         this.cycle = cycle;
-        this.words = words;
+        this.formatter = formatter;
         this.open = open;
         this.release =
-                Buttons.of("cycle-release", words.release(), MaterialDesignL.LOCK_OPEN_ALERT_OUTLINE, forceRelease);
+                Buttons.of("cycle-release", formatter.release(), MaterialDesignL.LOCK_OPEN_ALERT_OUTLINE, forceRelease);
         release.getStyleClass().add("danger-button");
 
         release.managedProperty().bind(release.visibleProperty());
@@ -60,15 +60,15 @@ final class CycleCard extends VBox {
             circle.getChildren()
                     .addAll(
                             arrow(),
-                            link(new Subject.OfKey(link.key()), () -> words.key(link.key()), "cycle-key"),
+                            link(new Subject.OfKey(link.key()), () -> formatter.key(link.key()), "cycle-key"),
                             arrow(),
                             party(link.holder()));
         }
         return circle;
     }
 
-    private Node party(Party party) {
-        return link(party.subject(), () -> words.party(party), "cycle-party");
+    private Node party(ClientSnapshot snapshot) {
+        return link(snapshot.subject(), () -> formatter.party(snapshot), "cycle-party");
     }
 
     private static Node arrow() {
@@ -86,10 +86,10 @@ final class CycleCard extends VBox {
     /** Updates the lease countdown and any names that have become known. */
     void tick(long nowNanos, boolean isDeadlock, boolean mayRelease) {
         pseudoClassStateChanged(PASSING, !isDeadlock);
-        heading.setText(words.heading(isDeadlock));
+        heading.setText(formatter.heading(isDeadlock));
         heading.setGraphic(isDeadlock ? alarm : null);
-        explanation.setText(words.explanation(cycle, isDeadlock));
-        end.setText(words.end(cycle, nowNanos));
+        explanation.setText(formatter.explanation(cycle, isDeadlock));
+        end.setText(formatter.end(cycle, nowNanos));
         links.forEach((link, name) -> link.setText(name.get()));
         release.setVisible(isDeadlock && mayRelease);
     }

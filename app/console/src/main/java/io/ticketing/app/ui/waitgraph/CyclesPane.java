@@ -2,15 +2,15 @@ package io.ticketing.app.ui.waitgraph;
 
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.insight.InsightSnapshot;
-import io.ticketing.app.insight.Insights;
+import io.ticketing.app.insight.InsightSource;
 import io.ticketing.app.insight.blocking.WaitCycle;
 import io.ticketing.app.insight.blocking.WaitLink;
 import io.ticketing.app.insight.client.Subject;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.ui.kit.ItemLists;
 import io.ticketing.app.ui.kit.Panes;
 import io.ticketing.app.ui.kit.Retranslation;
-import io.ticketing.app.ui.kit.ShownLists;
 import io.ticketing.app.ui.kit.View;
 import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.Key;
@@ -25,8 +25,8 @@ import javafx.scene.layout.VBox;
 
 /** Shows a card for each wait cycle, and takes no space if there is none. Use it only on the JavaFX thread. */
 public final class CyclesPane extends ScrollPane implements View {
-    private final Insights insights;
-    private final WaitWords words;
+    private final InsightSource source;
+    private final WaitGraphFormatter formatter;
     private final Consumer<Subject> open;
     private final Optional<ObjLongConsumer<Key>> forceRelease;
     private final VBox column = Panes.column("cycle-cards", 8);
@@ -46,9 +46,12 @@ public final class CyclesPane extends ScrollPane implements View {
      * @param forceRelease asks whether to release a key that the given token holds; empty where nothing can be released
      */
     public CyclesPane(
-            Insights insights, Names names, Consumer<Subject> open, Optional<ObjLongConsumer<Key>> forceRelease) {
-        this.insights = insights;
-        this.words = new WaitWords(Texts.beside(CyclesPane.class), names);
+            InsightSource source,
+            NameLookup lookup,
+            Consumer<Subject> open,
+            Optional<ObjLongConsumer<Key>> forceRelease) {
+        this.source = source;
+        this.formatter = new WaitGraphFormatter(Texts.forPackageOf(CyclesPane.class), lookup);
         this.open = open;
         this.forceRelease = forceRelease;
         getStyleClass().add("cycles");
@@ -58,7 +61,7 @@ public final class CyclesPane extends ScrollPane implements View {
         setHbarPolicy(ScrollBarPolicy.NEVER);
         managedProperty().bind(visibleProperty());
         setVisible(false);
-        Retranslation.whenDone(this, cards::clear);
+        Retranslation.onLanguageChange(this, cards::clear);
     }
 
     @Override
@@ -76,12 +79,12 @@ public final class CyclesPane extends ScrollPane implements View {
 
     @Override
     public void tick(long nowNanos) {
-        InsightSnapshot now = insights.newest();
+        InsightSnapshot now = source.newest();
         List<WaitCycle> cycles = now.graph().cycles();
         cards.keySet().retainAll(cycles.stream().map(WaitCycle::identity).toList());
         cycles.forEach(cycle -> cards.computeIfAbsent(cycle.identity(), _ -> card(cycle))
-                .tick(nowNanos, Deadlocks.include(cycle, now.diagnosis()), mayRelease));
-        ShownLists.update(column.getChildren(), List.copyOf(cards.values()));
+                .tick(nowNanos, Deadlocks.isDeadlock(cycle, now.diagnosis()), mayRelease));
+        ItemLists.update(column.getChildren(), List.copyOf(cards.values()));
         setVisible(!cards.isEmpty());
         // A scroll pane does not compute its content's height for its actual width.
         setPrefHeight(Math.ceil(column.prefHeight(getWidth() > 0 ? getWidth() : -1)) + 2);
@@ -91,7 +94,7 @@ public final class CyclesPane extends ScrollPane implements View {
         WaitLink soonest = cycle.endsSoonest();
         return new CycleCard(
                 cycle,
-                words,
+                formatter,
                 open,
                 () -> forceRelease.ifPresent(ask -> ask.accept(soonest.key(), soonest.fencingToken())));
     }

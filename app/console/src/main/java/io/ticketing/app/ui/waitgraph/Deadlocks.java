@@ -13,8 +13,8 @@ final class Deadlocks {
     private Deadlocks() {}
 
     /** Returns whether an active deadlock finding concerns a key of the cycle. */
-    static boolean include(WaitCycle cycle, Diagnosis diagnosis) {
-        return diagnosis.standing().stream()
+    static boolean isDeadlock(WaitCycle cycle, Diagnosis diagnosis) {
+        return diagnosis.active().stream()
                 .filter(finding -> finding.kind() == FindingKind.DEADLOCK)
                 .anyMatch(finding -> cycle.links().stream().map(WaitLink::key).anyMatch(finding::concerns));
     }

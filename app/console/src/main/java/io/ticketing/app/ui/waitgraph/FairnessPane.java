@@ -25,24 +25,24 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 
 /** Shows whether the queues were served in order: what was checked, and each violation with its two requests. */
 final class FairnessPane extends BorderPane {
-    private static final double LEAST_LIST_PIXELS = 80;
+    private static final double MIN_LIST_PIXELS = 80;
 
     private final WaitGraphViewModel model;
-    private final WaitWords words;
+    private final WaitGraphFormatter formatter;
     private final FontIcon sign = Icons.of(MaterialDesignH.HELP_CIRCLE_OUTLINE);
     private final Label verdict = new Label("", sign);
     private final Label besides = Labels.wrapped("", "muted");
     private @Nullable FairnessReport shown;
 
-    FairnessPane(WaitGraphViewModel model, WaitWords words, Texts texts) {
+    FairnessPane(WaitGraphViewModel model, WaitGraphFormatter formatter, Texts texts) {
         this.model = model;
-        this.words = words;
+        this.formatter = formatter;
         getStyleClass().add("fairness");
         verdict.setId("fairness-verdict");
         verdict.setWrapText(true);
         VBox head = Panes.column("filter-bar", 4, Labels.title(texts.text("fairness")), verdict, besides);
         ListView<Overtaking> list = new ListView<>(model.errors());
-        list.setMinHeight(LEAST_LIST_PIXELS);
+        list.setMinHeight(MIN_LIST_PIXELS);
         list.setId("overtakings");
         list.getStyleClass().add("leader-changes");
         list.setCellFactory(_ -> new ErrorCell());
@@ -53,7 +53,7 @@ final class FairnessPane extends BorderPane {
         list.setAccessibleText(texts.text("fairness"));
         setTop(head);
         setCenter(list);
-        Retranslation.whenDone(this, () -> shown = null);
+        Retranslation.onLanguageChange(this, () -> shown = null);
     }
 
     void tick() {
@@ -62,9 +62,9 @@ final class FairnessPane extends BorderPane {
             return;
         }
         shown = report;
-        verdict.setText(words.verdict(report));
-        besides.setText(words.besides(report));
-        boolean unfair = report.errorsInAll() > 0;
+        verdict.setText(formatter.verdict(report));
+        besides.setText(formatter.besides(report));
+        boolean unfair = report.totalErrors() > 0;
         if (unfair) {
             mark(MaterialDesignA.ALERT_OCTAGON, "mark-alarm");
         } else if (report.checked() == 0) {
@@ -96,7 +96,7 @@ final class FairnessPane extends BorderPane {
             setGraphic(error == null || empty ? null : box);
             if (error != null) {
                 at.setText(Formats.timeOfDay(error.wallMillis()));
-                what.setText(words.error(error));
+                what.setText(formatter.error(error));
             }
         }
     }

@@ -13,14 +13,15 @@ import javafx.scene.layout.StackPane;
 
 /** Shows the wait graph as a scrollable picture. A click on a box opens its key or client. */
 final class GraphPane extends StackPane {
-    private final WaitWords words;
+    private final WaitGraphFormatter formatter;
     private final WaitGraphViewModel model;
     private final ThemeColours colours = new ThemeColours();
-    private final DrawingPane picture = new DrawingPane(colours, sketch -> artist().draw(sketch));
+    private final DrawingPane picture =
+            new DrawingPane(colours, builder -> renderer().draw(builder));
     private Object drawn = List.of();
 
-    GraphPane(WaitWords words, WaitGraphViewModel model, Consumer<Subject> open, Runnable touched) {
-        this.words = words;
+    GraphPane(WaitGraphFormatter formatter, WaitGraphViewModel model, Consumer<Subject> open, Runnable touched) {
+        this.formatter = formatter;
         this.model = model;
         picture.setOnMouseMoved(event -> {
             touched.run();
@@ -35,11 +36,11 @@ final class GraphPane extends StackPane {
     }
 
     private Optional<Subject> at(MouseEvent event) {
-        return artist().at(event.getX() / colours.em(), event.getY() / colours.em());
+        return renderer().at(event.getX() / colours.em(), event.getY() / colours.em());
     }
 
-    private GraphArtist artist() {
-        return new GraphArtist(words, List.copyOf(model.links()), model::isOnCycle);
+    private WaitGraphRenderer renderer() {
+        return new WaitGraphRenderer(formatter, List.copyOf(model.links()), model::isOnCycle);
     }
 
     /** Redraws the picture if it has changed. The links change at most once per second. */
@@ -47,8 +48,8 @@ final class GraphPane extends StackPane {
         List<?> now = List.of(List.copyOf(model.links()), List.copyOf(model.cycles()), colours.asText(), colours.em());
         if (!now.equals(drawn)) {
             drawn = now;
-            GraphArtist artist = artist();
-            picture.setMinSize(artist.width(colours.em()), artist.height(colours.em()));
+            WaitGraphRenderer renderer = renderer();
+            picture.setMinSize(renderer.width(colours.em()), renderer.height(colours.em()));
             picture.draw();
         }
     }

@@ -1,7 +1,7 @@
 package io.ticketing.app.ui.waitgraph;
 
 import io.ticketing.app.insight.InsightSnapshot;
-import io.ticketing.app.insight.Insights;
+import io.ticketing.app.insight.InsightSource;
 import io.ticketing.app.ui.kit.Buttons;
 import io.ticketing.app.words.Texts;
 import javafx.scene.control.Button;
@@ -12,16 +12,16 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
  * looked. It opens the wait graph, and is hidden while there is nothing to report.
  */
 public final class WaitBadge {
-    private final Texts texts = Texts.beside(WaitBadge.class);
-    private final Insights insights;
+    private final Texts texts = Texts.forPackageOf(WaitBadge.class);
+    private final InsightSource source;
     private final Button button;
     private long seenErrors;
 
     /** Creates the badge. {@code open} opens the wait graph. */
-    public WaitBadge(Insights insights, Runnable open) {
-        this.insights = insights;
+    public WaitBadge(InsightSource source, Runnable open) {
+        this.source = source;
         this.button = Buttons.badge("wait-badge", texts.text("badge.hint"), MaterialDesignA.ALERT_OCTAGON, () -> {
-            seenErrors = insights.newest().fairness().errorsInAll();
+            seenErrors = source.newest().fairness().totalErrors();
             open.run();
         });
     }
@@ -32,15 +32,15 @@ public final class WaitBadge {
 
     /** Updates the badge. */
     public void tick() {
-        InsightSnapshot now = insights.newest();
-        long errors = now.fairness().errorsInAll();
+        InsightSnapshot now = source.newest();
+        long errors = now.fairness().totalErrors();
         // The count starts again from zero for another server.
         seenErrors = Math.min(seenErrors, errors);
-        button.setText(words(now, errors > seenErrors));
+        button.setText(badgeText(now, errors > seenErrors));
     }
 
-    private String words(InsightSnapshot now, boolean isUnfair) {
-        if (now.graph().cycles().stream().anyMatch(cycle -> Deadlocks.include(cycle, now.diagnosis()))) {
+    private String badgeText(InsightSnapshot now, boolean isUnfair) {
+        if (now.graph().cycles().stream().anyMatch(cycle -> Deadlocks.isDeadlock(cycle, now.diagnosis()))) {
             return texts.text("cycle.deadlock");
         }
         return isUnfair ? texts.text("badge.unfair") : "";

@@ -2,29 +2,29 @@ package io.ticketing.app.ui.waitgraph;
 
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.insight.blocking.WaitLink;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.table.Columns;
 import java.util.function.Predicate;
 
 /** The columns of the table of who waits for whom. */
 final class WaitColumns extends Columns<WaitLink> {
 
-    WaitColumns(Names names, Predicate<WaitLink> isOnCycle) {
-        WaitWords words = new WaitWords(texts(), names);
+    WaitColumns(NameLookup lookup, Predicate<WaitLink> isOnCycle) {
+        WaitGraphFormatter formatter = new WaitGraphFormatter(texts(), lookup);
         field("key", link -> new Cell.OfKey(link.key()))
-                .shown("KEY", 190, (link, _) -> names.key(link.key()))
+                .shown("KEY", 190, (link, _) -> lookup.key(link.key()))
                 .styled("subject-cell");
         field("waiterAddress", link -> Cell.text(link.waiter().address()))
-                .shown("WAITER", 210, (link, _) -> words.party(link.waiter()));
+                .shown("WAITER", 210, (link, _) -> formatter.party(link.waiter()));
         field("waiterConnection", link -> Cell.unsigned(link.waiter().connection()));
         field("waiterOwner", link -> new Cell.Unsigned(link.request().owner()));
         field("since", (link, now) -> now.time(link.request().sinceNanos()));
         field("waitingMillis", (link, now) -> now.millisSince(link.request().sinceNanos()))
                 .shown("SINCE", 80)
-                .figure();
-        field("waits", link -> new Cell.Whole(link.waits())).shown("WAITS", 70).figure();
+                .alignedRight();
+        field("waits", link -> new Cell.Whole(link.waits())).shown("WAITS", 70).alignedRight();
         field("holderAddress", link -> Cell.text(link.holder().address()))
-                .shown("HOLDER", 210, (link, _) -> words.party(link.holder()));
+                .shown("HOLDER", 210, (link, _) -> formatter.party(link.holder()));
         field("holderConnection", link -> Cell.unsigned(link.holder().connection()));
         field("holderOwner", link -> new Cell.Unsigned(link.holderOwner()));
         field("fencingToken", link -> Cell.unsigned(link.fencingToken()))
@@ -32,11 +32,11 @@ final class WaitColumns extends Columns<WaitLink> {
                 .styled("mono")
                 .neverCut();
         field("leaseEnds", (link, now) -> now.time(link.leaseEndsNanos()))
-                .shown("LEASE", 100, words::leaseEnds)
-                .figure();
+                .shown("LEASE", 100, formatter::leaseEnds)
+                .alignedRight();
         field("inCircle", link -> new Cell.Flag(isOnCycle.test(link))).shown("MARK", 34, (_, _) -> "");
-        field("waiterName", link -> new Cell.Text(link.waiter().name(names)));
-        field("holderName", link -> new Cell.Text(link.holder().name(names)));
+        field("waiterName", link -> new Cell.Text(link.waiter().name(lookup)));
+        field("holderName", link -> new Cell.Text(link.holder().name(lookup)));
         screenOrder("MARK", "WAITER", "SINCE", "WAITS");
     }
 }

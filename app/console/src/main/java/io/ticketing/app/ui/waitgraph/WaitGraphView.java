@@ -1,16 +1,16 @@
 package io.ticketing.app.ui.waitgraph;
 
 import io.ticketing.app.drawing.Drawing;
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.export.Exportable;
-import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.insight.blocking.WaitLink;
 import io.ticketing.app.insight.client.Subject;
-import io.ticketing.app.names.Names;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.ui.kit.Charts;
-import io.ticketing.app.ui.kit.Choice;
 import io.ticketing.app.ui.kit.EmptyReason;
 import io.ticketing.app.ui.kit.EmptyView;
+import io.ticketing.app.ui.kit.EnumToggleBar;
 import io.ticketing.app.ui.kit.Labels;
 import io.ticketing.app.ui.kit.LiveTable;
 import io.ticketing.app.ui.kit.Panes;
@@ -34,13 +34,13 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignG;
 /** Shows who waits for whom, which waits form cycles, and whether the queues are fair. */
 public final class WaitGraphView extends BorderPane implements View {
 
-    private final Texts texts = Texts.beside(WaitGraphView.class);
-    private final WaitWords words;
-    private final Names names;
+    private final Texts texts = Texts.forPackageOf(WaitGraphView.class);
+    private final WaitGraphFormatter formatter;
+    private final NameLookup lookup;
     private final WaitGraphViewModel model;
     private final LiveTable<WaitLink> table;
     private final GraphPane picture;
-    private final ObjectProperty<Look> look = new SimpleObjectProperty<>(Look.TABLE);
+    private final ObjectProperty<DisplayMode> displayMode = new SimpleObjectProperty<>(DisplayMode.TABLE);
 
     private final FairnessPane fairness;
     private final Label counts = Labels.of("", "muted");
@@ -51,7 +51,7 @@ public final class WaitGraphView extends BorderPane implements View {
     private boolean isSeen;
 
     /** The ways to show the wait links. */
-    enum Look {
+    enum DisplayMode {
         TABLE,
         PICTURE
     }
@@ -63,22 +63,26 @@ public final class WaitGraphView extends BorderPane implements View {
      * @param connect the action of the button in the empty view
      */
     public WaitGraphView(
-            WaitGraphViewModel model, Names names, WindowClocks clocks, Consumer<Subject> open, Runnable connect) {
+            WaitGraphViewModel model,
+            NameLookup lookup,
+            WindowClocks clocks,
+            Consumer<Subject> open,
+            Runnable connect) {
         this.model = model;
-        this.names = names;
-        this.words = new WaitWords(texts, names);
+        this.lookup = lookup;
+        this.formatter = new WaitGraphFormatter(texts, lookup);
         this.clocks = clocks;
         this.connect = connect;
         this.table = new LiveTable<>(
-                "wait-table", new WaitColumns(names, model::isOnCycle), model.links(), link -> link, clocks.shown());
-        this.picture = new GraphPane(words, model, open, () -> model.touch(clocks.paceNanos()));
+                "wait-table", new WaitColumns(lookup, model::isOnCycle), model.links(), link -> link, clocks.shown());
+        this.picture = new GraphPane(formatter, model, open, () -> model.touch(clocks.paceNanos()));
 
-        this.fairness = new FairnessPane(model, words, texts);
+        this.fairness = new FairnessPane(model, formatter, texts);
         this.empty = new EmptyView(MaterialDesignG.GRAPH_OUTLINE, texts, "empty.none");
         getStyleClass().add("waitgraph-view");
         table.fillWidth(0.7);
         table.onOpen(link -> open.accept(new Subject.OfKey(link.key())));
-        table.onTouch(() -> model.touch(clocks.paceNanos()));
+        table.onInteraction(() -> model.touch(clocks.paceNanos()));
         table.decorate(
                 "MARK",
                 (cell, link) -> cell.icon(model.isOnCycle(link) ? MaterialDesignA.ALERT_OCTAGON : null, "mark-alarm"));
@@ -86,7 +90,8 @@ public final class WaitGraphView extends BorderPane implements View {
         table.setAccessibleText(texts.text("title"));
         SplitPane parts = Panes.split(0.72, new StackPane(table, picture), fairness);
         // An empty picture would hide the empty table's explanation.
-        picture.visibleProperty().bind(look.isEqualTo(Look.PICTURE).and(Bindings.isNotEmpty(model.links())));
+        picture.visibleProperty()
+                .bind(displayMode.isEqualTo(DisplayMode.PICTURE).and(Bindings.isNotEmpty(model.links())));
         table.visibleProperty().bind(picture.visibleProperty().not());
         setTop(bar());
         setCenter(parts);
@@ -95,27 +100,27 @@ public final class WaitGraphView extends BorderPane implements View {
 
     private HBox bar() {
         Label title = Labels.uncut(texts.text("title"), "strip-title");
-        Choice<Look> looks = new Choice<>("waits", one -> texts.text("look." + one), look);
+        EnumToggleBar<DisplayMode> looks = new EnumToggleBar<>("waits", one -> texts.text("look." + one), displayMode);
         return Panes.bar(title, counts, leftOut, Panes.spacer(), looks);
     }
 
     @Override
-    public List<Exportable> exports(Supplier<Instants> now) {
+    public List<Exportable> exports(Supplier<ClockMapping> now) {
         return List.of(
                 new Exportable.Chart("waits-chart", () -> drawing(now.get())),
                 new Exportable.Table(
-                        "waits", () -> new WaitColumns(names, model.cycleTest()).sheet(model.links(), now.get())),
+                        "waits", () -> new WaitColumns(lookup, model.cycleTest()).sheet(model.links(), now.get())),
                 new Exportable.Table("overtaken", () -> new OvertakingColumns().sheet(model.errors(), now.get())));
     }
 
-    private Drawing drawing(Instants now) {
-        GraphArtist artist = new GraphArtist(words, model.links(), model::isOnCycle);
+    private Drawing drawing(ClockMapping now) {
+        WaitGraphRenderer renderer = new WaitGraphRenderer(formatter, model.links(), model::isOnCycle);
         return Charts.at(
                 texts.text("title"),
                 now.nowWallMillis(),
-                Math.max(Charts.WIDTH / 2, artist.width(Charts.EM)),
-                artist.height(Charts.EM),
-                artist::draw);
+                Math.max(Charts.WIDTH / 2, renderer.width(Charts.EM)),
+                renderer.height(Charts.EM),
+                renderer::draw);
     }
 
     @Override
@@ -126,8 +131,8 @@ public final class WaitGraphView extends BorderPane implements View {
     }
 
     private void explain(EmptyReason reason) {
-        empty.say("empty." + reason.id());
-        empty.offer(reason == EmptyReason.NONE ? texts.text("empty.button") : "", connect);
+        empty.showMessage("empty." + reason.id());
+        empty.setButton(reason == EmptyReason.NONE ? texts.text("empty.button") : "", connect);
     }
 
     @Override
@@ -139,7 +144,7 @@ public final class WaitGraphView extends BorderPane implements View {
         }
 
         fairness.tick();
-        counts.setText(isSeen ? words.counts(model.graph()) : texts.text("counts.unseen"));
-        leftOut.setText(words.leftOut(model.graph()));
+        counts.setText(isSeen ? formatter.counts(model.graph()) : texts.text("counts.unseen"));
+        leftOut.setText(formatter.leftOut(model.graph()));
     }
 }

@@ -1,14 +1,14 @@
 package io.ticketing.app.ui.waitgraph;
 
 import io.ticketing.app.insight.InsightSnapshot;
-import io.ticketing.app.insight.Insights;
+import io.ticketing.app.insight.InsightSource;
 import io.ticketing.app.insight.blocking.FairnessReport;
 import io.ticketing.app.insight.blocking.Overtaking;
 import io.ticketing.app.insight.blocking.WaitCycle;
 import io.ticketing.app.insight.blocking.WaitGraph;
 import io.ticketing.app.insight.blocking.WaitLink;
-import io.ticketing.app.ui.kit.RecentTouch;
-import io.ticketing.app.ui.kit.ShownLists;
+import io.ticketing.app.ui.kit.ItemLists;
+import io.ticketing.app.ui.kit.RecentInteraction;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -25,7 +25,7 @@ import javafx.collections.ObservableList;
 public final class WaitGraphViewModel {
     private static final long SECOND = 1_000_000_000L;
 
-    private final Insights insights;
+    private final InsightSource source;
     private final ObservableList<WaitLink> links = FXCollections.observableArrayList();
     private final ObservableList<WaitCycle> cycles = FXCollections.observableArrayList();
     private final ObservableList<Overtaking> errors = FXCollections.observableArrayList();
@@ -33,10 +33,10 @@ public final class WaitGraphViewModel {
     private Set<List<Long>> onCycles = Set.of();
     private boolean isTaken;
     private long takenNanos;
-    private final RecentTouch touch = new RecentTouch();
+    private final RecentInteraction interaction = new RecentInteraction();
 
-    public WaitGraphViewModel(Insights insights) {
-        this.insights = insights;
+    public WaitGraphViewModel(InsightSource source) {
+        this.source = source;
     }
 
     /** Returns who waits for whom, longest wait first. */
@@ -80,27 +80,27 @@ public final class WaitGraphViewModel {
 
     /** Records a user interaction with the table, which freezes its rows for a second. */
     public void touch(long nowNanos) {
-        touch.note(nowNanos);
+        interaction.note(nowNanos);
     }
 
     /** Updates the lists if there is a new snapshot. */
     @SuppressWarnings("ReferenceEquality") // The snapshot is large, and is the same object while unchanged.
     public void tick(long nowNanos) {
-        InsightSnapshot next = insights.newest();
+        InsightSnapshot next = source.newest();
         if (next == newest) {
             return;
         }
         newest = next;
-        ShownLists.update(cycles, next.graph().cycles());
-        ShownLists.update(errors, next.fairness().errors());
+        ItemLists.update(cycles, next.graph().cycles());
+        ItemLists.update(errors, next.fairness().errors());
         onCycles = next.graph().cycles().stream()
                 .flatMap(cycle -> cycle.links().stream())
                 .map(WaitGraphViewModel::identity)
                 .collect(Collectors.toCollection(HashSet::new));
-        if (!touch.lasts(nowNanos) && (!isTaken || links.isEmpty() || nowNanos - takenNanos >= SECOND)) {
+        if (!interaction.isRecent(nowNanos) && (!isTaken || links.isEmpty() || nowNanos - takenNanos >= SECOND)) {
             isTaken = true;
             takenNanos = nowNanos;
-            ShownLists.update(links, next.graph().links());
+            ItemLists.update(links, next.graph().links());
         }
     }
 }

@@ -13,9 +13,9 @@ class AlarmsViewModelTest {
     private final AlarmsViewModel model = new AlarmsViewModel(alarms);
 
     @Test
-    void whatGoesOnStandsBeforeWhatIsOverTheNewestFirst() {
+    void activeAlarmsComeBeforeEndedOnesNewestFirst() {
         Alarm over = FakeAlarms.ended(FakeAlarms.of(3, "key:c", 0), 20 * SECOND);
-        alarms.say(List.of(FakeAlarms.of(1, "key:a", 0), FakeAlarms.of(2, "key:b", 0)), over);
+        alarms.setAlarms(List.of(FakeAlarms.of(1, "key:a", 0), FakeAlarms.of(2, "key:b", 0)), over);
         model.tick();
 
         assertThat(model.shown()).extracting(row -> row.value().number()).containsExactly(2L, 1L, 3L);
@@ -24,13 +24,13 @@ class AlarmsViewModelTest {
     @Test
     void aRowStaysTheSameWhenItsAlarmEnds() {
         Alarm first = FakeAlarms.of(1, "key:a", 0);
-        alarms.say(List.of(first, FakeAlarms.of(2, "key:b", 0)));
+        alarms.setAlarms(List.of(first, FakeAlarms.of(2, "key:b", 0)));
         model.tick();
         LiveRow<Alarm> row = model.shown().getLast();
-        alarms.say(List.of(FakeAlarms.of(2, "key:b", 0)), FakeAlarms.ended(first, 20 * SECOND));
+        alarms.setAlarms(List.of(FakeAlarms.of(2, "key:b", 0)), FakeAlarms.ended(first, 20 * SECOND));
         model.tick();
 
         assertThat(model.shown().getLast()).isSameAs(row);
-        assertThat(row.value().stands()).isFalse();
+        assertThat(row.value().isActive()).isFalse();
     }
 }

@@ -1,17 +1,17 @@
 package io.ticketing.app.ui.alarms;
 
 import io.ticketing.app.threshold.Alarm;
+import io.ticketing.app.threshold.AlarmSource;
 import io.ticketing.app.threshold.AlarmSubject;
-import io.ticketing.app.threshold.Alarms;
 import io.ticketing.app.threshold.AlarmsSnapshot;
-import io.ticketing.app.threshold.Moment;
+import io.ticketing.app.threshold.ClockReading;
 import io.ticketing.app.threshold.Threshold;
 import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Optional;
 
 /** Returns the alarms that a test has set, and records the thresholds that it is asked to watch. */
-public final class FakeAlarms implements Alarms {
+public final class FakeAlarms implements AlarmSource {
     AlarmsSnapshot newest = AlarmsSnapshot.NONE;
     List<Threshold> watched = List.of();
 
@@ -29,7 +29,7 @@ public final class FakeAlarms implements Alarms {
         return watched.stream().map(Threshold::text).toList();
     }
 
-    public void say(List<Alarm> current, Alarm... ended) {
+    public void setAlarms(List<Alarm> current, Alarm... ended) {
         newest = new AlarmsSnapshot(current, List.of(ended), 0, 0);
     }
 
@@ -39,7 +39,7 @@ public final class FakeAlarms implements Alarms {
                 number,
                 new Threshold.Waiters(10),
                 new AlarmSubject.OfKey(Key.of(key)),
-                new Moment(nanos, nanos / 1_000_000),
+                new ClockReading(nanos, nanos / 1_000_000),
                 Optional.empty(),
                 11);
     }
@@ -50,7 +50,7 @@ public final class FakeAlarms implements Alarms {
                 alarm.threshold(),
                 alarm.about(),
                 alarm.start(),
-                Optional.of(new Moment(nanos, nanos / 1_000_000)),
+                Optional.of(new ClockReading(nanos, nanos / 1_000_000)),
                 alarm.worst());
     }
 }

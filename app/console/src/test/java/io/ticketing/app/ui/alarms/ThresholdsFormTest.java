@@ -6,12 +6,12 @@ import io.ticketing.app.fx.Frame;
 import io.ticketing.app.settings.AlarmSettings;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
-import io.ticketing.app.settings.SettingsKeeper;
+import io.ticketing.app.settings.SettingsStore;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.Steps;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.threshold.ExpectedInput;
-import io.ticketing.app.threshold.ThresholdReader.Reading;
+import io.ticketing.app.threshold.ThresholdParser.Reading;
 import io.ticketing.app.ui.alarms.ThresholdsForm.Scope;
 import io.ticketing.protocol.HostPort;
 import java.nio.file.Path;
@@ -29,14 +29,14 @@ class ThresholdsFormTest {
     private Path folder;
 
     private final FakeAlarms alarms = new FakeAlarms();
-    private SettingsKeeper settings;
+    private SettingsStore settings;
     private ThresholdsForm form;
 
     @BeforeEach
     void open() {
-        AlarmSettings two = AlarmSettings.FIRST.withEverywhere(List.of("waiters>50", "node-down"));
-        settings =
-                new SettingsKeeper(new SettingsFile(folder.resolve("s.json")), Settings.FIRST.withAlarms(two), _ -> {});
+        AlarmSettings two = AlarmSettings.DEFAULT.withEverywhere(List.of("waiters>50", "node-down"));
+        settings = new SettingsStore(
+                new SettingsFile(folder.resolve("s.json")), Settings.DEFAULT.withAlarms(two), _ -> {});
         form = new ThresholdsForm(alarms, settings);
     }
 
@@ -48,7 +48,7 @@ class ThresholdsFormTest {
     private void show(Target target) {
         Steps steps = new Steps(() -> 1);
         steps.reduce(new Action.TargetChosen(target, false));
-        form.accept(Frame.again(steps.state()));
+        form.accept(Frame.unchanged(steps.state()));
     }
 
     private void add(String typed) {
@@ -57,33 +57,33 @@ class ThresholdsFormTest {
     }
 
     @Test
-    void whatTheSettingsSayIsWatchedFromTheStart() {
+    void savedThresholdsAreWatchedFromTheStart() {
         assertThat(alarms.watchedTexts()).containsExactly("waiters>50", "node-down");
     }
 
     @Test
-    void theFirstSettingsCanAllBeRead() {
-        settings.change(now -> now.withAlarms(AlarmSettings.FIRST));
+    void allDefaultThresholdsCanBeParsed() {
+        settings.change(now -> now.withAlarms(AlarmSettings.DEFAULT));
         show(HERE);
 
-        assertThat(alarms.watchedTexts()).isEqualTo(AlarmSettings.FIRST.everywhere());
+        assertThat(alarms.watchedTexts()).isEqualTo(AlarmSettings.DEFAULT.everywhere());
     }
 
     @Test
-    void whatIsAddedIsWatchedKeptAndWrittenAsEverywhere() {
+    void anAddedThresholdIsNormalizedWatchedAndSaved() {
         add(" wait > 90s ");
 
-        assertThat(form.written()).containsExactly("waiters>50", "node-down", "wait>90s");
+        assertThat(form.thresholdTexts()).containsExactly("waiters>50", "node-down", "wait>90s");
         assertThat(alarms.watchedTexts()).contains("wait>90s");
-        assertThat(settings.now().alarms().everywhere()).contains("wait>90s");
+        assertThat(settings.current().alarms().everywhere()).contains("wait>90s");
         assertThat(form.typedProperty().get()).isEmpty();
     }
 
     @Test
-    void whatCannotBeReadStaysInTheFieldWithThePlaceThatIsWrong() {
+    void invalidTextStaysInTheFieldWithThePositionOfTheError() {
         add("waiters>many");
 
-        assertThat(form.written()).hasSize(2);
+        assertThat(form.thresholdTexts()).hasSize(2);
         assertThat(form.typedProperty().get()).isEqualTo("waiters>many");
         assertThat(form.reading()).hasValueSatisfying(reading -> assertThat(reading)
                 .isInstanceOfSatisfying(Reading.Unreadable.class, unreadable -> {
@@ -93,15 +93,15 @@ class ThresholdsFormTest {
     }
 
     @Test
-    void whatIsTakenBackCanBeChanged() {
-        form.takeBack("waiters>50");
+    void aRemovedThresholdReturnsToTheField() {
+        form.removeForEditing("waiters>50");
 
         assertThat(alarms.watchedTexts()).containsExactly("node-down");
         assertThat(form.typedProperty().get()).isEqualTo("waiters>50");
     }
 
     @Test
-    void thresholdsOfOneServerCountForItAlone() {
+    void aServersOwnThresholdsApplyOnlyToIt() {
         show(HERE);
         form.scopeProperty().set(Scope.HERE);
         add("waiters>2");
@@ -117,7 +117,7 @@ class ThresholdsFormTest {
     }
 
     @Test
-    void thresholdsOfOneServerAreKeptWhileThoseForAllCount() {
+    void aServersOwnThresholdsAreKeptWhileTheSharedOnesApply() {
         show(HERE);
         form.scopeProperty().set(Scope.HERE);
         add("waiters>2");
@@ -129,13 +129,13 @@ class ThresholdsFormTest {
     }
 
     @Test
-    void oneThatANewerProgramWroteIsKeptAndNotWatched() {
+    void aThresholdFromANewerVersionIsKeptButNotWatched() {
         settings.change(now -> now.withAlarms(now.alarms().withEverywhere(List.of("disk>80%", "node-down"))));
         show(HERE);
         add("waiters>7");
 
         assertThat(alarms.watchedTexts()).containsExactly("node-down", "waiters>7");
-        assertThat(settings.now().alarms().everywhere()).startsWith("disk>80%");
+        assertThat(settings.current().alarms().everywhere()).startsWith("disk>80%");
     }
 
     /** The live window and the window of a recording each have their own form. */
@@ -146,7 +146,7 @@ class ThresholdsFormTest {
         other.add();
         add("waiters>7");
 
-        assertThat(settings.now().alarms().everywhere())
+        assertThat(settings.current().alarms().everywhere())
                 .containsExactly("waiters>50", "node-down", "wait>90s", "waiters>7");
     }
 
@@ -154,20 +154,20 @@ class ThresholdsFormTest {
     void whatAnotherWindowChoseIsWatchedHereToo() {
         show(HERE);
         ThresholdsForm other = new ThresholdsForm(new FakeAlarms(), settings);
-        other.takeBack("waiters>50");
+        other.removeForEditing("waiters>50");
         show(HERE);
 
-        assertThat(form.written()).containsExactly("node-down");
+        assertThat(form.thresholdTexts()).containsExactly("node-down");
         assertThat(alarms.watchedTexts()).containsExactly("node-down");
     }
 
     @Test
-    void thereIsNoEndlessListOfThem() {
+    void theNumberOfThresholdsIsLimited() {
         for (int limit = 1; limit <= 2 * ThresholdsForm.MAX; limit++) {
             add("waiters>" + limit);
         }
 
-        assertThat(form.written()).hasSize(ThresholdsForm.MAX);
+        assertThat(form.thresholdTexts()).hasSize(ThresholdsForm.MAX);
         assertThat(form.typedProperty().get()).isEqualTo("waiters>" + 2 * ThresholdsForm.MAX);
     }
 }

@@ -3,8 +3,8 @@ package io.ticketing.app.ui.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.audit.AuditLine;
-import io.ticketing.app.export.Rows;
-import io.ticketing.app.export.Written;
+import io.ticketing.app.export.ExportedText;
+import io.ticketing.app.export.RowSource;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
@@ -39,12 +39,12 @@ class AuditRowsTest {
     void eachRequestIsOneRowWithTheNewestOfItNewestRequestFirst() {
         assertThat(ROWS).extracting(row -> row.asked().key()).containsExactly("=1+1", "k1");
         assertThat(ROWS.getLast().last().outcome()).isEqualTo("released");
-        assertThat(ROWS.getFirst().isOpen()).isTrue();
+        assertThat(ROWS.getFirst().hasNoOutcome()).isTrue();
     }
 
     @Test
     void theExportQuotesAndNoSpreadsheetComputesAKey() {
-        assertThat(Written.csv(new AuditColumns().sheet(Rows.of(ROWS))))
+        assertThat(ExportedText.csv(new AuditColumns().sheet(RowSource.of(ROWS))))
                 .containsExactly(
                         "time,operator,profile,node,action,key,otherKeys,tokenSeen,tokenAfter,reason,outcome,detail",
                         "t,ada,prod,n,release,'=1+1,,1,,\"it, \"\"hangs\"\"\",unknown,",
@@ -86,7 +86,7 @@ class AuditRowsTest {
         Locale.setDefault(Locale.GERMAN);
         try {
             assertThat(new AuditColumns().get("detail").text(row, 0)).isEqualTo("gehalten von db7:4000");
-            assertThat(Written.csv(new AuditColumns().sheet(Rows.of(List.of(row)))))
+            assertThat(ExportedText.csv(new AuditColumns().sheet(RowSource.of(List.of(row)))))
                     .last()
                     .asString()
                     .endsWith("held by db7:4000");

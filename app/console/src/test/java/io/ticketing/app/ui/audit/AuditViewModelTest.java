@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.audit.AuditLine;
+import io.ticketing.app.export.ExportListener;
 import io.ticketing.app.export.ExportOutcome;
+import io.ticketing.app.export.ExportedText;
 import io.ticketing.app.export.Exporter;
-import io.ticketing.app.export.Format;
-import io.ticketing.app.export.Progress;
+import io.ticketing.app.export.TableFormat;
 import io.ticketing.app.export.TableSnapshot;
-import io.ticketing.app.export.Written;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ class AuditViewModelTest {
     private Path folder;
 
     @Test
-    void aLongFileIsShownFromItsEndAndThatIsSaid() throws IOException {
+    void onlyTheEndOfALongFileIsShownWithANote() throws IOException {
         AuditFile file = new AuditFile(folder.resolve("audit.jsonl"));
         file.append(asked("an old one"));
         Files.writeString(file.path(), Files.readString(file.path()) + "\n".repeat(MORE_THAN_IS_READ_BYTES));
@@ -34,17 +34,21 @@ class AuditViewModelTest {
         model.refresh();
 
         assertThat(model.rows()).extracting(row -> row.asked().id()).containsExactly("a new one");
-        assertThat(model.noteProperty().get()).isEqualTo(new AuditViewModel.Note.Longer());
+        assertThat(model.noteProperty().get()).isEqualTo(new AuditViewModel.Note.FileTruncated());
     }
 
     /** The view may never have been opened, or not since the file last changed. */
     @Test
-    void whatIsExportedIsWhatStandsInTheFileByThen() {
+    void theExportReadsTheFileWhenItIsWritten() {
         AuditFile file = new AuditFile(folder.resolve("audit.jsonl"));
         TableSnapshot captured = new AuditViewModel(file, Runnable::run, Runnable::run).captured();
         file.append(asked("a"));
 
-        assertThat(Written.csv(captured.sheet())).hasSize(2).last().asString().contains(",release,order:1,");
+        assertThat(ExportedText.csv(captured.sheet()))
+                .hasSize(2)
+                .last()
+                .asString()
+                .contains(",release,order:1,");
     }
 
     @Test
@@ -53,7 +57,8 @@ class AuditViewModelTest {
         AuditViewModel model = new AuditViewModel(new AuditFile(unreadable), Runnable::run, Runnable::run);
         Path to = folder.resolve("a.csv");
 
-        assertThat(new Exporter(ZoneOffset.UTC).write(model.captured().sheet(), Format.CSV, to, Progress.SILENT))
+        assertThat(new Exporter(ZoneOffset.UTC)
+                        .write(model.captured().sheet(), TableFormat.CSV, to, ExportListener.SILENT))
                 .isInstanceOfSatisfying(ExportOutcome.Written.class, written -> assertThat(written.leftOut())
                         .singleElement()
                         .asString()

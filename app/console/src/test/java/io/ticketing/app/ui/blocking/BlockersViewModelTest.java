@@ -4,13 +4,13 @@ import static io.ticketing.app.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.ScriptedLocks;
-import io.ticketing.app.export.Instants;
-import io.ticketing.app.export.Written;
+import io.ticketing.app.export.ClockMapping;
+import io.ticketing.app.export.ExportedText;
 import io.ticketing.app.insight.InsightFixture;
 import io.ticketing.app.insight.InsightQuery;
+import io.ticketing.app.names.NameLookup;
 import io.ticketing.app.names.NameRow;
 import io.ticketing.app.names.NameTable;
-import io.ticketing.app.names.Names;
 import io.ticketing.app.names.Service;
 import io.ticketing.app.ui.FakeInsights;
 import io.ticketing.app.ui.kit.LiveRow;
@@ -64,9 +64,9 @@ class BlockersViewModelTest {
     void theExportHasClosedTreesTooWithNames() {
         locks.hold(1, "a").disconnect("a").queue(2, "a").after(40);
         show();
-        Instants now = new Instants(START, 0);
-        Names names = new NameTable(List.of(new NameRow("", "10.0.3.1", new Service("billing", "", "", ""))));
-        List<String> lines = Written.csv(new BlockerColumns(names, () -> now).sheet(model.all(), now));
+        ClockMapping now = new ClockMapping(START, 0);
+        NameLookup lookup = new NameTable(List.of(new NameRow("", "10.0.3.1", new Service("billing", "", "", ""))));
+        List<String> lines = ExportedText.csv(new BlockerColumns(lookup, () -> now).sheet(model.all(), now));
         assertThat(lines).hasSize(4);
         assertThat(lines.get(1))
                 .startsWith("HOLDER,0,billing (10.0.3.1:4000),1,a,1,0,40000,")
@@ -80,13 +80,13 @@ class BlockersViewModelTest {
             locks.after(1).release("hot").queue(1 + turn % 5, "hot");
         }
         show();
-        Instants now = new Instants(START, 0);
+        ClockMapping now = new ClockMapping(START, 0);
         BlockerColumns columns = new BlockerColumns(NameTable.EMPTY, () -> now);
 
         assertThat(Stream.of("WHO", "KEYS", "PRESENCE")
                         .map(id -> columns.get(id).text(model.all().getFirst(), START)))
                 .containsExactly("hot", "its holders take turns", "");
-        List<String> lines = Written.csv(columns.sheet(model.all(), now));
+        List<String> lines = ExportedText.csv(columns.sheet(model.all(), now));
         assertThat(lines.get(1)).startsWith("CONVOY,0,,,hot,4,").endsWith(",40,1000");
         assertThat(lines.get(2)).startsWith("KEY,1,,,hot,");
     }
@@ -99,7 +99,7 @@ class BlockersViewModelTest {
         locks.queue(2, "shard:91").after(5);
         show();
 
-        assertThat(new BlockerColumns(NameTable.EMPTY, () -> new Instants(START, 0))
+        assertThat(new BlockerColumns(NameTable.EMPTY, () -> new ClockMapping(START, 0))
                         .get("KEYS")
                         .text(model.all().getFirst(), START))
                 .isEqualTo("200 keys, among them shard:91");
@@ -113,18 +113,18 @@ class BlockersViewModelTest {
         }
         locks.after(300);
         show();
-        assertThat(new BlockerColumns(NameTable.EMPTY, () -> new Instants(START, 0))
+        assertThat(new BlockerColumns(NameTable.EMPTY, () -> new ClockMapping(START, 0))
                         .get("CAUSED")
                         .text(model.all().getFirst(), START))
                 .isEqualTo("3 h 20 min");
     }
 
     private List<String> show() {
-        insights.say(insight.of(locks, InsightQuery.FIRST));
+        insights.setSnapshot(insight.of(locks, InsightQuery.DEFAULT));
         model.tick(locks.script.now);
         return LiveRow.values(model.shown()).stream()
-                .map(row -> row.depth() + " " + row.kind() + " " + row.party().owner() + " "
-                        + row.key().text())
+                .map(row -> row.depth() + " " + row.kind() + " "
+                        + row.snapshot().owner() + " " + row.key().text())
                 .toList();
     }
 }

@@ -3,13 +3,13 @@ package io.ticketing.app.ui.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.intent.Intent;
-import io.ticketing.app.keyring.FakeKeyRing;
+import io.ticketing.app.keyring.FakeKeyring;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
-import io.ticketing.app.settings.SettingsKeeper;
-import io.ticketing.app.settings.TokenPlace;
+import io.ticketing.app.settings.SettingsStore;
+import io.ticketing.app.settings.TokenStorage;
 import io.ticketing.app.state.Endpoint;
 import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.Target;
@@ -38,15 +38,15 @@ class ConnectViewModelTest {
     @TempDir
     private Path folder;
 
-    private final FakeKeyRing ring = new FakeKeyRing();
+    private final FakeKeyring keyring = new FakeKeyring();
     private final List<Intent> intents = new ArrayList<>();
     private final Queue<Runnable> waiting = new ArrayDeque<>();
-    private SettingsKeeper settings;
+    private SettingsStore settings;
     private ConnectViewModel model;
 
     @BeforeEach
     void begin() {
-        settings = new SettingsKeeper(new SettingsFile(folder.resolve("s.json")), Settings.FIRST, _ -> {});
+        settings = new SettingsStore(new SettingsFile(folder.resolve("s.json")), Settings.DEFAULT, _ -> {});
         model = model(Tokens.NONE);
     }
 
@@ -59,7 +59,7 @@ class ConnectViewModelTest {
     private ConnectViewModel model(Tokens environment) {
         return new ConnectViewModel(
                 settings,
-                ring.tokenStore(folder.resolve("tokens.sealed")),
+                keyring.tokenStore(folder.resolve("tokens.sealed")),
                 environment,
                 intents::add,
                 waiting::add,
@@ -71,8 +71,8 @@ class ConnectViewModelTest {
         return new Target(name, new HostPort("db7", port), new HostPort("db7", port + 100));
     }
 
-    private static Profile profile(TokenPlace place) {
-        return Profile.of(target("prod", 1), "", ProfileMarks.NONE, place);
+    private static Profile profile(TokenStorage storage) {
+        return Profile.of(target("prod", 1), "", ProfileMarks.NONE, storage);
     }
 
     /** Runs the pending slow tasks, as if the keyring or the user had answered. */
@@ -95,82 +95,82 @@ class ConnectViewModelTest {
 
     @Test
     void typedTokensAreKeptInTheKeyRingAndFoundThere() {
-        model.connect(profile(TokenPlace.KEY_RING), BOTH);
+        model.connect(profile(TokenStorage.KEY_RING), BOTH);
         answer();
-        model.connect(profile(TokenPlace.KEY_RING), Tokens.NONE);
-        assertThat(prompt()).isEqualTo(new Prompt.Asking("prod"));
+        model.connect(profile(TokenStorage.KEY_RING), Tokens.NONE);
+        assertThat(prompt()).isEqualTo(new Prompt.LookingUpTokens("prod"));
         answer();
 
         assertThat(connected()).containsExactly(BOTH, BOTH);
-        assertThat(ring.kept).containsKeys("Ticketing client token of db7:1", "Ticketing observer token of db7:1");
+        assertThat(keyring.kept).containsKeys("Ticketing client token of db7:1", "Ticketing observer token of db7:1");
         assertThat(prompt()).isEqualTo(new Prompt.None());
     }
 
     @Test
-    void aTokenTypedAnewTakesThePlaceOfTheOldOneAndTheOtherStays() {
-        model.connect(profile(TokenPlace.KEY_RING), BOTH);
+    void aRetypedTokenReplacesTheOldOneAndTheOtherStays() {
+        model.connect(profile(TokenStorage.KEY_RING), BOTH);
         answer();
-        model.connect(profile(TokenPlace.KEY_RING), Tokens.of("newer", ""));
+        model.connect(profile(TokenStorage.KEY_RING), Tokens.of("newer", ""));
         answer();
 
         assertThat(connected().getLast()).isEqualTo(Tokens.of("newer", "observer-secret"));
-        assertThat(ring.kept).containsEntry("Ticketing client token of db7:1", "newer");
+        assertThat(keyring.kept).containsEntry("Ticketing client token of db7:1", "newer");
     }
 
     @Test
-    void toOpenASavedServerDoesNotPutItInThePlaceOfItsNamesakeInTheForm() {
-        Profile shown = profile(TokenPlace.NONE);
-        Profile namesake = Profile.of(target("prod", 2), "", ProfileMarks.NONE, TokenPlace.NONE);
-        assertThat(model.take(List.of(shown, namesake))).isEmpty();
+    void openingASavedServerDoesNotReplaceAnEditedServerOfTheSameName() {
+        Profile shown = profile(TokenStorage.NONE);
+        Profile namesake = Profile.of(target("prod", 2), "", ProfileMarks.NONE, TokenStorage.NONE);
+        assertThat(model.importProfiles(List.of(shown, namesake))).isEmpty();
         model.edit(shown);
 
         model.open(namesake);
 
-        assertThat(settings.now().profiles().all()).containsExactly(namesake.usedAt(NOW), shown);
+        assertThat(settings.current().profiles().all()).containsExactly(namesake.usedAt(NOW), shown);
         assertThat(intents).hasSize(1);
     }
 
     @Test
     void aServerThatAsksEachTimeIsNotConnectedToWithoutTokens() {
-        model.connect(profile(TokenPlace.ASKED), Tokens.NONE);
+        model.connect(profile(TokenStorage.ASKED), Tokens.NONE);
         assertThat(intents).isEmpty();
         assertThat(prompt()).isInstanceOf(Prompt.TokensWanted.class);
 
-        model.connect(profile(TokenPlace.ASKED), BOTH);
+        model.connect(profile(TokenStorage.ASKED), BOTH);
         assertThat(connected()).containsExactly(BOTH);
-        assertThat(ring.kept).isEmpty();
+        assertThat(keyring.kept).isEmpty();
     }
 
     @Test
     void aServerThatTokensWereTypedForAsksForThemNextTime() {
-        model.connect(profile(TokenPlace.NONE), BOTH);
+        model.connect(profile(TokenStorage.NONE), BOTH);
 
-        assertThat(model.profilesProperty().get().all().getFirst().tokens()).isEqualTo(TokenPlace.ASKED);
+        assertThat(model.profilesProperty().get().all().getFirst().tokens()).isEqualTo(TokenStorage.ASKED);
     }
 
     @Test
-    void aKeyRingThatFailsIsToldAndTypedTokensHelp() {
-        ring.problem = Optional.of(SILENT);
-        model.connect(profile(TokenPlace.KEY_RING), Tokens.NONE);
+    void aKeyringFailureIsReportedAndTypedTokensStillWork() {
+        keyring.problem = Optional.of(SILENT);
+        model.connect(profile(TokenStorage.KEY_RING), Tokens.NONE);
         answer();
         assertThat(intents).isEmpty();
         assertThat(prompt()).isInstanceOfSatisfying(Prompt.NotFound.class, notFound -> assertThat(notFound.problem())
                 .isEqualTo(SILENT));
 
-        model.connect(profile(TokenPlace.KEY_RING), Tokens.of("client-secret", ""));
+        model.connect(profile(TokenStorage.KEY_RING), Tokens.of("client-secret", ""));
         answer();
         assertThat(connected()).containsExactly(Tokens.of("client-secret", ""));
-        assertThat(prompt()).isEqualTo(new Prompt.NotKept(SILENT));
+        assertThat(prompt()).isEqualTo(new Prompt.TokensNotStored(SILENT));
     }
 
     @Test
     void anAnswerThatComesAfterSomethingElseWasBegunChangesNothing() {
-        model.connect(profile(TokenPlace.KEY_RING), Tokens.NONE);
+        model.connect(profile(TokenStorage.KEY_RING), Tokens.NONE);
         model.cancel();
         answer();
         assertThat(intents).isEmpty();
 
-        model.connect(profile(TokenPlace.KEY_RING), Tokens.NONE);
+        model.connect(profile(TokenStorage.KEY_RING), Tokens.NONE);
         model.connect(target("other", 2), Tokens.NONE);
         answer();
         assertThat(intents).containsExactly(new Intent.Connect(target("other", 2)));
@@ -178,21 +178,21 @@ class ConnectViewModelTest {
 
     @Test
     void thePassphraseOfTheFileIsAskedForOnceASession() {
-        model.connect(profile(TokenPlace.FILE), BOTH);
+        model.connect(profile(TokenStorage.FILE), BOTH);
         answer();
         assertThat(prompt()).isEqualTo(new Prompt.PassphraseWanted(true, Optional.empty()));
         unseal("right");
         assertThat(connected()).containsExactly(BOTH);
 
         model = model(Tokens.NONE);
-        model.connect(profile(TokenPlace.FILE), Tokens.NONE);
+        model.connect(profile(TokenStorage.FILE), Tokens.NONE);
         answer();
         assertThat(prompt()).isEqualTo(new Prompt.PassphraseWanted(false, Optional.empty()));
         unseal("wrong");
         assertThat(prompt())
                 .isEqualTo(new Prompt.PassphraseWanted(false, Optional.of(AppProblem.of("keyring.passphrase"))));
         unseal("right");
-        model.connect(profile(TokenPlace.FILE), Tokens.NONE);
+        model.connect(profile(TokenStorage.FILE), Tokens.NONE);
         answer();
         assertThat(connected()).containsExactly(BOTH, BOTH, BOTH);
     }
@@ -203,19 +203,19 @@ class ConnectViewModelTest {
     }
 
     @Test
-    void theEnvironmentCountsWhereNothingIsTypedOrKept() {
+    void theEnvironmentsTokensAreUsedIfNoneAreTypedOrStored() {
         model = model(Tokens.of("from-environment", ""));
-        model.connect(profile(TokenPlace.ASKED), Tokens.NONE);
+        model.connect(profile(TokenStorage.ASKED), Tokens.NONE);
 
         assertThat(connected()).containsExactly(Tokens.of("from-environment", ""));
     }
 
     @Test
-    void tokensAreToldToNoOtherServerOfTheSameName() {
-        model.connect(profile(TokenPlace.KEY_RING), BOTH);
+    void tokensAreNotSentToAnotherServerOfTheSameName() {
+        model.connect(profile(TokenStorage.KEY_RING), BOTH);
         answer();
         model.edit(model.profilesProperty().get().all().getFirst());
-        model.connect(Profile.of(target("prod", 9), "", ProfileMarks.NONE, TokenPlace.KEY_RING), Tokens.NONE);
+        model.connect(Profile.of(target("prod", 9), "", ProfileMarks.NONE, TokenStorage.KEY_RING), Tokens.NONE);
         answer();
 
         assertThat(connected()).containsExactly(BOTH);
@@ -227,10 +227,10 @@ class ConnectViewModelTest {
     }
 
     @Test
-    void whoeverOpensASavedServerAndTypesAnotherHasBoth() {
-        model.save(profile(TokenPlace.NONE), Tokens.NONE);
+    void typingAnotherServerOverASavedOneKeepsBoth() {
+        model.save(profile(TokenStorage.NONE), Tokens.NONE);
         model.edit(model.profilesProperty().get().all().getFirst());
-        model.save(Profile.of(target("other", 2), "", ProfileMarks.NONE, TokenPlace.NONE), Tokens.NONE);
+        model.save(Profile.of(target("other", 2), "", ProfileMarks.NONE, TokenStorage.NONE), Tokens.NONE);
 
         assertThat(model.profilesProperty().get().all())
                 .extracting(Profile::name)
@@ -240,23 +240,23 @@ class ConnectViewModelTest {
 
     @Test
     void aNameThatAnotherServerHasIsTaken() {
-        model.save(profile(TokenPlace.NONE), Tokens.NONE);
+        model.save(profile(TokenStorage.NONE), Tokens.NONE);
         model.edit(null);
 
-        assertThat(model.namesake(target("PROD", 2))).isPresent();
-        assertThat(model.namesake(target("prod", 1))).isEmpty();
-        assertThat(model.namesake(target("other", 2))).isEmpty();
+        assertThat(model.otherServerWithName(target("PROD", 2))).isPresent();
+        assertThat(model.otherServerWithName(target("prod", 1))).isEmpty();
+        assertThat(model.otherServerWithName(target("other", 2))).isEmpty();
     }
 
     @Test
     void aForgottenServersTokensAreForgottenToo() {
-        model.connect(profile(TokenPlace.KEY_RING), BOTH);
+        model.connect(profile(TokenStorage.KEY_RING), BOTH);
         answer();
         model.askToForget(saved());
         model.forget();
         answer();
 
-        assertThat(ring.kept).isEmpty();
+        assertThat(keyring.kept).isEmpty();
         assertThat(model.profilesProperty().get().all()).isEmpty();
         assertThat(prompt()).isEqualTo(new Prompt.None());
     }
@@ -266,17 +266,17 @@ class ConnectViewModelTest {
     }
 
     @Test
-    void noServerIsForgottenBeforeSomebodyWasAsked() {
-        model.connect(profile(TokenPlace.KEY_RING), BOTH);
+    void noServerIsForgottenWithoutConfirmation() {
+        model.connect(profile(TokenStorage.KEY_RING), BOTH);
         answer();
         model.askToForget(saved());
-        assertThat(prompt()).isEqualTo(new Prompt.ForgettingAsked(saved()));
+        assertThat(prompt()).isEqualTo(new Prompt.ConfirmForget(saved()));
         model.cancel();
         model.forget();
         answer();
 
         assertThat(model.profilesProperty().get().all()).hasSize(1);
-        assertThat(ring.kept).hasSize(2);
+        assertThat(keyring.kept).hasSize(2);
     }
 
     @Test
@@ -285,10 +285,10 @@ class ConnectViewModelTest {
         Target cluster =
                 new Target("prod", List.of(Endpoint.at(new HostPort("db7", 1)), Endpoint.at(other)), Tokens.NONE);
         model.save(
-                Profile.of(cluster, "", new ProfileMarks(ProfileMarks.Colour.RED, true, false), TokenPlace.KEY_RING),
+                Profile.of(cluster, "", new ProfileMarks(ProfileMarks.Colour.RED, true, false), TokenStorage.KEY_RING),
                 BOTH);
         model.edit(null);
-        Profile typed = Profile.of(Target.at(other), "", ProfileMarks.NONE, TokenPlace.NONE);
+        Profile typed = Profile.of(Target.at(other), "", ProfileMarks.NONE, TokenStorage.NONE);
         model.connectToShown(model.recognize(typed).orElseThrow());
         answer();
 
@@ -300,10 +300,10 @@ class ConnectViewModelTest {
 
     @Test
     void aTokenThatWasTypedForOneServerIsNotTakenToAnother() {
-        model.edit(profile(TokenPlace.KEY_RING));
+        model.edit(profile(TokenStorage.KEY_RING));
         model.typedTokens().clientProperty().set("client-secret");
         model.typedTokens().observerProperty().set("observer-secret");
-        model.edit(Profile.of(target("other", 2), "", ProfileMarks.NONE, TokenPlace.KEY_RING));
+        model.edit(Profile.of(target("other", 2), "", ProfileMarks.NONE, TokenStorage.KEY_RING));
 
         assertThat(model.typedTokens().take()).isEqualTo(Tokens.NONE);
     }
@@ -317,10 +317,10 @@ class ConnectViewModelTest {
     }
 
     @Test
-    void whenAServerWasUsedIsNoted() {
-        model.connect(profile(TokenPlace.NONE), Tokens.NONE);
+    void theTimeOfTheLastUseIsSaved() {
+        model.connect(profile(TokenStorage.NONE), Tokens.NONE);
 
-        assertThat(settings.now().profiles().recent(1))
+        assertThat(settings.current().profiles().recent(1))
                 .singleElement()
                 .extracting(Profile::used)
                 .isEqualTo(NOW);
@@ -328,23 +328,23 @@ class ConnectViewModelTest {
 
     @Test
     void aFormThatWasFilledBeforeAnotherConsoleSetAMarkDoesNotTakeItAway() {
-        Profile form = profile(TokenPlace.NONE);
+        Profile form = profile(TokenStorage.NONE);
         Profile marked = Profile.of(
-                target("prod", 1), "", new ProfileMarks(ProfileMarks.Colour.RED, true, true), TokenPlace.NONE);
+                target("prod", 1), "", new ProfileMarks(ProfileMarks.Colour.RED, true, true), TokenStorage.NONE);
         model.save(form, Tokens.NONE);
         settings.change(now -> now.with(now.profiles().with(marked)));
         model.refresh();
 
         model.connectToShown(form);
 
-        assertThat(settings.now().profiles().all()).containsExactly(marked.usedAt(NOW));
+        assertThat(settings.current().profiles().all()).containsExactly(marked.usedAt(NOW));
         assertThat(((Intent.Connect) intents.getLast()).target().safeguards())
                 .isEqualTo(marked.marks().safeguards());
 
         model.edit(marked);
         model.save(form, Tokens.NONE);
 
-        assertThat(settings.now().profiles().all())
+        assertThat(settings.current().profiles().all())
                 .as("taken away by somebody who saw it")
                 .containsExactly(form.usedAt(NOW));
     }

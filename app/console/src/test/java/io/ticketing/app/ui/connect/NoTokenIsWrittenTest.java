@@ -12,9 +12,9 @@ import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.audit.AuditTrail;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.intent.IntentRunner;
-import io.ticketing.app.intent.Permission;
+import io.ticketing.app.intent.RequestGuard;
 import io.ticketing.app.intent.TcpNetwork;
-import io.ticketing.app.keyring.FakeKeyRing;
+import io.ticketing.app.keyring.FakeKeyring;
 import io.ticketing.app.sandbox.EmbeddedSandbox;
 import io.ticketing.app.sandbox.Servers;
 import io.ticketing.app.settings.Profile;
@@ -22,8 +22,8 @@ import io.ticketing.app.settings.ProfileExchange;
 import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
-import io.ticketing.app.settings.SettingsKeeper;
-import io.ticketing.app.settings.TokenPlace;
+import io.ticketing.app.settings.SettingsStore;
+import io.ticketing.app.settings.TokenStorage;
 import io.ticketing.app.state.Link;
 import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
@@ -71,7 +71,7 @@ class NoTokenIsWrittenTest {
     private final List<Intent> intents = new ArrayList<>();
     private TicketingServer server;
     private IntentRunner runner;
-    private SettingsKeeper settings;
+    private SettingsStore settings;
     private ConnectViewModel model;
 
     @BeforeEach
@@ -91,11 +91,11 @@ class NoTokenIsWrittenTest {
                 new EmbeddedSandbox(_ -> () -> {}),
                 System::nanoTime,
                 new AuditTrail(audit, InstantSource.system(), "operator", "run", _ -> {}),
-                new Permission(false));
-        settings = new SettingsKeeper(new SettingsFile(folder.resolve("console.json")), Settings.FIRST, _ -> {});
+                new RequestGuard(false));
+        settings = new SettingsStore(new SettingsFile(folder.resolve("console.json")), Settings.DEFAULT, _ -> {});
         model = new ConnectViewModel(
                 settings,
-                new FakeKeyRing().tokenStore(folder.resolve("tokens.sealed")),
+                new FakeKeyring().tokenStore(folder.resolve("tokens.sealed")),
                 Tokens.NONE,
                 this::run,
                 Runnable::run,
@@ -118,21 +118,21 @@ class NoTokenIsWrittenTest {
         logger.setAdditive(true);
     }
 
-    private Profile profile(TokenPlace place) {
+    private Profile profile(TokenStorage storage) {
         Target target = new Target(
                 "guarded",
                 server.addresses().getFirst().address(),
                 server.observerAddress().orElseThrow());
-        return Profile.of(target, "", ProfileMarks.NONE, place);
+        return Profile.of(target, "", ProfileMarks.NONE, storage);
     }
 
     @Test
-    void noTokenStandsInAnythingThatIsWritten() throws IOException {
-        model.connect(profile(TokenPlace.FILE), RIGHT);
+    void noWrittenFileContainsAToken() throws IOException {
+        model.connect(profile(TokenStorage.FILE), RIGHT);
         model.unseal("passphrase-of-the-test".toCharArray());
         await().until(() ->
                 store.state().link().isLive() && store.state().client() instanceof ConnectionState.Connected);
-        model.connect(profile(TokenPlace.ASKED), SWAPPED);
+        model.connect(profile(TokenStorage.ASKED), SWAPPED);
         await().until(() -> store.state().link() instanceof Link.Refused
                 && store.state().client() instanceof ConnectionState.Rejected);
         settings.close();
@@ -161,7 +161,7 @@ class NoTokenIsWrittenTest {
     private void writeWhatElseIsHandedOn() throws IOException {
         Files.write(
                 folder.resolve("export.json"),
-                ProfileExchange.write(settings.now().profiles().all()));
+                ProfileExchange.write(settings.current().profiles().all()));
         Path logs = Files.createDirectories(folder.resolve("log"));
         String lines = logged.list.stream()
                 .map(event -> event.getFormattedMessage() + ThrowableProxyUtil.asString(event.getThrowableProxy()))

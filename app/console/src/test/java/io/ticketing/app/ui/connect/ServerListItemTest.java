@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.Profiles;
-import io.ticketing.app.settings.TokenPlace;
+import io.ticketing.app.settings.TokenStorage;
 import io.ticketing.app.state.Target;
 import io.ticketing.protocol.HostPort;
 import java.time.Instant;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ServerListItemTest {
     private static Profile profile(String name, String folder, int used) {
         Target target = new Target(name, new HostPort(name + ".example", 1), new HostPort(name + ".example", 2));
-        return Profile.of(target, folder, ProfileMarks.NONE, TokenPlace.NONE).usedAt(Instant.ofEpochSecond(used));
+        return Profile.of(target, folder, ProfileMarks.NONE, TokenStorage.NONE).usedAt(Instant.ofEpochSecond(used));
     }
 
     /** Formats the tree as one line, with the content of each group in parentheses. */
@@ -35,12 +35,12 @@ class ServerListItemTest {
     }
 
     @Test
-    void aFewWithoutFoldersStandAsTheyAre() {
+    void aFewServersWithoutFoldersAreListedInTheirOrder() {
         assertThat(shown("", profile("b", "", 1), profile("a", "", 2))).isEqualTo("b a");
     }
 
     @Test
-    void foldersStandInFoldersAndTheLatestComeFirst() {
+    void foldersAreNestedAndRecentServersComeFirst() {
         assertThat(shown(
                         "",
                         profile("n1", "prod/eu", 1),
@@ -57,7 +57,7 @@ class ServerListItemTest {
     }
 
     @Test
-    void foldersWithoutEndAreListedToTheDeepestLevel() {
+    void folderDepthIsLimited() {
         assertThat(shown("", profile("x", "a/".repeat(20_000), 1))).endsWith(" a(a(a(a(a(a(a(a(x))))))))");
     }
 

@@ -2,11 +2,11 @@ package io.ticketing.app.ui.connect;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.settings.Access;
+import io.ticketing.app.settings.ConnectionSettings;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.Profiles;
-import io.ticketing.app.settings.TokenPlace;
+import io.ticketing.app.settings.TokenStorage;
 import io.ticketing.app.state.Tokens;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,36 +17,48 @@ class ShownServerTest {
     private static final Profile CLUSTER = new Profile(
             "prod-eu",
             "prod",
-            new Access("a:1, b:1, c:1", "a:9, b:9, c:9", "system", "0.4"),
+            new ConnectionSettings("a:1, b:1, c:1", "a:9, b:9, c:9", "system", "0.4"),
             PRODUCTION,
-            TokenPlace.KEY_RING,
+            TokenStorage.KEY_RING,
             null,
             null);
     private static final Profile NODE = new Profile(
-            "b:1", "prod", new Access("b:1", "b:9", "system", "0.4"), PRODUCTION, TokenPlace.KEY_RING, null, null);
+            "b:1",
+            "prod",
+            new ConnectionSettings("b:1", "b:9", "system", "0.4"),
+            PRODUCTION,
+            TokenStorage.KEY_RING,
+            null,
+            null);
     private static final Profiles SAVED = new Profiles(List.of(CLUSTER, server("stock", "s:1", "off")));
 
     private final ShownServer shown = new ShownServer();
 
     private static Profile server(String name, String client, String tls) {
         return new Profile(
-                name, "", new Access(client, "", tls, Access.DETECT), ProfileMarks.NONE, TokenPlace.NONE, null, null);
+                name,
+                "",
+                new ConnectionSettings(client, "", tls, ConnectionSettings.DETECT),
+                ProfileMarks.NONE,
+                TokenStorage.NONE,
+                null,
+                null);
     }
 
     @Test
-    void seesThatServerInAllFields() {
+    void aSavedAddressFillsInAllFields() {
         assertThat(shown.recognize(server("mine", "a:1, b:1, c:1", "off"), SAVED))
                 .contains(CLUSTER);
     }
 
     @Test
-    void seesHowOneNodeOfAClusterIsReachedAndMarked() {
+    void oneNodesAddressFillsInTheSettingsOfItsCluster() {
         assertThat(shown.recognize(server("", "b:1", "off"), SAVED)).contains(NODE);
         assertThat(shown.isAsRecognized(NODE)).isTrue();
     }
 
     @Test
-    void mayChangeWhatIsShownThen() {
+    void filledInFieldsCanBeEdited() {
         shown.recognize(server("", "b:1", "off"), SAVED);
         Profile changed = server("", "b:1", "insecure");
 
@@ -55,18 +67,24 @@ class ShownServerTest {
     }
 
     @Test
-    void findsNothingOfItAtTheNextAddressButWhatWasTypedSince() {
+    void anotherAddressClearsFilledInFieldsAndKeepsTypedOnes() {
         shown.recognize(server("", "b:1", "off"), SAVED);
         shown.tokens().clientProperty().set("secret");
         Profile now = new Profile(
-                "", "prod", new Access("d:1", "b:9", "insecure", "0.4"), PRODUCTION, TokenPlace.KEY_RING, null, null);
+                "",
+                "prod",
+                new ConnectionSettings("d:1", "b:9", "insecure", "0.4"),
+                PRODUCTION,
+                TokenStorage.KEY_RING,
+                null,
+                null);
 
         assertThat(shown.recognize(now, SAVED)).contains(server("", "d:1", "insecure"));
         assertThat(shown.tokens().take()).isEqualTo(Tokens.NONE);
     }
 
     @Test
-    void losesNothingWhereTheAddressIsUnknown() {
+    void anUnknownAddressClearsNothing() {
         shown.tokens().clientProperty().set("secret");
 
         assertThat(shown.recognize(server("mine", "d:1", "system"), SAVED)).isEmpty();
@@ -75,7 +93,7 @@ class ShownServerTest {
     }
 
     @Test
-    void givesTheSelectedServerOtherNodes() {
+    void theSelectedServersNodesCanBeChanged() {
         shown.select(CLUSTER);
 
         assertThat(shown.recognize(server("prod-eu", "a:1, b:1", "system"), SAVED))
@@ -86,7 +104,7 @@ class ShownServerTest {
     }
 
     @Test
-    void doesNotGiveTheSelectedServerTheAddressOfAnother() {
+    void theAddressOfAnotherSavedServerSwitchesToThatServer() {
         shown.select(CLUSTER);
 
         assertThat(shown.recognize(server("prod-eu", "s:1", "system"), SAVED)).contains(server("stock", "s:1", "off"));
@@ -118,9 +136,9 @@ class ShownServerTest {
         return new Profile(
                 "",
                 "",
-                new Access(client, observer, "off", Access.DETECT),
+                new ConnectionSettings(client, observer, "off", ConnectionSettings.DETECT),
                 ProfileMarks.NONE,
-                TokenPlace.NONE,
+                TokenStorage.NONE,
                 null,
                 null);
     }

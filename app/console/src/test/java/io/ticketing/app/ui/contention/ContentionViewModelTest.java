@@ -3,16 +3,16 @@ package io.ticketing.app.ui.contention;
 import static io.ticketing.app.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.drawing.Ink;
-import io.ticketing.app.drawing.Mark;
-import io.ticketing.app.drawing.Sketch;
-import io.ticketing.app.export.Instants;
-import io.ticketing.app.export.Written;
+import io.ticketing.app.drawing.DrawingBuilder;
+import io.ticketing.app.drawing.DrawingElement;
+import io.ticketing.app.drawing.ThemeColour;
+import io.ticketing.app.export.ClockMapping;
+import io.ticketing.app.export.ExportedText;
 import io.ticketing.app.insight.InsightSnapshot;
 import io.ticketing.app.insight.client.Grouping;
 import io.ticketing.app.insight.client.Subject;
-import io.ticketing.app.insight.client.Subjects;
-import io.ticketing.app.insight.contention.Figures;
+import io.ticketing.app.insight.client.SubjectNames;
+import io.ticketing.app.insight.contention.ContentionStatistics;
 import io.ticketing.app.insight.series.TimeWindow;
 import io.ticketing.app.names.NameTable;
 import io.ticketing.app.ui.FakeInsights;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class ContentionViewModelTest {
     private final FakeInsights insights = new FakeInsights();
     private final ContentionViewModel model = new ContentionViewModel(insights, NameTable.EMPTY);
-    private final ContentionWords words = new ContentionWords(Texts.beside(ContentionView.class));
+    private final ContentionFormatter formatter = new ContentionFormatter(Texts.forPackageOf(ContentionView.class));
     private long now = 100 * SECOND;
 
     @BeforeEach
@@ -36,44 +36,48 @@ class ContentionViewModelTest {
     }
 
     @Test
-    void whatIsWaitedForMostStandsFirst() {
-        show(figures("a", 1, 0), figures("b", 4, 0), figures("c", 2, 0));
+    void theKeyWithTheMostWaitersComesFirst() {
+        show(statistics("a", 1, 0), statistics("b", 4, 0), statistics("c", 2, 0));
         assertThat(model.shown())
-                .extracting(row -> Subjects.name(row.value().subject()))
+                .extracting(row -> SubjectNames.name(row.value().subject()))
                 .containsExactly("b", "c", "a");
     }
 
     @Test
-    void aRowKeepsItsPlaceWhileSomebodyPointsAtIt() {
-        show(figures("a", 1, 0), figures("b", 4, 0));
-        LiveRow<Figures> first = model.shown().getFirst();
+    void aRowKeepsItsPositionWhileTheUserPointsAtIt() {
+        show(statistics("a", 1, 0), statistics("b", 4, 0));
+        LiveRow<ContentionStatistics> first = model.shown().getFirst();
         model.touch(now);
-        show(figures("a", 9, 0), figures("b", 4, 0));
+        show(statistics("a", 9, 0), statistics("b", 4, 0));
         assertThat(model.shown().getFirst()).isSameAs(first);
         now += 2 * SECOND;
-        show(figures("a", 10, 0), figures("b", 4, 0));
-        assertThat(Subjects.name(model.shown().getFirst().value().subject())).isEqualTo("a");
+        show(statistics("a", 10, 0), statistics("b", 4, 0));
+        assertThat(SubjectNames.name(model.shown().getFirst().value().subject()))
+                .isEqualTo("a");
     }
 
     @Test
     void rowsAreExportedInTheirOrderAndAsAChart() {
-        show(figures("=a", 1, 0), figures("b", 4, 0));
-        List<Figures> rows = model.shown().stream().map(LiveRow::value).toList();
-        assertThat(Written.csv(model.columns().sheet(rows, new Instants(now, 0))))
+        show(statistics("=a", 1, 0), statistics("b", 4, 0));
+        List<ContentionStatistics> rows =
+                model.shown().stream().map(LiveRow::value).toList();
+        assertThat(ExportedText.csv(model.columns().sheet(rows, new ClockMapping(now, 0))))
                 .satisfiesExactly(
                         names -> assertThat(names).startsWith("key,owner,connection,address,seconds,waiting,"),
                         first -> assertThat(first).startsWith("b,,,,60,4,"),
                         second -> assertThat(second).startsWith("'=a,,,,60,1,"));
 
         ContentionChart chart = new ContentionChart(model.columns(), LiveRow.values(model.shown()), now);
-        Sketch sketch = new Sketch(1_000, chart.height(12), 12);
-        chart.draw(sketch);
-        assertThat(sketch.done().marks())
-                .filteredOn(Mark.Text.class::isInstance)
-                .extracting(mark -> ((Mark.Text) mark).text())
+        DrawingBuilder builder = new DrawingBuilder(1_000, chart.height(12), 12);
+        chart.draw(builder);
+        assertThat(builder.build().elements())
+                .filteredOn(DrawingElement.Text.class::isInstance)
+                .extracting(element -> ((DrawingElement.Text) element).text())
                 .contains("b", "=a");
-        assertThat(sketch.done().marks())
-                .filteredOn(mark -> mark instanceof Mark.Box box && box.ink() == Ink.TRACK && box.opacity() == 1)
+        assertThat(builder.build().elements())
+                .filteredOn(mark -> mark instanceof DrawingElement.Box box
+                        && box.colour() == ThemeColour.TRACK
+                        && box.opacity() == 1)
                 .as("trends")
                 .hasSize(2);
     }
@@ -81,10 +85,10 @@ class ContentionViewModelTest {
     /** A client's owners have no single number, but the timeline and the event filter accept this name. */
     @Test
     void theOwnersOfAClientAreExportedByTheNameThatIsShown() {
-        Figures client = figures(new Subject.OfOwner(0xC3C2_5506_0000_0007L), 1, 0);
-        Figures byHand = figures(new Subject.OfOwner(71), 1, 0);
+        ContentionStatistics client = statistics(new Subject.OfOwner(0xC3C2_5506_0000_0007L), 1, 0);
+        ContentionStatistics byHand = statistics(new Subject.OfOwner(71), 1, 0);
 
-        assertThat(Written.csv(model.columns().sheet(List.of(client, byHand), new Instants(now, 0))))
+        assertThat(ExportedText.csv(model.columns().sheet(List.of(client, byHand), new ClockMapping(now, 0))))
                 .satisfiesExactly(
                         names -> assertThat(names).startsWith("key,owner,"),
                         first -> assertThat(first).startsWith(",#c3c25506…,,"),
@@ -93,41 +97,43 @@ class ContentionViewModelTest {
 
     @Test
     void aTrendCanBeReadInNumbers() {
-        assertThat(new ContentionWords(Texts.beside(ContentionView.class))
+        assertThat(new ContentionFormatter(Texts.forPackageOf(ContentionView.class))
                         .trend(List.of(0, 3, 1200), TimeWindow.MINUTE))
                 .isEqualTo("The most that waited at a time, every 5 s, the newest at the end:\n0 · 3 · 1,200");
     }
 
     @Test
-    void figuresOfAnotherTimeThanTheOneChosenAreNotShown() {
-        show(figures("a", 1, 0));
+    void statisticsForAnotherTimeWindowAreNotShown() {
+        show(statistics("a", 1, 0));
         model.windowProperty().set(TimeWindow.HOUR);
         assertThat(insights.query().window()).isEqualTo(TimeWindow.HOUR);
-        insights.say(snapshot(Grouping.KEY, TimeWindow.FIVE_MINUTES, figures("b", 1, 0)));
+        insights.setSnapshot(snapshot(Grouping.KEY, TimeWindow.FIVE_MINUTES, statistics("b", 1, 0)));
         model.tick(now);
         assertThat(model.shown())
-                .extracting(row -> Subjects.name(row.value().subject()))
+                .extracting(row -> SubjectNames.name(row.value().subject()))
                 .containsExactly("a");
-        insights.say(snapshot(Grouping.KEY, TimeWindow.HOUR, figures("b", 1, 0)));
+        insights.setSnapshot(snapshot(Grouping.KEY, TimeWindow.HOUR, statistics("b", 1, 0)));
         model.tick(now);
         assertThat(model.shown())
-                .extracting(row -> Subjects.name(row.value().subject()))
+                .extracting(row -> SubjectNames.name(row.value().subject()))
                 .containsExactly("b");
     }
 
     @Test
     void sortingByARateTurnsTheRowsRound() {
-        show(figures("a", 1, 7), figures("b", 4, 0));
+        show(statistics("a", 1, 7), statistics("b", 4, 0));
         model.sortBy("TIME_OUTS", false);
-        assertThat(Subjects.name(model.shown().getFirst().value().subject())).isEqualTo("a");
+        assertThat(SubjectNames.name(model.shown().getFirst().value().subject()))
+                .isEqualTo("a");
         model.sortBy("SUBJECT", false);
-        assertThat(Subjects.name(model.shown().getFirst().value().subject())).isEqualTo("b");
+        assertThat(SubjectNames.name(model.shown().getFirst().value().subject()))
+                .isEqualTo("b");
     }
 
     @Test
-    void whatIsNothingIsLeftEmpty() {
-        show(figures("a", 0, 3));
-        LiveRow<Figures> row = model.shown().getFirst();
+    void zerosAreLeftBlank() {
+        show(statistics("a", 0, 3));
+        LiveRow<ContentionStatistics> row = model.shown().getFirst();
         assertThat(model.columns().get("WAITING").text(row.value(), now)).isEmpty();
         assertThat(model.columns().get("LONGEST").text(row.value(), now)).isEmpty();
         assertThat(model.columns().get("WAIT_P99").text(row.value(), now)).isEqualTo("250 ms");
@@ -136,10 +142,10 @@ class ContentionViewModelTest {
     }
 
     @Test
-    void whatTheFiguresDoNotSayIsSaid() {
+    void aNoteListsWhatTheStatisticsOmit() {
         InsightSnapshot of = snapshot(Grouping.KEY, TimeWindow.FIVE_MINUTES);
-        assertThat(words.leftOut(of)).isEmpty();
-        assertThat(words.leftOut(new InsightSnapshot(
+        assertThat(formatter.leftOut(of)).isEmpty();
+        assertThat(formatter.leftOut(new InsightSnapshot(
                         0,
                         0,
                         of.query(),
@@ -149,7 +155,7 @@ class ContentionViewModelTest {
                         new InsightSnapshot.LeftOut(1_200, 30, 4, 0),
                         of.graph(),
                         of.fairness(),
-                        of.timeLine(),
+                        of.timeline(),
                         of.blockers(),
                         of.activity(),
                         of.heatMap(),
@@ -160,22 +166,22 @@ class ContentionViewModelTest {
                         "17 events not seen, 1,200 calmer ones left out, 30 waits not followed, 4 holds not followed");
     }
 
-    private void show(Figures... figures) {
-        insights.say(snapshot(Grouping.KEY, model.windowProperty().get(), figures));
+    private void show(ContentionStatistics... figures) {
+        insights.setSnapshot(snapshot(Grouping.KEY, model.windowProperty().get(), figures));
         model.tick(now);
     }
 
-    private InsightSnapshot snapshot(Grouping grouping, TimeWindow window, Figures... figures) {
+    private InsightSnapshot snapshot(Grouping grouping, TimeWindow window, ContentionStatistics... figures) {
         now += SECOND / 4;
-        return FakeInsights.figures(now, grouping, window, figures);
+        return FakeInsights.withStatistics(now, grouping, window, figures);
     }
 
-    private Figures figures(String key, int waiting, long timeOuts) {
-        return figures(new Subject.OfKey(Key.of(key)), waiting, timeOuts);
+    private ContentionStatistics statistics(String key, int waiting, long timeOuts) {
+        return statistics(new Subject.OfKey(Key.of(key)), waiting, timeOuts);
     }
 
-    private Figures figures(Subject subject, int waiting, long timeOuts) {
-        return new Figures(
+    private ContentionStatistics statistics(Subject subject, int waiting, long timeOuts) {
+        return new ContentionStatistics(
                 subject,
                 waiting,
                 now,

@@ -2,9 +2,9 @@ package io.ticketing.app.ui.drill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.drill.DrillEnd;
-import io.ticketing.app.drill.DrillMoment;
+import io.ticketing.app.drill.DrillOutcome;
 import io.ticketing.app.drill.DrillPhase;
+import io.ticketing.app.drill.DrillProgress;
 import io.ticketing.app.drill.DrillRecord;
 import io.ticketing.app.drill.DrillResults;
 import io.ticketing.app.drill.DrillStep;
@@ -37,7 +37,7 @@ class DrillViewModelTest {
 
     @BeforeEach
     void connect() {
-        connect(Safeguards.USUAL);
+        connect(Safeguards.NONE);
         type(Fault.BY_HAND, "");
     }
 
@@ -55,7 +55,7 @@ class DrillViewModelTest {
         DrillRecord own = DrillStories.kept(2, 0, 900);
         DrillRecord theirs = DrillStories.kept(1, 0, 800);
         DrillResults command = new DrillResults();
-        List.of(command, drills.results()).forEach(each -> each.keepBeside(folder.resolve("settings.json")));
+        List.of(command, drills.results()).forEach(each -> each.storeNextTo(folder.resolve("settings.json")));
         drills.results().add(own);
         model.refreshResults(0);
 
@@ -71,7 +71,7 @@ class DrillViewModelTest {
         model.start();
         model.start();
         assertThat(drills.orders)
-                .extracting(order -> order.cluster().observers())
+                .extracting(request -> request.cluster().observers())
                 .containsExactly(ClusterObservations.cluster().observers());
     }
 
@@ -109,11 +109,11 @@ class DrillViewModelTest {
     @Test
     void aStepNamesTheNodeAndIsSignedOnce() {
         model.start();
-        drills.listener().asks(Optional.of(new DrillStep(DrillStep.Kind.STOP, 2)));
-        assertThat(model.course()).contains("stop n2 (10.0.3.3:5225) now");
-        model.sign();
-        model.sign();
-        assertThat(drills.signs()).isEqualTo(1);
+        drills.listener().onPrompt(Optional.of(new DrillStep(DrillStep.Kind.STOP, 2)));
+        assertThat(model.statusText()).contains("stop n2 (10.0.3.3:5225) now");
+        model.confirmStep();
+        model.confirmStep();
+        assertThat(drills.confirmations()).isEqualTo(1);
     }
 
     @Test
@@ -121,16 +121,16 @@ class DrillViewModelTest {
         model.start();
         model.accept(ConsoleState.EMPTY);
         assertThat(drills.stops()).isEqualTo(1);
-        drills.listener().ended(new DrillEnd.Stopped());
-        drills.listener().at(new DrillMoment(DrillPhase.LOAD, 1, Optional.empty()));
-        assertThat(model.course()).isEqualTo("The drill was stopped.");
+        drills.listener().onEnd(new DrillOutcome.Stopped());
+        drills.listener().onProgress(new DrillProgress(DrillPhase.LOAD, 1, Optional.empty()));
+        assertThat(model.statusText()).isEqualTo("The drill was stopped.");
     }
 
     @Test
     void whyItCouldNotRunIsShownAndAnotherMayStart() {
         model.start();
-        drills.listener().ended(new DrillEnd.Failed(Problem.verbatim("Nobody leads.")));
-        assertThat(model.course()).endsWith("Nobody leads.");
+        drills.listener().onEnd(new DrillOutcome.Failed(Problem.verbatim("Nobody leads.")));
+        assertThat(model.statusText()).endsWith("Nobody leads.");
         model.start();
         assertThat(drills.orders).hasSize(2);
     }
@@ -141,12 +141,12 @@ class DrillViewModelTest {
         Path file = folder.resolve("drill");
         model.save(DrillStories.kept(1, DrillStories.sound()), format, file);
         assertThat(file).content().startsWith(beginning).containsPattern("1,?012");
-        assertThat(model.course()).contains(file.toString());
+        assertThat(model.statusText()).contains(file.toString());
     }
 
     @Test
     void aFileThatCannotBeWrittenIsSaid() {
         model.save(DrillStories.kept(1, DrillStories.sound()), ReportFormat.HTML, folder.resolve("missing/drill.html"));
-        assertThat(model.course()).startsWith("Could not save to").contains("missing");
+        assertThat(model.statusText()).startsWith("Could not save to").contains("missing");
     }
 }

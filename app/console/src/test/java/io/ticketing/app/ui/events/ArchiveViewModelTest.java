@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.Observed;
 import io.ticketing.app.archive.Archive;
 import io.ticketing.app.archive.EventLine;
-import io.ticketing.app.export.Written;
+import io.ticketing.app.export.ExportedText;
 import io.ticketing.app.names.NameTable;
 import io.ticketing.problem.Problem;
 import java.io.IOException;
@@ -26,24 +26,25 @@ class ArchiveViewModelTest {
     /** An archive that answers synchronously from a list. */
     private static final class Memory implements Archive {
         private final List<EventLine> all = LongStream.rangeClosed(1, EVENTS)
-                .<EventLine>mapToObj(i -> new EventLine.Happened(Observed.granted(i, "k" + i % 2, i), "n0"))
+                .<EventLine>mapToObj(i -> new EventLine.OfEvent(Observed.granted(i, "k" + i % 2, i), "n0"))
                 .toList();
 
         @Override
-        public void keep(long limitBytes) {}
+        public void setLimit(long limitBytes) {}
 
         @Override
-        public void find(Question question, int most, Consumer<Found> found) {
-            List<EventLine> fits = all.stream().filter(question.wanted()).toList();
-            int left = Math.max(0, fits.size() - most);
-            found.accept(new Found(fits.subList(left, fits.size()), left > 0, 1, List.of()));
+        public void find(ArchiveQuery query, int max, Consumer<SearchResult> found) {
+            List<EventLine> fits = all.stream().filter(query.wanted()).toList();
+            int left = Math.max(0, fits.size() - max);
+            found.accept(new SearchResult(fits.subList(left, fits.size()), left > 0, 1, List.of()));
         }
 
         @Override
-        public List<Problem> read(Question question, Taker taker, Pause pause) throws IOException {
+        public List<Problem> read(ArchiveQuery query, LineConsumer consumer, CancellationCheck check)
+                throws IOException {
             for (EventLine line : all) {
-                if (question.wanted().test(line)) {
-                    taker.take(line);
+                if (query.wanted().test(line)) {
+                    consumer.accept(line);
                 }
             }
             return List.of();
@@ -72,10 +73,10 @@ class ArchiveViewModelTest {
     }
 
     @Test
-    void whatIsExportedIsAllThatPassesAndNotOnlyWhatIsShown() {
+    void theExportHasAllMatchingEventsAndNotOnlyTheShownOnes() {
         model.open(true);
         form.typed(EventFilterForm.Field.KEY).set("k1");
 
-        assertThat(Written.csv(model.captured().sheet())).hasSize(1 + EVENTS / 2);
+        assertThat(ExportedText.csv(model.captured().sheet())).hasSize(1 + EVENTS / 2);
     }
 }

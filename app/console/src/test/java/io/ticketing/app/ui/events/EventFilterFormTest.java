@@ -8,7 +8,7 @@ import io.ticketing.app.archive.EventLine;
 import io.ticketing.app.names.NameTable;
 import io.ticketing.app.time.TimeText;
 import io.ticketing.app.ui.events.EventFilterForm.Field;
-import io.ticketing.app.ui.events.EventFilterForm.Mistake;
+import io.ticketing.app.ui.events.EventFilterForm.FieldError;
 import io.ticketing.observer.ObservedEvent;
 import io.ticketing.observer.ReportedEvent;
 import io.ticketing.protocol.MatrixRow;
@@ -29,7 +29,7 @@ class EventFilterFormTest {
     private final EventFilterForm form = new EventFilterForm(() -> NOW, BERLIN, NameTable.EMPTY);
 
     private boolean passes() {
-        return form.filterProperty().get().test(new EventLine.Happened(EVENT, "n2"));
+        return form.filterProperty().get().test(new EventLine.OfEvent(EVENT, "n2"));
     }
 
     @ParameterizedTest
@@ -40,7 +40,7 @@ class EventFilterFormTest {
         "NODE, N2, n1",
         "TEXT, a1 granted order, a1 busy order"
     })
-    void eachFieldLooksAtItsPart(Field field, String right, String wrong) {
+    void eachFieldFiltersItsPartOfTheEvent(Field field, String right, String wrong) {
         form.typed(field).set(right);
         assertThat(passes()).isTrue();
         form.typed(field).set(wrong);
@@ -55,7 +55,7 @@ class EventFilterFormTest {
                 .getFirst();
         form.typed(Field.TEXT).set("#c3c25506…");
         assertThat(passes()).isFalse();
-        assertThat(form.filterProperty().get().test(new EventLine.Happened(ofClient, "n2")))
+        assertThat(form.filterProperty().get().test(new EventLine.OfEvent(ofClient, "n2")))
                 .isTrue();
     }
 
@@ -83,12 +83,12 @@ class EventFilterFormTest {
     }
 
     @Test
-    void whatCannotBeReadHidesNothingAndIsTold() {
+    void anInvalidFieldHidesNothingAndIsReported() {
         form.typed(Field.TOKEN).set("#5");
         form.typed(Field.FROM).set("noon");
         assertThat(passes()).isTrue();
-        assertThat(form.problemOf(Field.TOKEN)).contains(Mistake.NO_NUMBER);
-        assertThat(form.problemOf(Field.FROM)).contains(Mistake.NO_TIME);
+        assertThat(form.problemOf(Field.TOKEN)).contains(FieldError.NO_NUMBER);
+        assertThat(form.problemOf(Field.FROM)).contains(FieldError.NO_TIME);
         assertThat(form.problemOf(Field.UNTIL)).isEmpty();
     }
 
@@ -107,12 +107,12 @@ class EventFilterFormTest {
     })
     void timesAreReadAsPeopleAndExportsWriteThem(String typed, Instant meant) {
         form.typed(Field.FROM).set(typed);
-        assertThat(form.filterProperty().get().times().fromMillis()).isEqualTo(meant.toEpochMilli());
+        assertThat(form.filterProperty().get().range().fromMillis()).isEqualTo(meant.toEpochMilli());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"25:00", "12", "-5", "-5x", "2026-13-01", "2026-03-01 noon", "-99999999999s"})
-    void whatIsNoTimeIsNone(String typed) {
+    void invalidTimesAreRejected(String typed) {
         assertThat(new TimeText(BERLIN, NOW.toEpochMilli()).read(typed)).isEmpty();
     }
 
@@ -121,8 +121,8 @@ class EventFilterFormTest {
         form.typed(Field.FROM).set("2025-10-26 02:10");
         form.typed(Field.UNTIL).set("2025-10-26 02:20");
 
-        assertThat(form.filterProperty().get().times())
-                .isEqualTo(new EventFilter.Times(
+        assertThat(form.filterProperty().get().range())
+                .isEqualTo(new EventFilter.EventTimeRange(
                         Instant.parse("2025-10-26T00:10:00Z").toEpochMilli(),
                         Instant.parse("2025-10-26T01:20:00Z").toEpochMilli()));
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.Observed;
 import io.ticketing.app.archive.EventLine;
-import io.ticketing.app.export.Written;
+import io.ticketing.app.export.ExportedText;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.names.NameTable;
 import io.ticketing.app.state.ConsoleState;
@@ -25,7 +25,7 @@ class EventsViewModelTest {
             new EventsViewModel(InstantSource.system(), NameTable.EMPTY, Runnable::run, Runnable::run);
 
     private static EventLine happened(ReportedEvent event) {
-        return new EventLine.Happened(event, "");
+        return new EventLine.OfEvent(event, "");
     }
 
     @Test
@@ -83,7 +83,7 @@ class EventsViewModelTest {
 
     @Test
     void whatIsKeptAndShownIsBoundedHoweverMuchHappens() {
-        model.keep(20_000);
+        model.setLimit(20_000);
         script(
                 0,
                 LongStream.rangeClosed(1, 50_000)
@@ -92,7 +92,7 @@ class EventsViewModelTest {
 
         assertThat(model.shown()).hasSizeLessThanOrEqualTo(EventsViewModel.SHOWN);
         assertThat(model.shown().getLast()).isEqualTo(happened(Observed.granted(50_000, "a", 50_000)));
-        assertThat(Written.csv(model.captured().sheet())).hasSize(1 + 20_000);
+        assertThat(ExportedText.csv(model.captured().sheet())).hasSize(1 + 20_000);
         assertThat(model.recent().dropped()).isEqualTo(30_000);
     }
 
@@ -118,15 +118,15 @@ class EventsViewModelTest {
     void theLastEventsOfAKeyComeNewestFirstAndGoOn() {
         script(0, Observed.granted(1, "a", 1), Observed.granted(2, "b", 2), Observed.granted(3, "a", 3));
         assertThat(model.lastOf(Key.of("a")))
-                .extracting(line -> ((EventLine.Happened) line).event().sequence())
+                .extracting(line -> ((EventLine.OfEvent) line).event().sequence())
                 .containsExactly(3L, 1L);
 
         script(0, Observed.granted(4, "b", 4), Observed.granted(5, "a", 5));
         assertThat(model.lastOf(Key.of("a")))
-                .extracting(line -> ((EventLine.Happened) line).event().sequence())
+                .extracting(line -> ((EventLine.OfEvent) line).event().sequence())
                 .containsExactly(5L, 3L, 1L);
         assertThat(model.lastOf(Key.of("b")))
-                .extracting(line -> ((EventLine.Happened) line).event().sequence())
+                .extracting(line -> ((EventLine.OfEvent) line).event().sequence())
                 .containsExactly(4L, 2L);
     }
 
@@ -159,7 +159,7 @@ class EventsViewModelTest {
                 .endsWith(
                         happened(before),
                         new EventLine.Source("n2", after.wallMillis()),
-                        new EventLine.Happened(after, "n2"));
+                        new EventLine.OfEvent(after, "n2"));
     }
 
     private void script(long missed, ReportedEvent... events) {

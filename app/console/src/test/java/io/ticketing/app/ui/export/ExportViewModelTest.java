@@ -2,16 +2,16 @@ package io.ticketing.app.ui.export;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.drawing.Ink;
-import io.ticketing.app.drawing.Sketch;
+import io.ticketing.app.drawing.DrawingBuilder;
+import io.ticketing.app.drawing.ThemeColour;
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.export.ExportOutcome;
 import io.ticketing.app.export.Exportable;
-import io.ticketing.app.export.Format;
 import io.ticketing.app.export.Picture;
 import io.ticketing.app.export.PictureFormat;
-import io.ticketing.app.export.Rows;
+import io.ticketing.app.export.RowSource;
 import io.ticketing.app.export.Sheet;
+import io.ticketing.app.export.TableFormat;
 import io.ticketing.problem.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,8 +42,8 @@ class ExportViewModelTest {
                     List.of(
                             new Sheet.Field<>("key", Cell.Text::new),
                             new Sheet.Field<>("time", _ -> new Cell.Time(NOW.toEpochMilli()))),
-                    Rows.of(keys)));
-    private final Exportable chart = new Exportable.Chart("drill-strip", () -> new Sketch(10, 10, 12).done());
+                    RowSource.of(keys)));
+    private final Exportable chart = new Exportable.Chart("drill-strip", () -> new DrawingBuilder(10, 10, 12).build());
 
     private ExportViewModel model = model();
 
@@ -55,21 +55,21 @@ class ExportViewModelTest {
     private ExportViewModel model() {
         return new ExportViewModel(
                 List.of(table, chart),
-                new ExportViewModel.Place(folder, ZoneId.of("Europe/Berlin"), NOW),
+                new ExportViewModel.ExportEnvironment(folder, ZoneId.of("Europe/Berlin"), NOW),
                 (drawing, _) -> new Picture.Vector(drawing, colours()),
                 disk::add,
                 Runnable::run);
     }
 
-    private static Map<Ink, String> colours() {
-        Map<Ink, String> colours = new EnumMap<>(Ink.class);
-        for (Ink ink : Ink.values()) {
-            colours.put(ink, "#000000");
+    private static Map<ThemeColour, String> colours() {
+        Map<ThemeColour, String> colours = new EnumMap<>(ThemeColour.class);
+        for (ThemeColour colour : ThemeColour.values()) {
+            colours.put(colour, "#000000");
         }
         return colours;
     }
 
-    private ExportNote export() {
+    private ExportStatus export() {
         model.export();
         while (!disk.isEmpty()) {
             disk.remove().run();
@@ -82,7 +82,7 @@ class ExportViewModelTest {
     }
 
     @Test
-    void theNameSaysWhatAndWhenUntilSomebodyTypesAnother() {
+    void theSuggestedNameHasContentAndTimeUntilTheUserTypesAnother() {
         assertThat(model.fileProperty().get())
                 .isEqualTo(suggested("ticketing-keys-20260302-123000.csv").toString());
         model.chosenProperty().set(chart);
@@ -96,20 +96,20 @@ class ExportViewModelTest {
         model.chosenProperty().set(table);
         assertThat(model.fileProperty().get()).isEqualTo("mine.csv");
         model.fileProperty().set("mine.jsonl");
-        assertThat(model.tableFormatProperty().get()).isEqualTo(Format.JSON_LINES);
+        assertThat(model.tableFormatProperty().get()).isEqualTo(TableFormat.JSON_LINES);
     }
 
     @Test
-    void whatIsWrittenIsAsItWasWhenItWasAskedFor() throws IOException {
+    void theExportContainsTheDataFromWhenItStarted() throws IOException {
         model.fileProperty().set("k.csv");
         model.export();
-        assertThat(model.noteProperty().get()).isEqualTo(new ExportNote.Running(0));
+        assertThat(model.noteProperty().get()).isEqualTo(new ExportStatus.Running(0));
         assertThat(folder.resolve("k.csv")).doesNotExist();
         keys.clear();
         disk.remove().run();
 
         assertThat(model.noteProperty().get())
-                .isEqualTo(new ExportNote.Ended(new ExportOutcome.Written(folder.resolve("k.csv"), 2, List.of())));
+                .isEqualTo(new ExportStatus.Ended(new ExportOutcome.Written(folder.resolve("k.csv"), 2, List.of())));
         assertThat(Files.readString(folder.resolve("k.csv")))
                 .isEqualTo("key,time\r\na,2026-03-02T12:30:00.000+01:00\r\n'=b,2026-03-02T12:30:00.000+01:00\r\n");
     }
@@ -117,8 +117,8 @@ class ExportViewModelTest {
     @Test
     void whileSomethingIsWrittenNothingElseBegins() {
         model.export();
-        model.tableFormatProperty().set(Format.JSON_LINES);
-        model.tableFormatProperty().set(Format.CSV);
+        model.tableFormatProperty().set(TableFormat.JSON_LINES);
+        model.tableFormatProperty().set(TableFormat.CSV);
         model.fileProperty().set("k.csv");
         assertThat(model.isRunning()).isTrue();
         model.export();
@@ -127,7 +127,7 @@ class ExportViewModelTest {
     }
 
     @Test
-    void whoeverStopsItFindsWhatWasThereBefore() throws IOException {
+    void aStoppedExportLeavesTheOldFileUntouched() throws IOException {
         Path there = Files.writeString(folder.resolve("k.csv"), "mine");
         model.fileProperty().set("k.csv");
         export();
@@ -136,35 +136,35 @@ class ExportViewModelTest {
         model.stop();
         disk.remove().run();
 
-        assertThat(model.noteProperty().get()).isEqualTo(new ExportNote.Ended(new ExportOutcome.Stopped(there)));
+        assertThat(model.noteProperty().get()).isEqualTo(new ExportStatus.Ended(new ExportOutcome.Cancelled(there)));
         assertThat(there).hasContent("mine");
-        assertThat(export()).isEqualTo(new ExportNote.IsThere(there));
+        assertThat(export()).isEqualTo(new ExportStatus.FileExists(there));
     }
 
     @Test
     void aFileThatIsThereIsWrittenOverOnlyWhenAskedOnceMore() throws IOException {
         Path there = Files.writeString(folder.resolve("k.csv"), "mine");
         model.fileProperty().set("k.csv");
-        assertThat(export()).isEqualTo(new ExportNote.IsThere(there));
+        assertThat(export()).isEqualTo(new ExportStatus.FileExists(there));
         assertThat(there).hasContent("mine");
 
         model.fileProperty().set("other.csv");
         model.fileProperty().set("k.csv");
-        assertThat(export()).isEqualTo(new ExportNote.IsThere(there));
-        assertThat(export()).isEqualTo(new ExportNote.Ended(new ExportOutcome.Written(there, 2, List.of())));
+        assertThat(export()).isEqualTo(new ExportStatus.FileExists(there));
+        assertThat(export()).isEqualTo(new ExportStatus.Ended(new ExportOutcome.Written(there, 2, List.of())));
         assertThat(there).content().startsWith("key,time");
     }
 
     @Test
-    void aPlaceThatCannotBeWrittenIsToldAndTheNameStays() {
+    void anUnwritablePathIsReportedAndTheNameStays() {
         model.fileProperty().set("gone/k.csv");
         assertThat(export())
-                .isEqualTo(new ExportNote.Ended(new ExportOutcome.Failed(
+                .isEqualTo(new ExportStatus.Ended(new ExportOutcome.Failed(
                         folder.resolve("gone/k.csv"), Problem.verbatim("the folder does not exist"))));
         assertThat(model.fileProperty().get()).isEqualTo("gone/k.csv");
 
         model.fileProperty().set("a\0b");
-        assertThat(export()).isEqualTo(new ExportNote.NoName("a\0b"));
+        assertThat(export()).isEqualTo(new ExportStatus.InvalidFileName("a\0b"));
     }
 
     @Test

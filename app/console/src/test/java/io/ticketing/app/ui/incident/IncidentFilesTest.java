@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.diagnosis.Diagnosis;
-import io.ticketing.app.export.Instants;
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.insight.InsightSnapshot;
 import io.ticketing.app.names.NameTable;
 import io.ticketing.app.state.Action;
@@ -12,8 +12,8 @@ import io.ticketing.app.state.Store;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.threshold.AlarmsSnapshot;
 import io.ticketing.app.ui.FakeInsights;
-import io.ticketing.app.ui.drill.OwnFaults;
-import io.ticketing.app.ui.overview.Situation;
+import io.ticketing.app.ui.drill.InjectedFaults;
+import io.ticketing.app.ui.overview.OverviewSnapshot;
 import io.ticketing.problem.Problem;
 import io.ticketing.problem.ProblemException;
 import io.ticketing.protocol.HostPort;
@@ -30,15 +30,15 @@ class IncidentFilesTest {
     private Path folder;
 
     private IncidentFiles.Saved save() throws Exception {
-        try (Store store = Store.ofCaller(() -> 0)) {
+        try (Store store = Store.onCallingThread(() -> 0)) {
             store.dispatch(new Action.TargetChosen(Target.at(HostPort.DEFAULT), false));
-            Situation situation = new Situation(
+            OverviewSnapshot snapshot = new OverviewSnapshot(
                     store.state(),
                     InsightSnapshot.NONE,
                     AlarmsSnapshot.NONE,
                     Diagnosis.NONE,
-                    OwnFaults.NONE,
-                    new Instants(0, 0),
+                    InjectedFaults.NONE,
+                    new ClockMapping(0, 0),
                     NameTable.EMPTY);
             return new IncidentFiles(
                             folder,
@@ -46,7 +46,7 @@ class IncidentFilesTest {
                             new AuditFile(folder.resolve("audit.jsonl")),
                             _ -> CompletableFuture.failedFuture(
                                     new ProblemException(Problem.verbatim("nobody listens"))))
-                    .save(new Incident(situation, List.of(), Map.of()));
+                    .save(new Incident(snapshot, List.of(), Map.of()));
         }
     }
 

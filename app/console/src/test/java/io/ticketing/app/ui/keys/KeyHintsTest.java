@@ -6,7 +6,7 @@ import static io.ticketing.app.Observed.inSet;
 import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.export.Instants;
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.names.NameTable;
 import io.ticketing.app.settings.Layout;
@@ -34,12 +34,12 @@ class KeyHintsTest {
 
     private long now = SECOND;
     private final KeysViewModel model =
-            new KeysViewModel(WindowClocks.ofPresent(() -> now), NameTable.EMPTY, Runnable::run, Runnable::run);
+            new KeysViewModel(WindowClocks.live(() -> now), NameTable.EMPTY, Runnable::run, Runnable::run);
     private KeysTable table;
 
     @Start
     void start(Stage stage) {
-        table = new KeysTable(model, () -> new Instants(now, 0), new ColumnChoice() {
+        table = new KeysTable(model, () -> new ClockMapping(now, 0), new ColumnPreferences() {
             @Override
             public Layout.Column of(String id) {
                 return new Layout.Column(true, 100);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class KeysViewModelTest {
     private long now = 1_000 * SECOND;
     private final KeysViewModel model =
-            new KeysViewModel(WindowClocks.ofPresent(() -> now), NameTable.EMPTY, Runnable::run, Runnable::run);
+            new KeysViewModel(WindowClocks.live(() -> now), NameTable.EMPTY, Runnable::run, Runnable::run);
 
     @Test
     void rowsComeInTheOrderOfTheirKeys() {
@@ -156,14 +156,14 @@ class KeysViewModelTest {
     @Test
     void noRowMovesWhileThePointerDoesAndTheOneUnderItStaysUntilItLeaves() {
         accept(true, held("b", 1, now), held("c", 2, now), held("d", 3, now));
-        model.steady().pointAt(1);
-        model.steady().hold(20);
+        model.pinnedRows().pointAt(1);
+        model.pinnedRows().hold(20);
         accept(true, held("a", 4, now), held("d", 3, now));
         passSeconds(2);
         assertThat(shownKeys()).containsExactly("b", "c", "d", "a");
         passSeconds(60);
         assertThat(shownKeys()).containsExactly("a", "c", "d");
-        model.steady().pointAt(SteadyRows.NO_ROW);
+        model.pinnedRows().pointAt(PinnedRows.NO_ROW);
         passSeconds(1);
         assertThat(shownKeys()).containsExactly("a", "d");
     }
@@ -280,8 +280,8 @@ class KeysViewModelTest {
     void aLargeSnapshotIsLeftToTheWorkerAndWhatFollowsItDoesNotOvertakeIt() {
         Queue<Runnable> worker = new ArrayDeque<>();
         KeysViewModel large =
-                new KeysViewModel(WindowClocks.ofPresent(() -> now), NameTable.EMPTY, worker::add, Runnable::run);
-        List<ReportedKey> all = IntStream.rangeClosed(0, KeysViewModel.MOST_ROWS_AT_ONCE)
+                new KeysViewModel(WindowClocks.live(() -> now), NameTable.EMPTY, worker::add, Runnable::run);
+        List<ReportedKey> all = IntStream.rangeClosed(0, KeysViewModel.MAX_ROWS_AT_ONCE)
                 .mapToObj(i -> held("k" + i, 1, now))
                 .toList();
 

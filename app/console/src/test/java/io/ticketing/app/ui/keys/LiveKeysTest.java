@@ -26,7 +26,7 @@ class LiveKeysTest {
 
     private final Steps steps = new Steps(() -> 0);
     private final KeysViewModel model =
-            new KeysViewModel(WindowClocks.ofPresent(() -> 0), NameTable.EMPTY, Runnable::run, Runnable::run);
+            new KeysViewModel(WindowClocks.live(() -> 0), NameTable.EMPTY, Runnable::run, Runnable::run);
 
     private void observe(ReportedKey... keys) {
         steps.reduce(new Action.Observed(SERVER, new Signal.Snapshot(List.of(keys), keys.length, 0)));

@@ -17,8 +17,8 @@ class LanguagesTest {
 
     /** Initializes {@link Languages}, which captures the system locale, before any test changes the default locale. */
     @BeforeAll
-    static void lookAtTheSystem() {
-        assertThat(Languages.spoken().getValue().getLanguage())
+    static void captureTheSystemLocale() {
+        assertThat(Languages.currentLocale().getValue().getLanguage())
                 .isEqualTo(Locale.getDefault().getLanguage());
     }
 
@@ -37,16 +37,16 @@ class LanguagesTest {
     }
 
     @Test
-    void aSystemOfAThirdLanguageIsSpokenToInEnglish() {
+    void anUnsupportedSystemLanguageFallsBackToEnglish() {
         Locale.setDefault(Locale.FRANCE);
         assertThat(Texts.isGerman()).isFalse();
-        assertThat(Texts.beside(LanguagesTest.class).text("hello")).isEqualTo("Hello");
+        assertThat(Texts.forPackageOf(LanguagesTest.class).text("hello")).isEqualTo("Hello");
     }
 
     @Test
     void englishIsEnglishAlsoOnAGermanSystem() {
         Locale.setDefault(Locale.GERMANY);
-        Texts texts = Texts.beside(LanguagesTest.class);
+        Texts texts = Texts.forPackageOf(LanguagesTest.class);
         assertThat(texts.text("hello")).isEqualTo("Schöne Grüße");
         Locale.setDefault(Locale.ENGLISH);
         assertThat(texts.text("hello")).isEqualTo("Hello");

@@ -16,7 +16,7 @@ class MatrixViewModelTest {
     private final MatrixViewModel model = new MatrixViewModel();
 
     private void script(ReportedEvent... events) {
-        model.accept(Happened.frame(false, 0, events));
+        model.accept(LearnTestEvents.frame(false, 0, events));
     }
 
     private Exchange lastOf(MatrixRow row) {
@@ -33,10 +33,10 @@ class MatrixViewModelTest {
     @Test
     void outcomesCountForTheirRowAndRequestsForNone() {
         script(
-                Happened.event(Kind.ACQUIRE_REQUESTED, null, 0),
-                Happened.event(Kind.GRANTED, MatrixRow.A1, 5),
-                Happened.event(Kind.GRANTED, MatrixRow.A1, 6),
-                Happened.event(Kind.RELEASED, MatrixRow.R2, 6));
+                LearnTestEvents.event(Kind.ACQUIRE_REQUESTED, null, 0),
+                LearnTestEvents.event(Kind.GRANTED, MatrixRow.A1, 5),
+                LearnTestEvents.event(Kind.GRANTED, MatrixRow.A1, 6),
+                LearnTestEvents.event(Kind.RELEASED, MatrixRow.R2, 6));
 
         assertThat(model.count(MatrixRow.A1)).isEqualTo(2);
         assertThat(model.count(MatrixRow.R2)).isEqualTo(1);
@@ -46,7 +46,7 @@ class MatrixViewModelTest {
 
     @Test
     void aRowIsLitForTheFrameInWhichItFired() {
-        script(Happened.event(Kind.GRANTED, MatrixRow.A1, 5));
+        script(LearnTestEvents.event(Kind.GRANTED, MatrixRow.A1, 5));
         script();
 
         assertThat(model.fired()).isEmpty();
@@ -55,8 +55,8 @@ class MatrixViewModelTest {
 
     @Test
     void anotherServerCountsFromTheBeginning() {
-        script(Happened.event(Kind.GRANTED, MatrixRow.A1, 5));
-        model.accept(Happened.frame(true, 3));
+        script(LearnTestEvents.event(Kind.GRANTED, MatrixRow.A1, 5));
+        model.accept(LearnTestEvents.frame(true, 3));
 
         assertThat(model.count(MatrixRow.A1)).isZero();
         assertThat(model.lastOf(MatrixRow.A1)).isEmpty();
@@ -66,7 +66,9 @@ class MatrixViewModelTest {
 
     @Test
     void anOutcomeIsExplainedWithItsRequestAndTheBytesOfBothWires() {
-        script(Happened.event(Kind.ACQUIRE_REQUESTED, null, 0), Happened.event(Kind.GRANTED, MatrixRow.A1, 5));
+        script(
+                LearnTestEvents.event(Kind.ACQUIRE_REQUESTED, null, 0),
+                LearnTestEvents.event(Kind.GRANTED, MatrixRow.A1, 5));
         Exchange exchange = lastOf(MatrixRow.A1);
 
         assertThat(exchange.request()).contains("acquire k", "wait 10 s", "lease 30 s");
@@ -76,12 +78,12 @@ class MatrixViewModelTest {
                 .containsExactly("41000a001e01020304050607086b0a", "41000000000000000501020304050607086b0a");
         assertThat(bytes(exchange, WireVersion.V0_4))
                 .containsExactly("41000b00000000000000000a1e6b", "41001000000000000000000000000000000005");
-        assertThat(exchange.idsTold()).isFalse();
+        assertThat(exchange.hasRequestIds()).isFalse();
     }
 
     @Test
     void anOutcomeWhoseRequestCameBeforeSaysSo() {
-        script(Happened.event(Kind.RELEASED, MatrixRow.R1, 5));
+        script(LearnTestEvents.event(Kind.RELEASED, MatrixRow.R1, 5));
 
         assertThat(lastOf(MatrixRow.R1).request()).startsWith("not seen");
         assertThat(bytes(lastOf(MatrixRow.R1), WireVersion.V0_3)).containsExactly("5200000000000000056b0a");
@@ -89,9 +91,11 @@ class MatrixViewModelTest {
 
     @Test
     void aQueuedRequestIsKnownAgainWhenItIsAnswered() {
-        script(Happened.event(Kind.ACQUIRE_REQUESTED, null, 0), Happened.event(Kind.QUEUED, MatrixRow.A4, 0));
+        script(
+                LearnTestEvents.event(Kind.ACQUIRE_REQUESTED, null, 0),
+                LearnTestEvents.event(Kind.QUEUED, MatrixRow.A4, 0));
         assertThat(lastOf(MatrixRow.A4).reply()).startsWith("none yet");
-        script(Happened.event(Kind.TIMED_OUT, MatrixRow.A4, 0));
+        script(LearnTestEvents.event(Kind.TIMED_OUT, MatrixRow.A4, 0));
 
         assertThat(lastOf(MatrixRow.A4).request()).contains("acquire k");
         assertThat(bytes(lastOf(MatrixRow.A4), WireVersion.V0_3)).last().isEqualTo("5401020304050607086b0a");
@@ -115,7 +119,7 @@ class MatrixViewModelTest {
         "GRANT_RETURNED, DISCONNECT"
     })
     void everyOutcomeHasItsWords(Kind kind, MatrixRow row) {
-        script(Happened.event(kind, row, 5));
+        script(LearnTestEvents.event(kind, row, 5));
 
         assertThat(lastOf(row).before()).isNotBlank();
         assertThat(lastOf(row).after()).isNotBlank();
@@ -124,11 +128,13 @@ class MatrixViewModelTest {
 
     @Test
     void manyRequestsWithoutOutcomeAreForgottenOldestFirst() {
-        script(Happened.event(Kind.RELEASE_REQUESTED, null, 1));
+        script(LearnTestEvents.event(Kind.RELEASE_REQUESTED, null, 1));
         for (long token = 2; token <= 3_000; token++) {
-            script(Happened.event(Kind.RELEASE_REQUESTED, null, token));
+            script(LearnTestEvents.event(Kind.RELEASE_REQUESTED, null, token));
         }
-        script(Happened.event(Kind.RELEASED, MatrixRow.R1, 1), Happened.event(Kind.RELEASED, MatrixRow.R2, 3_000));
+        script(
+                LearnTestEvents.event(Kind.RELEASED, MatrixRow.R1, 1),
+                LearnTestEvents.event(Kind.RELEASED, MatrixRow.R2, 3_000));
 
         assertThat(lastOf(MatrixRow.R1).request()).startsWith("not seen");
         assertThat(lastOf(MatrixRow.R2).request()).isEqualTo("release k with token 3000");

@@ -8,7 +8,7 @@ import io.ticketing.app.scenario.Scenario;
 import io.ticketing.app.scenario.ScenarioFiles;
 import io.ticketing.app.teaching.ClientLanguage;
 import io.ticketing.app.teaching.StageState;
-import io.ticketing.app.ui.learn.OwnStepForm.Request;
+import io.ticketing.app.ui.learn.CustomStepForm.Request;
 import io.ticketing.protocol.MatrixRow;
 import io.ticketing.protocol.WireVersion;
 import java.util.HexFormat;
@@ -145,7 +145,7 @@ class ScenarioViewModelTest {
             assertThat(key.holder()).isEqualTo("ada");
             assertThat(key.waiters()).containsExactly("ben", "cem");
         });
-        own.add(OwnStepForm.pass(30));
+        own.add(CustomStepForm.pass(30));
         assertThat(own.fired()).contains(MatrixRow.EXPIRY, MatrixRow.A4);
     }
 
@@ -179,15 +179,15 @@ class ScenarioViewModelTest {
 
     @Test
     void whatIsNoRequestIsNoStep() {
-        assertThat(new OwnStepForm("ada", Request.ACQUIRE, "a b", "0", "30", "").step())
+        assertThat(new CustomStepForm("ada", Request.ACQUIRE, "a b", "0", "30", "").step())
                 .isEmpty();
-        assertThat(new OwnStepForm("ada", Request.ACQUIRE, "a", "-1", "30", "").step())
+        assertThat(new CustomStepForm("ada", Request.ACQUIRE, "a", "-1", "30", "").step())
                 .isEmpty();
-        assertThat(new OwnStepForm("ada", Request.ACQUIRE, "a", "0", "0", "").step())
+        assertThat(new CustomStepForm("ada", Request.ACQUIRE, "a", "0", "0", "").step())
                 .isEmpty();
-        assertThat(new OwnStepForm("ada", Request.RELEASE, "a", "", "", "x").step())
+        assertThat(new CustomStepForm("ada", Request.RELEASE, "a", "", "", "x").step())
                 .isEmpty();
-        assertThat(new OwnStepForm("ada", Request.RELEASE, "a", "", "", "7").step())
+        assertThat(new CustomStepForm("ada", Request.RELEASE, "a", "", "", "7").step())
                 .isPresent();
     }
 
@@ -239,7 +239,7 @@ class ScenarioViewModelTest {
         ScenarioViewModel own = new ScenarioViewModel(Scenario.open());
         ask(own, "ada", "0");
         ask(own, "ben", "60");
-        own.add(OwnStepForm.pass(40));
+        own.add(CustomStepForm.pass(40));
         own.elapse(600_000_000L);
         assertThat(own.movingStage().key().holder()).isEqualTo("ada");
         assertThat(own.movingStage().key().leaseLeftNanos()).isEqualTo(15 * SECOND);
@@ -247,38 +247,38 @@ class ScenarioViewModelTest {
         assertThat(own.movingStage().key().holder()).isEqualTo("ben");
 
         for (String writer : List.of("ben", "ada")) {
-            own.add(new OwnStepForm(writer, Request.WRITE, "", "", "", "")
+            own.add(new CustomStepForm(writer, Request.WRITE, "", "", "", "")
                     .step()
                     .orElseThrow());
         }
-        assertThat(new MatrixWords().answer(own.reports().getLast()))
+        assertThat(new MatrixFormatter().answer(own.reports().getLast()))
                 .endsWith("ledger refuses token 1: it has seen token 2");
     }
 
     @Test
     void theCodeSaysWhereClientsDifferAndWhatNoneOfThemCanSend() {
         ScenarioViewModel own = new ScenarioViewModel(Scenario.open());
-        own.add(OwnStepForm.pass(1));
+        own.add(CustomStepForm.pass(1));
         ask(own, "ada", "0");
-        own.add(OwnStepForm.pass(31));
+        own.add(CustomStepForm.pass(31));
         release(own, "ada", "");
-        assertThat(new StepCode(ClientLanguage.PYTHON).of(own.reports()))
+        assertThat(new StepCodeFormatter(ClientLanguage.PYTHON).of(own.reports()))
                 .isEqualTo("ticket.release_sync()\n# ada: True");
-        assertThat(new StepCode(ClientLanguage.JAVA).of(own.reports()))
+        assertThat(new StepCodeFormatter(ClientLanguage.JAVA).of(own.reports()))
                 .isEqualTo("lock.close();\n// ada: LockException: LOST");
         release(own, "ada", "");
-        assertThat(new StepCode(ClientLanguage.RUST).of(own.reports()))
+        assertThat(new StepCodeFormatter(ClientLanguage.RUST).of(own.reports()))
                 .isEqualTo("// this client has no call for that");
     }
 
     private static void ask(ScenarioViewModel model, String actor, String waitSeconds) {
-        model.add(new OwnStepForm(actor, Request.ACQUIRE, "order:42", waitSeconds, "30", "")
+        model.add(new CustomStepForm(actor, Request.ACQUIRE, "order:42", waitSeconds, "30", "")
                 .step()
                 .orElseThrow());
     }
 
     private static void release(ScenarioViewModel model, String actor, String token) {
-        model.add(new OwnStepForm(actor, Request.RELEASE, "order:42", "", "", token)
+        model.add(new CustomStepForm(actor, Request.RELEASE, "order:42", "", "", token)
                 .step()
                 .orElseThrow());
     }

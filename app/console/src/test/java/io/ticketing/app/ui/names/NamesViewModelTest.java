@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.Observed;
 import io.ticketing.app.names.NameField;
-import io.ticketing.app.names.ReverseNames;
+import io.ticketing.app.names.ReverseDnsCache;
 import io.ticketing.app.names.ServerNames;
 import io.ticketing.app.settings.SettingsFile;
-import io.ticketing.app.settings.SettingsKeeper;
+import io.ticketing.app.settings.SettingsStore;
 import io.ticketing.app.state.Target;
 import io.ticketing.problem.Problem;
 import io.ticketing.protocol.HostPort;
@@ -30,20 +30,20 @@ class NamesViewModelTest {
     private static final Optional<Target> ORDERS = Optional.of(Target.at(new HostPort("orders.example", 5225)));
     private static final Optional<Target> STOCK = Optional.of(Target.at(new HostPort("stock.example", 5225)));
 
-    private final ServerNames names = new ServerNames(new ReverseNames(_ -> "host.example", Runnable::run, () -> 0));
+    private final ServerNames names = new ServerNames(new ReverseDnsCache(_ -> "host.example", Runnable::run, () -> 0));
     private final Queue<Runnable> disk = new ArrayDeque<>();
     private final List<Problem> notices = new ArrayList<>();
 
     @TempDir
     private Path folder;
 
-    private SettingsKeeper settings;
+    private SettingsStore settings;
     private NamesViewModel model;
 
     @BeforeEach
     void start() {
         SettingsFile file = new SettingsFile(folder.resolve("console.json"));
-        settings = new SettingsKeeper(file, file.load().settings(), notices::add);
+        settings = new SettingsStore(file, file.load().settings(), notices::add);
         model = new NamesViewModel(settings, names, disk::add, Runnable::run, notices::add);
         model.moveTo(ORDERS);
     }

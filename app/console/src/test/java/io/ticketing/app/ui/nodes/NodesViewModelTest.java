@@ -12,9 +12,9 @@ import static io.ticketing.app.state.ClusterObservations.observer;
 import static io.ticketing.app.state.ClusterObservations.says;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.export.Instants;
-import io.ticketing.app.export.Rows;
-import io.ticketing.app.export.Written;
+import io.ticketing.app.export.ClockMapping;
+import io.ticketing.app.export.ExportedText;
+import io.ticketing.app.export.RowSource;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.state.Action;
 import io.ticketing.app.state.ConsoleState;
@@ -55,11 +55,11 @@ class NodesViewModelTest {
     @Test
     void nodesAndChangesOfLeaderAreExported() {
         List<NodeRow> rows = model.lines().stream().map(LiveRow::value).toList();
-        assertThat(Written.csv(columns.sheet(rows, new Instants(now, 0))))
+        assertThat(ExportedText.csv(columns.sheet(rows, new ClockMapping(now, 0))))
                 .hasSize(4)
                 .anySatisfy(line -> assertThat(line).startsWith("n0,").contains(",LEADER,true,5,n0,1204,"))
                 .anySatisfy(line -> assertThat(line).startsWith("n2,").contains(",FOLLOWER,false,5,n0,1200,"));
-        assertThat(Written.csv(new LeaderChangeColumns().sheet(Rows.of(model.changes()))))
+        assertThat(ExportedText.csv(new LeaderChangeColumns().sheet(RowSource.of(model.changes()))))
                 .first()
                 .isEqualTo("time,from,to,term,withoutLeaderMillis");
     }
@@ -94,11 +94,11 @@ class NodesViewModelTest {
     void nodesThatNameDifferentLeadersAreMarked() {
         say(2, leads(2, 6, 1_204));
         show();
-        assertThat(row(0).isOfAnotherLeader()).isTrue();
-        assertThat(row(1).isOfAnotherLeader()).isTrue();
-        assertThat(row(2).isOfAnotherLeader()).isFalse();
+        assertThat(row(0).disagreesOnLeader()).isTrue();
+        assertThat(row(1).disagreesOnLeader()).isTrue();
+        assertThat(row(2).disagreesOnLeader()).isFalse();
         assertThat(words(1, "LEADER").mark()).isEqualTo(NodeCellText.Mark.WARNING);
-        assertThat(row(0).isOfAnotherTerm()).isTrue();
+        assertThat(row(0).hasOlderTerm()).isTrue();
         assertThat(words(0, "ROLE").mark()).isEqualTo(NodeCellText.Mark.WARNING);
     }
 
@@ -108,15 +108,15 @@ class NodesViewModelTest {
         say(1, figures(Role.ROLE_CANDIDATE, 1, 6, 1_204));
         say(2, follows(0, 6, 1_204));
         show();
-        assertThat(row(1).isOfAnotherLeader()).isTrue();
-        assertThat(row(2).isOfAnotherLeader()).isTrue();
+        assertThat(row(1).disagreesOnLeader()).isTrue();
+        assertThat(row(2).disagreesOnLeader()).isTrue();
     }
 
     @Test
     void aNodeThatKnowsOfNoLeaderContradictsNobody() {
         say(1, follows(-1, 5, 1_204));
         show();
-        assertThat(row(1).isOfAnotherLeader()).isFalse();
+        assertThat(row(1).disagreesOnLeader()).isFalse();
         assertThat(words(1, "LEADER").top()).isEqualTo("none");
     }
 
@@ -131,7 +131,7 @@ class NodesViewModelTest {
                         NodeCellText.Mark.ALARM,
                         "Nothing listens on 10.0.3.2:5325. Next try in 0.4 s."));
         assertThat(words(1, "INDEX").top()).isEqualTo("1,204");
-        assertThat(row(1).isOfAnotherTerm()).isFalse();
+        assertThat(row(1).hasOlderTerm()).isFalse();
     }
 
     @Test
@@ -174,12 +174,12 @@ class NodesViewModelTest {
     void theChangesOfLeaderAreTheNewestFirst() {
         observe(0, lost(0, now));
         show();
-        assertThat(model.withoutSinceNanos()).contains(now);
+        assertThat(model.leaderlessSinceNanos()).contains(now);
         say(2, leads(2, 6, 1_204));
         show();
         assertThat(model.changes()).hasSize(2);
         assertThat(model.changes().getFirst().to()).isEqualTo(2);
-        assertThat(model.withoutSinceNanos()).isEmpty();
+        assertThat(model.leaderlessSinceNanos()).isEmpty();
     }
 
     @Test

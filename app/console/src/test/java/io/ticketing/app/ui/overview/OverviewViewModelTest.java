@@ -7,13 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.EventScript;
 import io.ticketing.app.diagnosis.Diagnosis;
+import io.ticketing.app.diagnosis.DiagnosisScope;
 import io.ticketing.app.diagnosis.EvidenceChart;
 import io.ticketing.app.diagnosis.Finding;
-import io.ticketing.app.diagnosis.Scope;
 import io.ticketing.app.diagnosis.Severity;
 import io.ticketing.app.drawing.LineChart;
 import io.ticketing.app.drill.Fault;
-import io.ticketing.app.export.Instants;
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.insight.Insight;
 import io.ticketing.app.insight.InsightQuery;
@@ -30,7 +30,7 @@ import io.ticketing.app.state.Target;
 import io.ticketing.app.threshold.AlarmsSnapshot;
 import io.ticketing.app.ui.FakeInsights;
 import io.ticketing.app.ui.alarms.FakeAlarms;
-import io.ticketing.app.ui.drill.OwnFaults;
+import io.ticketing.app.ui.drill.InjectedFaults;
 import io.ticketing.app.words.Formats;
 import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.Welcome;
@@ -52,35 +52,35 @@ class OverviewViewModelTest {
     private static final Target TARGET = Target.at(HostPort.DEFAULT);
 
     private final EventScript script = new EventScript(START);
-    private final Store store = Store.ofCaller(() -> script.now);
+    private final Store store = Store.onCallingThread(() -> script.now);
     private final Insight insight = new Insight();
     private final FakeInsights insights = new FakeInsights();
     private final FakeAlarms alarms = new FakeAlarms();
-    private OwnFaults faults = OwnFaults.NONE;
+    private InjectedFaults faults = InjectedFaults.NONE;
     private final OverviewViewModel model = new OverviewViewModel(
             insights,
             alarms,
             () -> faults,
-            () -> new Instants(script.now, script.now / 1_000_000),
+            () -> new ClockMapping(script.now, script.now / 1_000_000),
             new NameTable(List.of(new NameRow("", "10.0.3.12", new Service("billing", "", "", "")))));
 
     @BeforeEach
     void connect() {
         store.listen((state, changes) -> insight.accept(state, changes, script.now));
         store.dispatch(new Action.TargetChosen(TARGET, false));
-        say(new Signal.Connected(
+        send(new Signal.Connected(
                 TARGET.observer(), Welcome.newBuilder().setServerId("one").build()));
-        say(new Signal.Snapshot(List.of(), 0, START));
+        send(new Signal.Snapshot(List.of(), 0, START));
     }
 
-    private void say(Signal signal) {
+    private void send(Signal signal) {
         store.dispatch(new Action.Observed(TARGET, signal));
     }
 
     private Verdict verdictAt(int second) {
         script.now = START + second * SECOND;
-        insights.say(insight.snapshot(InsightQuery.FIRST, script.now));
-        model.accept(Frame.again(store.state()));
+        insights.setSnapshot(insight.snapshot(InsightQuery.DEFAULT, script.now));
+        model.accept(Frame.unchanged(store.state()));
         return Verdict.of(model.situation());
     }
 
@@ -89,7 +89,7 @@ class OverviewViewModelTest {
     }
 
     /** Returns the situation of a live server with the given diagnosis and markers. */
-    private Situation situation(Diagnosis diagnosis, Marker... markers) {
+    private OverviewSnapshot situation(Diagnosis diagnosis, Marker... markers) {
         InsightSnapshot none = InsightSnapshot.NONE;
         Activity activity =
                 new Activity(Series.NONE, Series.NONE, Series.NONE, Series.NONE, Series.NONE, List.of(markers));
@@ -103,99 +103,103 @@ class OverviewViewModelTest {
                 none.leftOut(),
                 none.graph(),
                 none.fairness(),
-                none.timeLine(),
+                none.timeline(),
                 none.blockers(),
                 activity,
                 none.heatMap(),
                 none.queue(),
                 none.patterns(),
                 diagnosis);
-        return new Situation(
+        return new OverviewSnapshot(
                 store.state(),
                 snapshot,
                 AlarmsSnapshot.NONE,
                 diagnosis,
-                OwnFaults.NONE,
-                new Instants(START, START / 1_000_000),
+                InjectedFaults.NONE,
+                new ClockMapping(START, START / 1_000_000),
                 NameTable.EMPTY);
     }
 
-    private static Diagnosis diagnosis(Scope.Sight sight, boolean isLoading, Finding... standing) {
+    private static Diagnosis diagnosis(DiagnosisScope.ObservationState state, boolean isLoading, Finding... standing) {
         return new Diagnosis(
                 List.of(standing),
                 List.of(),
                 0,
-                new Scope(sight, START - 60 * SECOND, START, 0, 7, isLoading, OptionalLong.empty()));
+                new DiagnosisScope(state, START - 60 * SECOND, START, 0, 7, isLoading, OptionalLong.empty()));
     }
 
     @Test
-    void calmSaysWhatWasLookedAt() {
-        Verdict verdict = Verdict.of(situation(diagnosis(Scope.Sight.LIVE, false)));
+    void aCalmVerdictStatesWhatWasExamined() {
+        Verdict verdict = Verdict.of(situation(diagnosis(DiagnosisScope.ObservationState.LIVE, false)));
 
-        assertThat(verdict.tone()).isEqualTo(Verdict.Tone.CALM);
+        assertThat(verdict.level()).isEqualTo(Verdict.VerdictLevel.CALM);
         assertThat(verdict.scope()).contains(time(-60), "7 events");
     }
 
     @Test
     void calmIsNotClaimedWithoutSightOrWhileTheHistoryIsLoading() {
         assertThat(List.of(
-                        diagnosis(Scope.Sight.NOT_YET, false),
-                        diagnosis(Scope.Sight.INTERRUPTED, false),
-                        diagnosis(Scope.Sight.LIVE, true)))
-                .extracting(diagnosis -> Verdict.of(situation(diagnosis)).tone())
-                .containsOnly(Verdict.Tone.UNKNOWN);
-        assertThat(new ActivityCharts(situation(diagnosis(Scope.Sight.LIVE, true))).legend())
+                        diagnosis(DiagnosisScope.ObservationState.NOT_YET, false),
+                        diagnosis(DiagnosisScope.ObservationState.INTERRUPTED, false),
+                        diagnosis(DiagnosisScope.ObservationState.LIVE, true)))
+                .extracting(diagnosis -> Verdict.of(situation(diagnosis)).level())
+                .containsOnly(Verdict.VerdictLevel.UNKNOWN);
+        assertThat(new ActivityCharts(situation(diagnosis(DiagnosisScope.ObservationState.LIVE, true))).legend())
                 .isEqualTo("The last 2 minutes. The server's history is still being read.");
     }
 
     @Test
     void calmIsNotClaimedWhileAFaultOrADrillOfThisConsoleIsInForce() {
-        assertThat(verdictAt(0).tone()).as("before any time was observed").isEqualTo(Verdict.Tone.UNKNOWN);
-        assertThat(verdictAt(1).tone()).isEqualTo(Verdict.Tone.CALM);
+        assertThat(verdictAt(0).level()).as("before any time was observed").isEqualTo(Verdict.VerdictLevel.UNKNOWN);
+        assertThat(verdictAt(1).level()).isEqualTo(Verdict.VerdictLevel.CALM);
 
-        faults = new OwnFaults(false, List.of(Set.of(), Set.of(Fault.CUT_CLIENTS), Set.of()));
-        assertThat(verdictAt(1).tone()).isEqualTo(Verdict.Tone.WARNING);
+        faults = new InjectedFaults(false, List.of(Set.of(), Set.of(Fault.CUT_CLIENTS), Set.of()));
+        assertThat(verdictAt(1).level()).isEqualTo(Verdict.VerdictLevel.WARNING);
         assertThat(verdictAt(1).fault()).contains("Cut from clients (n1)");
 
-        faults = new OwnFaults(true, List.of());
+        faults = new InjectedFaults(true, List.of());
         assertThat(verdictAt(1).headline()).isEqualTo("A drill is running");
 
-        faults = new OwnFaults(false, List.of(Set.of(), Set.of(), Set.of()));
-        assertThat(verdictAt(1).tone()).isEqualTo(Verdict.Tone.CALM);
+        faults = new InjectedFaults(false, List.of(Set.of(), Set.of(), Set.of()));
+        assertThat(verdictAt(1).level()).isEqualTo(Verdict.VerdictLevel.CALM);
     }
 
     @Test
     void aServerThatWasJustLostIsNotCalmAlthoughTheDiagnosisHasNotHeardOfIt() {
-        say(new Signal.Lost(TARGET.observer(), Problem.verbatim("reset"), START));
+        send(new Signal.Lost(TARGET.observer(), Problem.verbatim("reset"), START));
 
-        Verdict verdict = Verdict.of(situation(diagnosis(Scope.Sight.LIVE, false)));
+        Verdict verdict = Verdict.of(situation(diagnosis(DiagnosisScope.ObservationState.LIVE, false)));
 
-        assertThat(verdict.tone()).isEqualTo(Verdict.Tone.UNKNOWN);
+        assertThat(verdict.level()).isEqualTo(Verdict.VerdictLevel.UNKNOWN);
         assertThat(verdict.scope()).contains("reset");
     }
 
     @Test
     void findingsAreCountedAndAreMarkedAsLastSeenWhileTheKeysAreNotSeen() {
         Finding hot = TestFindings.warning(2, "b");
-        Situation live = situation(diagnosis(Scope.Sight.LIVE, false, TestFindings.critical(1, "a"), hot));
+        OverviewSnapshot live =
+                situation(diagnosis(DiagnosisScope.ObservationState.LIVE, false, TestFindings.critical(1, "a"), hot));
 
         assertThat(Verdict.of(live).headline()).isEqualTo("1 critical finding, 1 warning");
         assertThat(live.when(hot)).doesNotContain("last seen");
-        assertThat(situation(diagnosis(Scope.Sight.INTERRUPTED, false, hot)).when(hot))
+        assertThat(situation(diagnosis(DiagnosisScope.ObservationState.INTERRUPTED, false, hot))
+                        .when(hot))
                 .endsWith("as last seen at " + time(0));
     }
 
     @Test
     void theLegendTellsRestartsAndReleasesFromOtherHostsFromForceReleases() {
         ActivityCharts charts = new ActivityCharts(situation(
-                diagnosis(Scope.Sight.LIVE, false),
+                diagnosis(DiagnosisScope.ObservationState.LIVE, false),
                 new Marker.Restart(START - 9 * SECOND, false),
                 new Marker.ForcedRelease(START - SECOND, Key.of("stock"), 1, "10.0.9.9:5000", false)));
 
         assertThat(charts.legend().replace('\u00a0', ' '))
                 .contains("● restart", "□ release from another host")
                 .doesNotContain("force");
-        assertThat(charts.notes()).extracting(ActivityCharts.Note::words).noneMatch(words -> words.contains("force"));
+        assertThat(charts.notes())
+                .extracting(ActivityCharts.Note::description)
+                .noneMatch(words -> words.contains("force"));
     }
 
     @Test
@@ -208,7 +212,7 @@ class OverviewViewModelTest {
                 OptionalDouble.of(5));
         Finding finding = TestFindings.of(1, "a", Severity.CRITICAL, OptionalLong.empty(), Optional.of(evidence));
 
-        LineChart chart = Evidence.of(finding, situation(diagnosis(Scope.Sight.LIVE, false)))
+        LineChart chart = FindingChart.of(finding, situation(diagnosis(DiagnosisScope.ObservationState.LIVE, false)))
                 .orElseThrow()
                 .chart();
 
@@ -219,8 +223,8 @@ class OverviewViewModelTest {
 
     @Test
     void aMomentOfThePastGetsItsClockAlsoWhenThatArrivesAfterItsFigures() {
-        insights.say(insight.snapshot(InsightQuery.FIRST, START + 60 * SECOND));
-        model.accept(Frame.again(store.state()));
+        insights.setSnapshot(insight.snapshot(InsightQuery.DEFAULT, START + 60 * SECOND));
+        model.accept(Frame.unchanged(store.state()));
 
         script.now = START + 60 * SECOND;
         model.refresh();
@@ -231,8 +235,8 @@ class OverviewViewModelTest {
 
     @Test
     void chartsWidenToAnHourAndMarkFindingsWhichLeadToTheirKey() {
-        say(new Signal.Snapshot(List.of(held("seat", 12, START + 20 * SECOND, List.of(waiter(8, START)))), 0, START));
-        alarms.say(List.of(FakeAlarms.of(1, "stock", START + 50 * SECOND)));
+        send(new Signal.Snapshot(List.of(held("seat", 12, START + 20 * SECOND, List.of(waiter(8, START)))), 0, START));
+        alarms.setAlarms(List.of(FakeAlarms.of(1, "stock", START + 50 * SECOND)));
         verdictAt(100);
         assertThat(new ActivityCharts(model.situation()).legend()).startsWith("The last 2 minutes");
 

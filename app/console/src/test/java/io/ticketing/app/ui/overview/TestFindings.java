@@ -3,8 +3,8 @@ package io.ticketing.app.ui.overview;
 import io.ticketing.app.diagnosis.EvidenceChart;
 import io.ticketing.app.diagnosis.Finding;
 import io.ticketing.app.diagnosis.FindingKind;
+import io.ticketing.app.diagnosis.FindingMessage;
 import io.ticketing.app.diagnosis.NextStep;
-import io.ticketing.app.diagnosis.Sentence;
 import io.ticketing.app.diagnosis.Severity;
 import io.ticketing.protocol.Key;
 import java.util.LinkedHashMap;
@@ -38,8 +38,8 @@ final class TestFindings {
                 0,
                 untilNanos,
                 0,
-                List.of(new Sentence("hot.blameless", List.of())),
-                new Sentence("hot.advice", List.of()),
+                List.of(new FindingMessage("hot.blameless", List.of())),
+                new FindingMessage("hot.advice", List.of()),
                 new NextStep.ShowKeys(),
                 new LinkedHashMap<>(),
                 chart);

@@ -2,7 +2,7 @@ package io.ticketing.app.ui.recordings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.replay.RecordingFacts;
+import io.ticketing.app.replay.RecordingMetadata;
 import io.ticketing.app.ui.shell.UiRobot;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,11 +26,11 @@ class ComparisonViewTest {
         Path whole = RecordingsViewModelTest.record(folder.resolve("whole.rec"));
         byte[] bytes = Files.readAllBytes(whole);
         Path cut = Files.write(folder.resolve("cut.rec"), Arrays.copyOf(bytes, bytes.length - 1));
-        RecordingFacts facts = new RecordingFacts(whole, List.of(), 0, 1, 0, List.of());
+        RecordingMetadata metadata = new RecordingMetadata(whole, List.of(), 0, 1, 0, List.of());
         List<String> warnings = new ArrayList<>();
         robot.interact(() -> {
             try (ComparisonViewModel model = new ComparisonViewModel(whole, Runnable::run, Runnable::run)) {
-                ComparisonView view = new ComparisonView(new ReplayViewModel(new FakePlayer(), facts, model));
+                ComparisonView view = new ComparisonView(new ReplayViewModel(new FakePlayer(), metadata, model));
                 for (Path other : List.of(cut, whole)) {
                     model.compareWith(other);
                     view.tick(0);

@@ -3,9 +3,9 @@ package io.ticketing.app.ui.recordings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.Observed;
-import io.ticketing.app.recording.Flaw;
 import io.ticketing.app.recording.Recorder;
-import io.ticketing.app.recording.Recorders;
+import io.ticketing.app.recording.RecordingControl;
+import io.ticketing.app.recording.RecordingDefect;
 import io.ticketing.app.recording.RecordingStatus;
 import io.ticketing.app.replay.Replay;
 import io.ticketing.app.words.AppProblem;
@@ -36,9 +36,9 @@ class RecordingsViewModelTest {
     private final FakeRecorders recorders = new FakeRecorders();
     private final RecordingsViewModel model =
             new RecordingsViewModel(recorders, () -> 0, shown::add, Runnable::run, Runnable::run);
-    private final RecordingWords words = new RecordingWords(Texts.beside(RecordingsView.class));
+    private final RecordingFormatter formatter = new RecordingFormatter(Texts.forPackageOf(RecordingsView.class));
 
-    private static final class FakeRecorders implements Recorders {
+    private static final class FakeRecorders implements RecordingControl {
         private RecordingStatus status = new RecordingStatus.Off();
         private long limitBytes;
 
@@ -86,11 +86,11 @@ class RecordingsViewModelTest {
         recorders.status = new RecordingStatus.Running(
                 Path.of("a.rec"), 0, 2_097_152, 1, 0, Optional.of(Problem.verbatim("No space left on device")));
 
-        assertThat(words.problem(recorders.status))
+        assertThat(formatter.problem(recorders.status))
                 .contains("No space left on device")
                 .contains("kept in memory")
                 .contains("can be read");
-        assertThat(words.status(recorders.status, 42 * Observed.SECOND))
+        assertThat(formatter.status(recorders.status, 42 * Observed.SECOND))
                 .contains("42 s")
                 .contains("2.0");
     }
@@ -99,7 +99,7 @@ class RecordingsViewModelTest {
     void aLimitThatAllKeysFillIsToldWithOneThatHasRoom() {
         RecordingStatus.Reason small = new RecordingStatus.Reason.SmallLimit(24L * 1024 * 1024);
 
-        assertThat(words.status(
+        assertThat(formatter.status(
                         new RecordingStatus.Ended(Path.of("a.rec"), Observed.SECOND, 0, small, Optional.empty()), 0))
                 .contains("too little room")
                 .contains("at least 24.0 MiB");
@@ -109,11 +109,11 @@ class RecordingsViewModelTest {
     void whatIsNoRecordingIsNamedAndNothingElseIsShown() throws IOException {
         Path other = Files.writeString(folder.resolve("notes.txt"), "nothing of that kind, but long enough to be one");
         model.open(folder.resolve("none.rec"));
-        assertThat(words.opening(model.openingProperty().get())).contains("There is no file");
+        assertThat(formatter.opening(model.openingProperty().get())).contains("There is no file");
         model.open(other);
-        assertThat(words.opening(model.openingProperty().get())).contains("is not a recording");
+        assertThat(formatter.opening(model.openingProperty().get())).contains("is not a recording");
         model.open(folder);
-        assertThat(words.opening(model.openingProperty().get())).contains("cannot be read");
+        assertThat(formatter.opening(model.openingProperty().get())).contains("cannot be read");
         byte[] newer = Files.readAllBytes(record(folder.resolve("a.rec")));
         newer[11] = 99;
         model.open(Files.write(folder.resolve("newer.rec"), newer));
@@ -132,7 +132,7 @@ class RecordingsViewModelTest {
         model.open(file);
 
         assertThat(shown).hasSize(1);
-        assertThat(shown.getFirst().recorded().flaws()).hasOnlyElementsOfType(Flaw.Cut.class);
+        assertThat(shown.getFirst().metadata().defects()).hasOnlyElementsOfType(RecordingDefect.TruncatedEnd.class);
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.ticketing.app.ui.recordings;
 import static io.ticketing.app.Observed.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.replay.RecordingFacts;
+import io.ticketing.app.replay.RecordingMetadata;
 import io.ticketing.app.replay.ReplayStatus;
 import io.ticketing.protocol.HostPort;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ class ReplayViewModelTest {
     private final FakePlayer player = new FakePlayer();
     private final ReplayViewModel model = new ReplayViewModel(
             player,
-            new RecordingFacts(
+            new RecordingMetadata(
                     Path.of("a.rec"),
                     List.of(new HostPort("db7", 5325)),
                     START,
@@ -43,13 +43,13 @@ class ReplayViewModelTest {
     }
 
     @Test
-    void whatIsHeldInHandIsNotPulledAway() {
-        model.hold(true);
+    void theSliderDoesNotFollowThePlayerDuringADrag() {
+        model.setDragging(true);
         model.secondsProperty().set(80);
         seen(START + 3 * SECOND, false);
         assertThat(model.secondsProperty().get()).isEqualTo(80);
 
-        model.hold(false);
+        model.setDragging(false);
         seen(START + 80 * SECOND, false);
         assertThat(model.secondsProperty().get()).isEqualTo(80);
     }

@@ -46,21 +46,23 @@ class RequestFormsTest {
     @ValueSource(strings = {"-1", "18446744073709551616", "0x", "0x-1", "0x1FFFFFFFFFFFFFFFF", "ten", "1.5", "0x+1"})
     void anOwnerThatIsNoUnsignedNumberIsSaidToBeNone(String typed) {
         AcquireForm form = acquire("job", "0", "1", typed);
-        assertThat(form.isOwnerRight()).isFalse();
+        assertThat(form.isOwnerValid()).isFalse();
         assertThat(form.intent(() -> 5)).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"0, true", "65535, true", "65536, false", "-1, false", "'', false", "1.5, false", "9999999999, false"})
     void aWaitIs0To65535Seconds(String typed, boolean right) {
-        assertThat(acquire("job", typed, "1", "").waiting().isPresent()).isEqualTo(right);
+        assertThat(acquire("job", typed, "1", "").parsedWaitSeconds().isPresent())
+                .isEqualTo(right);
         assertThat(acquire("job", typed, "1", "").intent(() -> 5).isPresent()).isEqualTo(right);
     }
 
     @ParameterizedTest
     @CsvSource({"1, true", "65535, true", "65536, false", "0, false"})
     void aLeaseIs1To65535Seconds(String typed, boolean right) {
-        assertThat(acquire("job", "0", typed, "").leasing().isPresent()).isEqualTo(right);
+        assertThat(acquire("job", "0", typed, "").parsedLeaseSeconds().isPresent())
+                .isEqualTo(right);
         assertThat(acquire("job", "0", typed, "").intent(() -> 5).isPresent()).isEqualTo(right);
     }
 

@@ -52,8 +52,8 @@ class AlarmsUiTest {
         String suffix = theme.name().toLowerCase(Locale.ROOT) + "-" + (int) width;
         try {
             onFx(() -> {
-                console.window.speak(language);
-                console.window.tellOutside((title, text, _) -> onDesktop.add(title + ": " + text));
+                console.window.switchLanguage(language);
+                console.window.enableDesktopNotices((title, text, _) -> onDesktop.add(title + ": " + text));
                 return null;
             });
             robot.push(KeyCode.CONTROL, KeyCode.DIGIT8);
@@ -83,7 +83,7 @@ class AlarmsUiTest {
                             () -> console.window.keys().selectedKeyProperty().get())));
         } finally {
             onFx(() -> {
-                console.window.speak(Language.SYSTEM);
+                console.window.switchLanguage(Language.SYSTEM);
                 return null;
             });
             console.close();

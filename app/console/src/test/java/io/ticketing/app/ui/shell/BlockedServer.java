@@ -23,7 +23,7 @@ final class BlockedServer {
 
     private BlockedServer() {}
 
-    static void tell(ConsoleFixture console) {
+    static void play(ConsoleFixture console) {
         ScriptedLocks locks = new ScriptedLocks(System.nanoTime() - 240 * Observed.SECOND);
         locks.hold(7, HOT)
                 .hold(2, "report:daily")
@@ -54,16 +54,16 @@ final class BlockedServer {
                         new Service("settlement", "Payments", "payments@example.org", "https://example.org/settle")),
                 new NameRow("", "10.0.3.20-10.0.3.59", new Service("checkout", "Shop", "", "")))));
         console.network.snapshot(locks.keys());
-        console.network.say(new Signal.Figures(
+        console.network.send(new Signal.Figures(
                 NodeFigures.newBuilder()
                         .setKeys(5)
                         .setWaiters(213)
                         .setConnections(57)
                         .build(),
                 System.nanoTime()));
-        console.network.say(new Signal.Events(locks.script.take(), 0));
+        console.network.send(new Signal.Events(locks.script.take(), 0));
         // Send a current event, because cycles are not searched for while events are lagging.
-        console.network.say(new Signal.Events(
+        console.network.send(new Signal.Events(
                 new EventScript(System.nanoTime()).busy(6, "user:1").take(), 0));
     }
 

@@ -41,7 +41,7 @@ class BlockingUiTest {
     @BeforeEach
     void connect() {
         console.connectAndAwaitKeys();
-        BlockedServer.tell(console);
+        BlockedServer.play(console);
         open("blocking");
         BlockedServer.awaitInBlocking(robot);
     }
@@ -108,7 +108,7 @@ class BlockingUiTest {
         console.network.snapshot();
         await().until(() -> isShown(robot, "Nobody is known to be blocked"));
 
-        console.network.say(
+        console.network.send(
                 new Signal.Lost(ConsoleFixture.TARGET.observer(), Problem.verbatim("Gone."), System.nanoTime()));
 
         await().until(() -> isShown(robot, "It is not known who waits"));

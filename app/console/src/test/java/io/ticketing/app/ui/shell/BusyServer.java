@@ -34,14 +34,14 @@ final class BusyServer {
         this.script = new EventScript(endNanos - PAST_SECONDS * SECOND);
     }
 
-    void tell() {
+    void play() {
         queueOn("stock:A", 400, 3);
         queueOn("order:2026-1042", 1_500, 2);
         queueOn("payment:77", 90, 1);
         refused();
-        tellOf(0);
+        sendEvents(0);
         lastMinute();
-        tellOf(17);
+        sendEvents(17);
         network.snapshot(
                 held("stock:A", 8_001, 41, 57, 3),
                 held("order:2026-1042", 8_002, 51, 39, 1),
@@ -49,8 +49,8 @@ final class BusyServer {
                 held("payment:77", 8_004, 71, 62, 0));
     }
 
-    private void tellOf(long missed) {
-        network.say(new Signal.Events(script.take(), missed));
+    private void sendEvents(long missed) {
+        network.send(new Signal.Events(script.take(), missed));
     }
 
     /** Hands a key from holder to holder until the last minute, with the given number of waiters in its queue. */

@@ -43,7 +43,7 @@ class ClosedRecordingUiTest {
 
     /** A leaked window would keep the whole recording alive, so a user who opens many would run out of memory. */
     @Test
-    void nothingOfTheConsoleHoldsItsWindowAnyMore() throws Exception {
+    void aClosedRecordingsWindowIsGarbageCollected() throws Exception {
         WeakReference<Parent> content = openAndClose(recorded());
 
         await().until(() -> {

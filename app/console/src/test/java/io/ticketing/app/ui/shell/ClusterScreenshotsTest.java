@@ -83,19 +83,19 @@ class ClusterScreenshotsTest {
         console.connectCluster();
         await().until(() -> console.network.asked.size() == 3);
         for (int step = 0; step < 2; step++) {
-            say(
+            send(
                     console,
                     1,
                     counting(follows(0, 13, 18_204), 0, step * SECOND)
                             .setConnections(2)
                             .setLeaderClaimMillis(610_000));
-            say(
+            send(
                     console,
                     2,
                     counting(follows(0, 13, 18_201), 0, step * SECOND)
                             .setConnections(3)
                             .setLeaderClaimMillis(609_000));
-            say(
+            send(
                     console,
                     0,
                     counting(leads(0, 13, 18_204), step * 1_204L, step * SECOND)
@@ -104,13 +104,13 @@ class ClusterScreenshotsTest {
                             .setLeaderClaimMillis(611_000));
         }
         for (int slot = 0; slot < 3; slot++) {
-            console.network.say(observer(slot), new Signal.RoundTrip(420_000 + slot * 90_000, 12 - slot));
+            console.network.send(observer(slot), new Signal.RoundTrip(420_000 + slot * 90_000, 12 - slot));
         }
         await().until(() -> console.network.asked(observer(0)).keys());
         // Repeat the snapshot, because a node answers each subscription and only the console knows which one is the
         // last.
         await().until(() -> {
-            console.network.say(observer(0), keys(5_012, 5_013, 5_010, 4_711));
+            console.network.send(observer(0), keys(5_012, 5_013, 5_010, 4_711));
             return onFx(() -> console.window.keys().shown().size()) == 4;
         });
         WaitForAsyncUtils.waitForFxEvents(20);
@@ -129,27 +129,27 @@ class ClusterScreenshotsTest {
     private static void compare(ConsoleFixture console, FxRobot robot) {
         robot.clickOn("10.0.3.2:5225");
         await().until(() -> console.network.asked(observer(1)).keys());
-        console.network.say(observer(1), keys(5_012, 4_999, 5_010));
+        console.network.send(observer(1), keys(5_012, 4_999, 5_010));
         await().until(() -> {
-            say(console, 0, leads(0, 13, 18_210).setConnections(13).setLeaderClaimMillis(612_000));
-            say(console, 1, follows(0, 13, 18_210).setConnections(2).setLeaderClaimMillis(611_000));
+            send(console, 0, leads(0, 13, 18_210).setConnections(13).setLeaderClaimMillis(612_000));
+            send(console, 1, follows(0, 13, 18_210).setConnections(2).setLeaderClaimMillis(611_000));
             return isShown(robot, "another token");
         });
-        console.network.say(
+        console.network.send(
                 observer(1), new Signal.Delta(List.of(), List.of(Key.of("job:nightly")), 2, 2, System.nanoTime()));
-        say(console, 0, leads(0, 13, 18_212).setConnections(13).setLeaderClaimMillis(613_000));
+        send(console, 0, leads(0, 13, 18_212).setConnections(13).setLeaderClaimMillis(613_000));
         await().until(() -> isShown(robot, "lag: missing here"));
     }
 
     private static void beLeaderless(ConsoleFixture console, FxRobot robot) {
-        console.network.say(observer(0), lost(0, System.nanoTime() + 2 * SECOND));
-        say(console, 1, figures(Role.ROLE_CANDIDATE, -1, 14, 18_212));
+        console.network.send(observer(0), lost(0, System.nanoTime() + 2 * SECOND));
+        send(console, 1, figures(Role.ROLE_CANDIDATE, -1, 14, 18_212));
         await().until(() -> isShown(robot, "candidate"));
     }
 
     private static void differ(ConsoleFixture console, FxRobot robot) {
-        say(console, 1, leads(1, 15, 18_230).setConnections(9).setLeaderClaimMillis(300));
-        say(console, 2, follows(1, 15, 18_230).setConnections(6).setStateChecksum(0x5eed_0000_1234L));
+        send(console, 1, leads(1, 15, 18_230).setConnections(9).setLeaderClaimMillis(300));
+        send(console, 2, follows(1, 15, 18_230).setConnections(6).setStateChecksum(0x5eed_0000_1234L));
         await().until(() -> robot.lookup("#divergence-banner").query().isVisible());
     }
 
@@ -161,7 +161,7 @@ class ClusterScreenshotsTest {
         WaitForAsyncUtils.waitForFxEvents(20);
     }
 
-    private static void say(ConsoleFixture console, int slot, NodeFigures.Builder figures) {
-        console.network.say(observer(slot), says(figures, System.nanoTime()));
+    private static void send(ConsoleFixture console, int slot, NodeFigures.Builder figures) {
+        console.network.send(observer(slot), says(figures, System.nanoTime()));
     }
 }

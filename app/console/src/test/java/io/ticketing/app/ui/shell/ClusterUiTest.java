@@ -56,11 +56,11 @@ class ClusterUiTest {
     void connect() {
         console.connectCluster();
         await().until(() -> network.asked.size() == 3);
-        say(1, follows(0, 5, 10));
-        say(2, follows(0, 5, 10));
-        say(0, leads(0, 5, 10));
+        send(1, follows(0, 5, 10));
+        send(2, follows(0, 5, 10));
+        send(0, leads(0, 5, 10));
         await().until(() -> network.asked(observer(0)).keys());
-        network.say(observer(0), snapshot(held("order:1", 12, later()), held("order:2", 13, later())));
+        network.send(observer(0), snapshot(held("order:1", 12, later()), held("order:2", 13, later())));
         await().until(() -> shownKeys() == 2);
     }
 
@@ -80,7 +80,7 @@ class ClusterUiTest {
     @Test
     void whenTheLeaderDiesTheTableTheTimeLineAndTheKeysAreRightAgain() {
         robot.clickOn("#rail-cluster");
-        network.say(observer(0), lost(0, System.nanoTime()));
+        network.send(observer(0), lost(0, System.nanoTime()));
         await().until(() -> isShown(robot, "lost"));
         await().untilAsserted(() ->
                 assertThat(robot.lookup("#leaderless").query().isVisible()).isTrue());
@@ -88,13 +88,13 @@ class ClusterUiTest {
         await().until(() -> hasPseudoClass(robot.lookup(".keys-table").query(), "stale"));
         assertThat(shownKeys()).as("the last known").isEqualTo(2);
 
-        say(2, leads(2, 6, 12));
-        say(1, follows(2, 6, 12));
+        send(2, leads(2, 6, 12));
+        send(1, follows(2, 6, 12));
         await().until(() -> network.asked(observer(2)).keys());
         assertThat(hasPseudoClass(robot.lookup(".keys-table").query(), "stale"))
                 .as("until they are read anew")
                 .isTrue();
-        network.say(observer(2), snapshot(held("order:3", 14, later())));
+        network.send(observer(2), snapshot(held("order:3", 14, later())));
         await().until(() -> shownKeys() == 1);
         await().until(() -> !hasPseudoClass(robot.lookup(".keys-table").query(), "stale"));
         await().untilAsserted(
@@ -115,16 +115,16 @@ class ClusterUiTest {
         });
         await().until(() -> isShown(robot, "Nobody waits."));
 
-        network.say(observer(0), lost(0, System.nanoTime()));
+        network.send(observer(0), lost(0, System.nanoTime()));
         await().until(() -> isShown(robot, "It is not known who waits now."));
         await().untilAsserted(() -> assertThat(robot.lookup(".connection-bar .link-words")
                         .<Labeled>query()
                         .getText())
                 .contains("reports that n0 is the leader, but this console cannot reach n0."));
 
-        say(2, leads(2, 6, 12));
+        send(2, leads(2, 6, 12));
         await().until(() -> network.asked(observer(2)).keys());
-        network.say(observer(2), snapshot(Observations.held(Key.of("order:1"), 12, 12_000, "")));
+        network.send(observer(2), snapshot(Observations.held(Key.of("order:1"), 12, 12_000, "")));
         await().untilAsserted(() -> assertThat(
                         robot.lookup("10.0.3.12:4000 (last known)").queryAll())
                 .as("in the table and in the details")
@@ -138,14 +138,14 @@ class ClusterUiTest {
         robot.clickOn(client(1).toString());
         await().until(() -> network.asked(observer(1)).keys());
         assertThat(network.asked(observer(1)).events()).isFalse();
-        network.say(observer(1), snapshot(held("order:1", 12, later()), held("order:2", 99, later())));
-        say(0, leads(0, 5, 11));
-        say(1, follows(0, 5, 10));
+        network.send(observer(1), snapshot(held("order:1", 12, later()), held("order:2", 99, later())));
+        send(0, leads(0, 5, 11));
+        send(1, follows(0, 5, 10));
         await().until(() -> isShown(robot, "lag: another token"));
 
         await().until(() -> {
-            say(0, leads(0, 5, 11));
-            say(1, follows(0, 5, 11));
+            send(0, leads(0, 5, 11));
+            send(1, follows(0, 5, 11));
             return isShown(robot, "another token");
         });
         robot.clickOn("#differences-only");
@@ -162,7 +162,7 @@ class ClusterUiTest {
 
     @Test
     void statesThatDifferAreARedStripAcrossEveryViewUntilItIsAcknowledged() {
-        say(2, follows(0, 5, 10).setStateChecksum(666));
+        send(2, follows(0, 5, 10).setStateChecksum(666));
         await().until(() -> robot.lookup("#divergence-banner").query().isVisible());
         robot.clickOn("#rail-actions");
         assertThat(robot.lookup("#divergence-banner").query().isVisible()).isTrue();
@@ -173,8 +173,8 @@ class ClusterUiTest {
         await().until(() -> !robot.lookup("#divergence-banner").query().isVisible());
     }
 
-    private void say(int slot, NodeFigures.Builder figures) {
-        network.say(observer(slot), says(figures, System.nanoTime()));
+    private void send(int slot, NodeFigures.Builder figures) {
+        network.send(observer(slot), says(figures, System.nanoTime()));
     }
 
     private static Signal snapshot(ReportedKey... keys) {

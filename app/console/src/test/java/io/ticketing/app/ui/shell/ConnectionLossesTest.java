@@ -146,7 +146,7 @@ class ConnectionLossesTest {
 
     private void take(Action action) {
         steps.reduce(action);
-        losses.look(steps.state(), nowNanos);
+        losses.update(steps.state(), nowNanos);
         told.addAll(losses.due(nowNanos));
     }
 

@@ -6,26 +6,26 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.app.archive.DiskArchive;
 import io.ticketing.app.audit.AuditFile;
 import io.ticketing.app.audit.AuditTrail;
-import io.ticketing.app.console.PastDisplay;
-import io.ticketing.app.console.ReplayWindow;
+import io.ticketing.app.console.HistoryDisplay;
+import io.ticketing.app.console.ReplayWindowFactory;
 import io.ticketing.app.drill.FakeDrills;
 import io.ticketing.app.fx.FxBridge;
 import io.ticketing.app.fx.Ticker;
+import io.ticketing.app.history.Backfill;
 import io.ticketing.app.insight.InsightFeed;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.intent.IntentRunner;
-import io.ticketing.app.intent.Permission;
+import io.ticketing.app.intent.RequestGuard;
 import io.ticketing.app.intent.Sandbox;
 import io.ticketing.app.intent.TappedNetwork;
 import io.ticketing.app.intent.TcpNetwork;
-import io.ticketing.app.keyring.FakeKeyRing;
-import io.ticketing.app.names.ReverseNames;
+import io.ticketing.app.keyring.FakeKeyring;
+import io.ticketing.app.names.ReverseDnsCache;
 import io.ticketing.app.names.ServerNames;
-import io.ticketing.app.past.Backfill;
 import io.ticketing.app.recording.BackgroundRecorder;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.settings.SettingsFile;
-import io.ticketing.app.settings.SettingsKeeper;
+import io.ticketing.app.settings.SettingsStore;
 import io.ticketing.app.state.ClusterObservations;
 import io.ticketing.app.state.Safeguards;
 import io.ticketing.app.state.SerialExecutor;
@@ -36,7 +36,7 @@ import io.ticketing.app.threshold.AlarmFeed;
 import io.ticketing.app.ui.connect.ConnectViewModel;
 import io.ticketing.app.ui.drill.DrillViewModel;
 import io.ticketing.app.ui.kit.WindowClocks;
-import io.ticketing.app.ui.recordings.PastViewModel;
+import io.ticketing.app.ui.recordings.HistoryViewModel;
 import io.ticketing.app.ui.recordings.RecordingsViewModel;
 import io.ticketing.protocol.HostPort;
 import java.nio.file.Path;
@@ -58,15 +58,16 @@ final class ConsoleFixture {
 
     final FakeNetwork network = new FakeNetwork();
     final FakeDrills drills = new FakeDrills();
-    final FakeKeyRing ring = new FakeKeyRing();
+    final FakeKeyring keyring = new FakeKeyring();
     final ConnectViewModel servers;
-    final ServerNames names = new ServerNames(new ReverseNames(_ -> "host.example", Runnable::run, System::nanoTime));
+    final ServerNames names =
+            new ServerNames(new ReverseDnsCache(_ -> "host.example", Runnable::run, System::nanoTime));
     final BackgroundRecorder recorder = new BackgroundRecorder(System::nanoTime, InstantSource.system());
-    final ReplayWindow recordings;
-    final PastViewModel past;
+    final ReplayWindowFactory recordings;
+    final HistoryViewModel history;
     final ConsoleWindow window;
     final Scene scene;
-    private final SettingsKeeper keeper;
+    private final SettingsStore keeper;
     private final ExecutorService worker = new SerialExecutor("test-worker");
     private final Store store = new Store(System::nanoTime);
     private final InsightFeed insights = new InsightFeed(store, System::nanoTime);
@@ -86,31 +87,31 @@ final class ConsoleFixture {
         runner = new IntentRunner(
                 store,
                 new TappedNetwork(network, recorder.tap()),
-                new PretendedSandbox(),
+                new StubSandbox(),
                 System::nanoTime,
                 trail,
-                new Permission(false));
-        keeper = new SettingsKeeper(
+                new RequestGuard(false));
+        keeper = new SettingsStore(
                 new SettingsFile(settings),
                 new SettingsFile(settings).load().settings().withTheme(theme),
                 _ -> {});
         servers = new ConnectViewModel(
                 keeper,
-                ring.tokenStore(settings.resolveSibling("tokens.sealed")),
+                keyring.tokenStore(settings.resolveSibling("tokens.sealed")),
                 Tokens.NONE,
                 runner::run,
                 worker,
                 FxBridge::later,
                 InstantSource.system());
-        recordings = new ReplayWindow(keeper, worker, worker, System::nanoTime, drills, audit, archive, servers);
-        past = new PastDisplay(stage, recordings).model();
+        recordings = new ReplayWindowFactory(keeper, worker, worker, System::nanoTime, drills, audit, archive, servers);
+        history = new HistoryDisplay(stage, recordings).model();
         window = new ConsoleWindow(new ConsoleServices(
                 keeper,
                 servers,
                 names,
                 settings.resolveSibling("home"),
                 runner::run,
-                WindowClocks.ofPresent(System::nanoTime),
+                WindowClocks.live(System::nanoTime),
                 worker,
                 FxBridge::later,
                 () -> 4_711,
@@ -119,12 +120,12 @@ final class ConsoleFixture {
                 alarms,
                 audit,
                 archive,
-                new RecordingsPart.OfPresent(
+                new WindowMode.LiveMode(
                         new RecordingsViewModel(recorder, System::nanoTime, recordings::open, worker, FxBridge::later),
-                        Optional.of(past))));
+                        Optional.of(history))));
         scene = new Scene(window, width, height);
         bridge = new FxBridge(store);
-        bridge.show(window::accept);
+        bridge.addView(window::accept);
         ticker.onTick(window::tick);
         ticker.start();
         stage.setScene(scene);
@@ -214,7 +215,7 @@ final class ConsoleFixture {
     }
 
     /** A sandbox that starts no server, and at once returns the address that the fake network serves. */
-    static final class PretendedSandbox implements Sandbox {
+    static final class StubSandbox implements Sandbox {
         @Override
         public Start start(boolean withLoad) {
             return new Start.Running(TARGET);

@@ -240,7 +240,7 @@ class ConsoleUiTest {
     void aSilentLinkGreysTheTableAndTurnsForceReleaseOff() {
         showKeys();
         select(robot, "order:1");
-        network.say(new Signal.Silent(System.nanoTime()));
+        network.send(new Signal.Silent(System.nanoTime()));
 
         await().until(() -> robot.lookup("#action-force").queryButton().isDisabled());
         await().untilAsserted(() -> assertThat(table(robot).getPseudoClassStates())

@@ -2,9 +2,9 @@ package io.ticketing.app.ui.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.ticketing.app.drill.DrillReportFormatter;
 import io.ticketing.app.drill.DrillStories;
 import io.ticketing.app.drill.ReportHtml;
-import io.ticketing.app.drill.ReportText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -19,7 +19,7 @@ class DrillReportTest {
     @Tag("clients")
     void theOutageIsShadedAndNamedWhereItWas(@TempDir Path folder) throws Exception {
         String page = ReportHtml.of(
-                List.of(DrillStories.sound()), Instant.parse("2025-12-01T12:00:00.123Z"), ReportText.ENGLISH);
+                List.of(DrillStories.sound()), Instant.parse("2025-12-01T12:00:00.123Z"), DrillReportFormatter.ENGLISH);
 
         String document =
                 new Chromium(folder).open(Files.writeString(folder.resolve("drill.html"), page), "drill-report", 920);
@@ -28,7 +28,7 @@ class DrillReportTest {
         assertThat(document)
                 .contains(
                         "<rect x=\"179.52\" y=\"20\" width=\"60.72\"",
-                        ReportText.ENGLISH.millis(1_012.0) + "</text>",
+                        DrillReportFormatter.ENGLISH.millis(1_012.0) + "</text>",
                         "12:00:00Z");
     }
 }

@@ -3,15 +3,15 @@ package io.ticketing.app.ui.shell;
 import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.ticketing.app.drawing.Mark;
+import io.ticketing.app.drawing.DrawingElement;
 import io.ticketing.app.drill.ClientSpans;
 import io.ticketing.app.drill.DrillStories;
 import io.ticketing.app.drill.FakeDrills;
 import io.ticketing.app.drill.Fault;
 import io.ticketing.app.drill.Injection;
 import io.ticketing.app.drill.LabStatus;
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.export.Exportable;
-import io.ticketing.app.export.Instants;
 import io.ticketing.app.fx.Frame;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.settings.Settings;
@@ -59,18 +59,18 @@ class FailoverUiTest {
     private final List<Intent> intents = new CopyOnWriteArrayList<>();
     private final AtomicLong now = new AtomicLong(TENTH);
     private final Steps steps = new Steps(now::get);
-    private ClusterView room;
+    private ClusterView view;
 
     @Start
     void start(Stage stage) {
         DrillViewModel model = new DrillViewModel(drills, Optional.empty(), Runnable::run, Runnable::run);
-        room = new ClusterView(
+        view = new ClusterView(
                 new NodesViewModel(_ -> {}, false),
                 Optional.of(model),
-                () -> new Instants(now.get(), ClusterObservations.NOON_MILLIS + now.get() / 1_000_000),
+                () -> new ClockMapping(now.get(), ClusterObservations.NOON_MILLIS + now.get() / 1_000_000),
                 intents::add,
                 () -> {});
-        stage.setScene(new Scene(room, 1_154, 700));
+        stage.setScene(new Scene(view, 1_154, 700));
         Theming.apply(stage.getScene(), Settings.Theme.LIGHT, 100);
         stage.show();
     }
@@ -118,7 +118,7 @@ class FailoverUiTest {
         assertThat(text("#cluster-headline")).isEqualTo("n0 leads; 3 of 3 nodes are heard.");
         assertThat(robot.lookup("#fault-sigkill-0").tryQuery()).isEmpty();
 
-        say(0, new Signal.Silent(now.get()));
+        send(0, new Signal.Silent(now.get()));
         pass(9, NOBODY, 0, 1, 2);
         pass(1, 1, 0, 1, 2);
         assertThat(text("#cluster-headline")).endsWith("no leader seen for 1,000 ms.");
@@ -150,7 +150,7 @@ class FailoverUiTest {
     @EnumSource(names = {"LIGHT", "DARK"})
     @Tag("pictures")
     void aFailoverDraws(Settings.Theme theme) throws Exception {
-        robot.interact(() -> Theming.apply(room.getScene(), theme, 100));
+        robot.interact(() -> Theming.apply(view.getScene(), theme, 100));
         keep(9, 0, 780);
         keep(2, 0, 840);
         connectToLab();
@@ -166,12 +166,12 @@ class FailoverUiTest {
                         new ClientSpans.Span(killed + 13 * TENTH, now.get(), true)));
         keep(0, killed, 1_312);
         compare();
-        Screenshots.take("cluster-" + theme.name().toLowerCase(Locale.ROOT) + "-1240", room);
+        Screenshots.take("cluster-" + theme.name().toLowerCase(Locale.ROOT) + "-1240", view);
     }
 
     private void connect() {
         steps.reduce(new Action.TargetChosen(target, false));
-        IntStream.range(0, 3).forEach(slot -> say(slot, ClusterObservations.connected(slot)));
+        IntStream.range(0, 3).forEach(slot -> send(slot, ClusterObservations.connected(slot)));
         pass(120, 0, 5, 0, 1, 2);
     }
 
@@ -193,13 +193,13 @@ class FailoverUiTest {
     private long killLeader() {
         long killed = now.get();
         lab(Set.of(Fault.SIGKILL), List.of(new Injection(Fault.SIGKILL, 0, killed)), List.of());
-        say(0, ClusterObservations.lost(0, killed));
+        send(0, ClusterObservations.lost(0, killed));
         pass(12, NOBODY, 0, 1, 2);
         return killed;
     }
 
     private void restartFirstNode() {
-        say(0, new Signal.Connected(ClusterObservations.observer(0), ClusterObservations.welcome(0, "again")));
+        send(0, new Signal.Connected(ClusterObservations.observer(0), ClusterObservations.welcome(0, "again")));
         pass(80, 2, 5, 0, 1, 2);
     }
 
@@ -225,14 +225,14 @@ class FailoverUiTest {
                 long at = now.addAndGet(TENTH);
                 for (int slot : speaking) {
                     Role role = slot == leader ? Role.ROLE_LEADER : Role.ROLE_FOLLOWER;
-                    say(
+                    send(
                             slot,
                             ClusterObservations.says(
                                     ClusterObservations.figures(role, leader, leader == 0 ? 1 : 2, at / TENTH)
                                             .setConnections(2),
                                     at));
                 }
-                room.accept(new Frame(
+                view.accept(new Frame(
                         steps.state(),
                         false,
                         false,
@@ -240,13 +240,13 @@ class FailoverUiTest {
                         Collections.nCopies(grants, Observations.granted(Key.of("k"), 1, 0, 1, at)),
                         0));
             }
-            room.tick(now.get());
+            view.tick(now.get());
             return null;
         });
         UiRobot.settle();
     }
 
-    private void say(int slot, Signal signal) {
+    private void send(int slot, Signal signal) {
         steps.reduce(new Action.Observed(target, ClusterObservations.observer(slot), signal));
     }
 
@@ -255,11 +255,11 @@ class FailoverUiTest {
     }
 
     private List<String> drawn(String chart) {
-        return onFx(() -> room.exports(() -> new Instants(0, 0)).stream()
+        return onFx(() -> view.exports(() -> new ClockMapping(0, 0)).stream()
                 .filter(each -> each.id().equals(chart))
-                .flatMap(each -> ((Exportable.Chart) each).drawing().get().marks().stream())
-                .filter(Mark.Text.class::isInstance)
-                .map(mark -> ((Mark.Text) mark).whole())
+                .flatMap(each -> ((Exportable.Chart) each).drawing().get().elements().stream())
+                .filter(DrawingElement.Text.class::isInstance)
+                .map(element -> ((DrawingElement.Text) element).fullText())
                 .toList());
     }
 }

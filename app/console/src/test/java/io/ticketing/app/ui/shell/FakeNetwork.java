@@ -98,33 +98,33 @@ final class FakeNetwork implements Network {
     }
 
     /** Sends a signal from the only server. */
-    void say(Signal signal) {
+    void send(Signal signal) {
         sessions.values().forEach(session -> session.accept(signal));
     }
 
     /** Sends a signal from the node at the given observer address. The signal is dropped if the node has no session. */
-    void say(HostPort node, Signal signal) {
+    void send(HostPort node, Signal signal) {
         sessions.getOrDefault(node, _ -> {}).accept(signal);
     }
 
     void snapshot(ReportedKey... keys) {
-        say(new Signal.Snapshot(List.of(keys), keys.length, System.nanoTime()));
+        send(new Signal.Snapshot(List.of(keys), keys.length, System.nanoTime()));
     }
 
     void change(ReportedKey... keys) {
-        say(new Signal.Delta(List.of(keys), List.of(), keys.length, 1, System.nanoTime()));
+        send(new Signal.Delta(List.of(keys), List.of(), keys.length, 1, System.nanoTime()));
     }
 
     void drop(String key) {
-        say(new Signal.Delta(List.of(), List.of(Key.of(key)), 0, 1, System.nanoTime()));
+        send(new Signal.Delta(List.of(), List.of(Key.of(key)), 0, 1, System.nanoTime()));
     }
 
     void script(ReportedEvent... events) {
-        say(new Signal.Events(List.of(events), 0));
+        send(new Signal.Events(List.of(events), 0));
     }
 
     void figures(int connections, long changes) {
-        say(new Signal.Figures(
+        send(new Signal.Figures(
                 NodeFigures.newBuilder()
                         .setConnections(connections)
                         .setWaiters(3)
@@ -132,7 +132,7 @@ final class FakeNetwork implements Network {
                         .setChanges(changes)
                         .build(),
                 System.nanoTime()));
-        say(new Signal.RoundTrip(420_000, 12));
+        send(new Signal.RoundTrip(420_000, 12));
     }
 
     /** Answers at once with the outcome that the test has set. */

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.archive.EventLine;
-import io.ticketing.app.past.PastRecordings;
-import io.ticketing.app.past.PastReplay;
+import io.ticketing.app.history.HistoryRecordings;
+import io.ticketing.app.history.HistoryReplay;
 import io.ticketing.app.recording.Recording;
 import io.ticketing.app.replay.StoreSeeker;
 import io.ticketing.app.sandbox.Servers;
@@ -66,7 +66,7 @@ class GoingBackUiTest {
      */
     @BeforeEach
     void liveAndRestart() {
-        PastFolder history = new PastFolder(folder.resolve("history"));
+        TestHistoryDirectory history = new TestHistoryDirectory(folder.resolve("history"));
         AtomicLong skipped = new AtomicLong();
         Clocks real = Clocks.system();
         Clocks earlier = new Clocks(
@@ -121,7 +121,8 @@ class GoingBackUiTest {
     @Test
     void aLinkOpensItsKeyAtItsMomentAndIsCopiedFromThere(FxRobot robot) throws Exception {
         String link = ProfileLink.write(target, Optional.of(KEY), whileHeld);
-        robot.interact(() -> console.past.follow(target, ((ProfileLink.Parsed.Link) ProfileLink.parse(link)).link()));
+        robot.interact(
+                () -> console.history.follow(target, ((ProfileLink.Parsed.Link) ProfileLink.parse(link)).link()));
         console.connect(target);
 
         awaitKey(KEY);
@@ -138,7 +139,7 @@ class GoingBackUiTest {
         console.connect(target);
         // The menu offers only what a live node can provide, and the statistics arrive before the node counts as live.
         awaitKey(Key.of("today"));
-        await().until(() -> console.past.live().facts().figures().getHistoryMillis() > 60_000);
+        await().until(() -> console.history.live().facts().figures().getHistoryMillis() > 60_000);
 
         robot.clickOn("#go-back").clickOn("#go-back-1");
 
@@ -147,10 +148,10 @@ class GoingBackUiTest {
 
     @Test
     @Tag("pictures")
-    void thePastIsDrawnInBothLooksAndTheWindowKeepsItsNewSizeOnReturn(FxRobot robot) throws Exception {
+    void historyIsDrawnInBothThemesAndTheWindowKeepsItsNewSizeOnReturn(FxRobot robot) throws Exception {
         console.connect(target);
         awaitKey(Key.of("today"));
-        robot.interact(() -> console.past.goTo(whileHeld, Optional.of(KEY)));
+        robot.interact(() -> console.history.goTo(whileHeld, Optional.of(KEY)));
         awaitKey(KEY);
         Screenshots.take("going-back-light", shown());
         robot.interact(() -> {
@@ -170,16 +171,16 @@ class GoingBackUiTest {
     }
 
     @Test
-    void theEventsOfBothLivesAreListedOnceAndSavedAsARecording() throws Exception {
+    void theEventsOfBothRunsAreListedOnceAndSavedAsARecording() throws Exception {
         console.connect(target);
         await().untilAsserted(() -> assertThat(UiRobot.onFx(this::listed))
                 .containsExactly("payment:settle 1", "payment:settle 2", "today 1", "today 2"));
 
         Path file = folder.resolve("hour.rec");
-        PastRecordings.saveLastHour(console.past.live(), file).join();
+        HistoryRecordings.saveLastHour(console.history.live(), file).join();
 
         try (Recording recording = Recording.open(file)) {
-            assertThat(recording.flaws()).isEmpty();
+            assertThat(recording.defects()).isEmpty();
             assertThat(new StoreSeeker(recording, 0).keysAt(recording.nanos(whileHeld.toEpochMilli())))
                     .containsOnlyKeys(KEY);
         }
@@ -189,21 +190,21 @@ class GoingBackUiTest {
         console.window.open("events");
         return console.window.lookupAll(".table-view").stream()
                 .flatMap(table -> ((TableView<?>) table).getItems().stream())
-                .flatMap(line -> line instanceof EventLine.Happened one ? Stream.of(one.event()) : Stream.empty())
+                .flatMap(line -> line instanceof EventLine.OfEvent one ? Stream.of(one.event()) : Stream.empty())
                 .map(event -> event.keys().getFirst().text() + " " + event.sequence())
                 .toList();
     }
 
     @Test
-    void theFilesOfAPastGoWhenItIsClosed() {
+    void closingAHistoryReplayDeletesItsFiles() {
         console.connect(target);
         awaitKey(Key.of("today"));
-        PastReplay past =
-                PastRecordings.replayAt(console.past.live(), whileHeld).join();
-        Path files = past.replay().recorded().file().getParent();
+        HistoryReplay history =
+                HistoryRecordings.replayAt(console.history.live(), whileHeld).join();
+        Path files = history.replay().metadata().file().getParent();
         assertThat(files).isNotEmptyDirectory();
 
-        past.close();
+        history.close();
 
         await().untilAsserted(() -> assertThat(files).doesNotExist());
     }

@@ -49,7 +49,7 @@ class InsightScreenshotsTest {
         open("blocking");
         take("blocking-empty");
         console.connectAndAwaitKeys();
-        BlockedServer.tell(console);
+        BlockedServer.play(console);
         open("blocking");
         BlockedServer.awaitInBlocking(robot);
         take("blocking");
@@ -68,7 +68,7 @@ class InsightScreenshotsTest {
         console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), theme, width, height));
         suffix = "-" + theme.name().toLowerCase(Locale.ROOT) + "-" + width;
         console.connectAndAwaitKeys();
-        LeasedServer.tell(console);
+        LeasedServer.play(console);
         open("patterns");
         await().until(() -> isShown(robot, "The lease is too short."));
         take("patterns");

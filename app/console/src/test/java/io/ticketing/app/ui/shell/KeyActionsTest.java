@@ -29,7 +29,7 @@ class KeyActionsTest {
 
     private final Steps steps = new Steps(() -> SECOND);
     private final KeysViewModel keys =
-            new KeysViewModel(WindowClocks.ofPresent(() -> SECOND), NameTable.EMPTY, Runnable::run, Runnable::run);
+            new KeysViewModel(WindowClocks.live(() -> SECOND), NameTable.EMPTY, Runnable::run, Runnable::run);
     private final List<Intent> intents = new ArrayList<>();
     private final List<Optional<Key>> acquires = new ArrayList<>();
     private final KeyActions actions =
@@ -51,7 +51,7 @@ class KeyActionsTest {
     }
 
     private List<String> whyOff() {
-        return actions.commands().stream().map(PaletteCommand::off).toList();
+        return actions.commands().stream().map(PaletteCommand::disabledReason).toList();
     }
 
     @Test

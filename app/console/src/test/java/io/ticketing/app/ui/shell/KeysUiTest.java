@@ -65,7 +65,7 @@ class KeysUiTest {
 
     @AfterEach
     void stop() throws Exception {
-        robot.interact(() -> console.window.speak(Settings.Language.SYSTEM));
+        robot.interact(() -> console.window.switchLanguage(Settings.Language.SYSTEM));
         console.close();
     }
 
@@ -208,7 +208,7 @@ class KeysUiTest {
     void aConsoleStartsInItsSavedSizeAndForceReleaseIsInSightInASmallWindow() throws Exception {
         Files.writeString(folder.resolve("s.json"), "{version: 3, comfort: {percent: 200}}");
         open(Settings.Theme.DARK, 1_024, 700);
-        robot.interact(() -> console.window.speak(Settings.Language.GERMAN));
+        robot.interact(() -> console.window.switchLanguage(Settings.Language.GERMAN));
         fill();
         assertThat(robot.lookup(".keys-table").queryTableView().getFixedCellSize())
                 .isEqualTo(48);

@@ -115,11 +115,11 @@ class LanguageUiTest {
             console.open(view);
             speak(Language.GERMAN);
             shown().stream()
-                    .filter(text -> english.say(text) && !german.say(text))
+                    .filter(text -> english.matches(text) && !german.matches(text))
                     .forEach(left::add);
             speak(Language.ENGLISH);
             shown().stream()
-                    .filter(text -> german.say(text) && !english.say(text))
+                    .filter(text -> german.matches(text) && !english.matches(text))
                     .forEach(left::add);
         }
         assertThat(left).isEmpty();
@@ -140,7 +140,7 @@ class LanguageUiTest {
 
     private void speak(Language language) throws Exception {
         onFx(() -> {
-            console.window.speak(language);
+            console.window.switchLanguage(language);
             return null;
         });
     }

@@ -53,7 +53,7 @@ class LearnUiTest {
 
     @AfterEach
     void stop(FxRobot robot) throws Exception {
-        robot.interact(() -> console.window.speak(Language.SYSTEM));
+        robot.interact(() -> console.window.switchLanguage(Language.SYSTEM));
         console.close();
     }
 
@@ -133,7 +133,7 @@ class LearnUiTest {
     })
     void spacePlaysALessonToItsSummaryAndOnToTheNext(
             Language language, String summary, String held, String free, String next, FxRobot robot) {
-        robot.clickOn("#rail-learn").interact(() -> console.window.speak(language));
+        robot.clickOn("#rail-learn").interact(() -> console.window.switchLanguage(language));
         for (int step = 0; step < 4; step++) {
             assertThat(text(robot, "#story-question")).endsWith("?");
             robot.type(KeyCode.SPACE);
@@ -167,7 +167,7 @@ class LearnUiTest {
 
     private void enlargeInGerman(FxRobot robot) {
         robot.interact(() -> {
-            console.window.speak(Language.GERMAN);
+            console.window.switchLanguage(Language.GERMAN);
             Theming.apply(console.scene, Theme.DARK, 200);
         });
         UiRobot.settle();

@@ -14,7 +14,7 @@ import io.ticketing.protocol.MatrixRow;
 final class LeasedServer {
     private LeasedServer() {}
 
-    static void tell(ConsoleFixture console) {
+    static void play(ConsoleFixture console) {
         long now = System.nanoTime();
         EventScript script = new EventScript(now - 240 * SECOND);
         for (int round = 0; round < 5; round++) {
@@ -40,6 +40,6 @@ final class LeasedServer {
                 Observed.held("order:17", 901, now + 25 * SECOND),
                 Observed.held("order:18", 902, now + 25 * SECOND),
                 Observed.held("tenant:acme", 903, now + 25 * SECOND));
-        console.network.say(new Signal.Events(script.take(), 0));
+        console.network.send(new Signal.Events(script.take(), 0));
     }
 }

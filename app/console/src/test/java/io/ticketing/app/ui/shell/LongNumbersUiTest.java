@@ -74,7 +74,7 @@ class LongNumbersUiTest {
     void aLongTermIsWholeAndPushesNoColumnOut() throws Exception {
         console.connectCluster();
         await().until(() -> console.network.asked.size() == 3);
-        console.network.say(observer(0), says(leads(0, NUMBER, 1), System.nanoTime()));
+        console.network.send(observer(0), says(leads(0, NUMBER, 1), System.nanoTime()));
         awaitWholeIn(".connection-bar");
         asyncFx(() -> console.window.open("nodes")).get();
         awaitWholeIn(".nodes-table");
@@ -88,7 +88,7 @@ class LongNumbersUiTest {
     @Test
     void aLongNoticeIsWholeWithinTheWindowsWidth(FxRobot robot) throws Exception {
         String notice = "The settings file is damaged. ".repeat(7) + NUMBER;
-        asyncFx(() -> console.window.say(notice)).get();
+        asyncFx(() -> console.window.showNotice(notice)).get();
         Node bar = robot.lookup(".notification-bar").query();
         await().until(asked(() -> showsNumber(bar)));
         assertThat(asyncFx(bar::getLayoutBounds).get().getWidth()).isLessThan(console.scene.getWidth());

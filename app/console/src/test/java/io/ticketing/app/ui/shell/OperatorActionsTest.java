@@ -75,7 +75,7 @@ class OperatorActionsTest {
     }
 
     @Test
-    void aCarriesTheSelectedKeyToTheForm() throws Exception {
+    void pressingAPutsTheSelectedKeyIntoTheAcquireForm() throws Exception {
         connect();
         select(robot);
         robot.type(KeyCode.A);
@@ -120,7 +120,7 @@ class OperatorActionsTest {
     }
 
     @Test
-    void theReasonStandsWithTheRequest() throws Exception {
+    void theReasonIsShownWithTheRequest() throws Exception {
         connect();
         openForceRelease(robot);
         robot.clickOn("#force-reason").write("holder hangs").clickOn("#force-release");
@@ -177,7 +177,7 @@ class OperatorActionsTest {
     }
 
     @Test
-    void theBytesStandByField() throws Exception {
+    void theBytesAreShownFieldByField() throws Exception {
         console.network.acquireOutcome = new AcquireOutcome.Granted(99);
         connect();
         robot.clickOn("#rail-actions").clickOn("#acquire-key").write("k").clickOn("#acquire-button");
@@ -202,7 +202,7 @@ class OperatorActionsTest {
     void aServerWithoutObserverPortIsNotSaidToHoldNothing() throws Exception {
         console.connect();
         await().until(() -> !console.network.subscriptions.isEmpty());
-        console.network.say(new Signal.Lost(
+        console.network.send(new Signal.Lost(
                 ConsoleFixture.TARGET.observer(), Problem.verbatim("Nothing listens there."), System.nanoTime()));
 
         await().until(() -> isShown(robot, "The keys of this server cannot be seen"));
@@ -210,7 +210,7 @@ class OperatorActionsTest {
     }
 
     private void connect() throws Exception {
-        connect(Safeguards.USUAL);
+        connect(Safeguards.NONE);
     }
 
     private void connect(Safeguards safeguards) throws Exception {

@@ -55,7 +55,7 @@ class OverviewUiTest {
     private ConsoleFixture console;
 
     OverviewUiTest(@TempDir Path history) {
-        server = new PaymentsServer(new PastFolder(history));
+        server = new PaymentsServer(new TestHistoryDirectory(history));
     }
 
     @Start
@@ -191,7 +191,7 @@ class OverviewUiTest {
         open(Settings.Theme.DARK, 1_024, 700);
         await().until(() -> robot.lookup("#alarm-badge").query().isVisible());
         try {
-            robot.interact(() -> console.window.speak(Settings.Language.GERMAN));
+            robot.interact(() -> console.window.switchLanguage(Settings.Language.GERMAN));
             for (String view : List.of("blocking", "overview")) {
                 console.open(view);
                 UiRobot.settle();
@@ -204,7 +204,7 @@ class OverviewUiTest {
                             .getText())
                     .startsWith("Alter");
         } finally {
-            robot.interact(() -> console.window.speak(Settings.Language.SYSTEM));
+            robot.interact(() -> console.window.switchLanguage(Settings.Language.SYSTEM));
         }
     }
 
@@ -320,7 +320,7 @@ class OverviewUiTest {
             assertThat(recording.endNanos() - recording.startNanos()).isGreaterThan(TimeUnit.SECONDS.toNanos(90));
         }
 
-        try (PaymentsServer other = new PaymentsServer(new PastFolder(folder.resolve("other")))) {
+        try (PaymentsServer other = new PaymentsServer(new TestHistoryDirectory(folder.resolve("other")))) {
             console.connect(other.target());
             await("the link belongs to the other server")
                     .until(() -> !robot.lookup("#incident-open").query().isVisible());
@@ -364,7 +364,7 @@ class OverviewUiTest {
     @ParameterizedTest
     @CsvSource({"LIGHT, 1280, 800", "DARK, 1280, 800", "LIGHT, 1024, 700", "DARK, 1024, 700"})
     @Tag("pictures")
-    void roomAndWallDraw(Settings.Theme theme, int width, int height) throws Exception {
+    void theOverviewAndTheWallDisplayAreDrawn(Settings.Theme theme, int width, int height) throws Exception {
         String suffix = theme.name().toLowerCase(Locale.ROOT) + "-" + width;
         open(theme, width, height);
         name("billing");

@@ -89,12 +89,12 @@ class PaletteUiTest {
     }
 
     @Test
-    void whatIsOffSaysWhyAndDoesNothing(FxRobot robot) {
+    void aDisabledCommandShowsWhyAndDoesNothing(FxRobot robot) {
         open(robot);
         robot.write("force release").type(KeyCode.ENTER);
         UiRobot.settle();
 
-        assertThat(chosen(robot).off()).isEqualTo("Select a key first.");
+        assertThat(chosen(robot).disabledReason()).isEqualTo("Select a key first.");
         assertThat(robot.lookup("#force-release").tryQuery()).isEmpty();
         assertThat(robot.lookup("#palette-typed").tryQuery()).isPresent();
     }
@@ -110,7 +110,7 @@ class PaletteUiTest {
     }
 
     @Test
-    void whatWasFoundHasRoomBelowTheField(FxRobot robot) throws Exception {
+    void theResultsFitBelowTheField(FxRobot robot) throws Exception {
         open(robot);
         UiRobot.settle();
 

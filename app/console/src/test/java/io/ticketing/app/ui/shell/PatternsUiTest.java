@@ -37,7 +37,7 @@ class PatternsUiTest {
     @BeforeEach
     void connect() {
         console.connectAndAwaitKeys();
-        LeasedServer.tell(console);
+        LeasedServer.play(console);
     }
 
     @AfterEach

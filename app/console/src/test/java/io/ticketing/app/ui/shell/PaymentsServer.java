@@ -37,7 +37,7 @@ final class PaymentsServer implements AutoCloseable {
     private final TicketingServer server;
     private final PaymentsStory story;
 
-    PaymentsServer(PastFolder history) {
+    PaymentsServer(TestHistoryDirectory history) {
         LongSupplier machine = Clocks.system().nanoTime();
         Clocks clocks = new Clocks(() -> machine.getAsLong() + TimeUnit.SECONDS.toNanos(skipped.get()), wall);
         server = history.serve(clocks);
@@ -55,7 +55,7 @@ final class PaymentsServer implements AutoCloseable {
                 skipped.incrementAndGet();
             }
         }
-        story.playOn();
+        story.playInRealTime();
     }
 
     Target target() {

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.app.settings.Profile;
 import io.ticketing.app.settings.ProfileMarks;
 import io.ticketing.app.settings.Settings;
-import io.ticketing.app.settings.TokenPlace;
+import io.ticketing.app.settings.TokenStorage;
 import io.ticketing.app.state.Target;
 import io.ticketing.app.state.Tokens;
 import io.ticketing.app.words.AppProblem;
@@ -55,7 +55,7 @@ class ProfilesUiTest {
     private void save(String name, String place, ProfileMarks marks) throws Exception {
         HostPort client = new HostPort(name + ".example", 5225);
         Target target = new Target(name, client, client.observerByConvention());
-        onFx(() -> console.servers.save(Profile.of(target, place, marks, TokenPlace.NONE), Tokens.NONE));
+        onFx(() -> console.servers.save(Profile.of(target, place, marks, TokenStorage.NONE), Tokens.NONE));
     }
 
     private void connectedTo(int count) {
@@ -72,8 +72,8 @@ class ProfilesUiTest {
         write(robot, "#connect-name", "mine");
         write(robot, "#connect-client-token", "client-secret");
         onFx(() -> robot.lookup("#connect-token-place")
-                .<ChoiceBox<TokenPlace>>query()
-                .setValue(TokenPlace.KEY_RING));
+                .<ChoiceBox<TokenStorage>>query()
+                .setValue(TokenStorage.KEY_RING));
         robot.clickOn("#connect-button");
         connectedTo(1);
 
@@ -91,7 +91,7 @@ class ProfilesUiTest {
     }
 
     @Test
-    void aSavedServerIsOpenedByItsAddressAndForgottenOnlyOnASecondWord(FxRobot robot) throws Exception {
+    void aSavedServerIsOpenedByItsAddressAndForgottenOnlyAfterConfirmation(FxRobot robot) throws Exception {
         save("orders", "prod/eu", new ProfileMarks(ProfileMarks.Colour.RED, true, false));
         save("stock", "prod/us", ProfileMarks.NONE);
         write(robot, "#connect-address", "orders.example");
@@ -118,12 +118,12 @@ class ProfilesUiTest {
     }
 
     @Test
-    void aKeyRingThatDoesNotAnswerIsToldAndTheConsoleGoesOn(FxRobot robot) throws Exception {
-        console.ring.problem = Optional.of(AppProblem.of("keyring.silent"));
+    void aSilentKeyringIsReportedAndTheConsoleStaysUsable(FxRobot robot) throws Exception {
+        console.keyring.problem = Optional.of(AppProblem.of("keyring.silent"));
         HostPort client = new HostPort("db7", 5225);
         Target target = new Target("mine", client, client.observerByConvention());
         onFx(() ->
-                console.servers.connect(Profile.of(target, "", ProfileMarks.NONE, TokenPlace.KEY_RING), Tokens.NONE));
+                console.servers.connect(Profile.of(target, "", ProfileMarks.NONE, TokenStorage.KEY_RING), Tokens.NONE));
 
         await().until(() -> robot.lookup("#connect-standing-words")
                 .<Labeled>query()

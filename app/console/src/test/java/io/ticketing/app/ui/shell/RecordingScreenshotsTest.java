@@ -93,8 +93,8 @@ class RecordingScreenshotsTest {
         await().until(() -> !robot.lookup("#recordings-record").query().isDisabled());
         robot.clickOn("#recordings-record");
         await().until(() -> text(robot, "#recordings-status").startsWith("Recording to "));
-        new BusyServer(console.network, System.nanoTime()).tell();
-        console.network.say(new Signal.Events(
+        new BusyServer(console.network, System.nanoTime()).play();
+        console.network.send(new Signal.Events(
                 new EventScript(System.nanoTime()).busy(6, "user:1").take(), 0));
         Screenshots.take("recordings-" + suffix, console.window);
         robot.clickOn("#recordings-record");

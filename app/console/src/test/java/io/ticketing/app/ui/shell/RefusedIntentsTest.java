@@ -7,8 +7,8 @@ import io.ticketing.app.audit.AuditLine;
 import io.ticketing.app.audit.AuditTrail;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.intent.IntentRunner;
-import io.ticketing.app.intent.Permission;
-import io.ticketing.app.release.ReleaseOrder;
+import io.ticketing.app.intent.RequestGuard;
+import io.ticketing.app.release.ForceReleaseRequest;
 import io.ticketing.app.release.SeenLock;
 import io.ticketing.app.state.ClusterObservations;
 import io.ticketing.app.state.RequestEntry;
@@ -44,10 +44,10 @@ class RefusedIntentsTest {
         return new IntentRunner(
                 store,
                 network,
-                new ConsoleFixture.PretendedSandbox(),
+                new ConsoleFixture.StubSandbox(),
                 System::nanoTime,
                 trail,
-                new Permission(readOnly, this::marksOf));
+                new RequestGuard(readOnly, this::marksOf));
     }
 
     /** Marks the last node of the cluster as read-only, as a saved profile would. */
@@ -105,7 +105,7 @@ class RefusedIntentsTest {
     void aBatchIsOneEntryThatKnowsEachTokenThatItForced() {
         List<SeenLock> locks = List.of(new SeenLock(KEY, 12), new SeenLock(Key.of("order:2"), 13));
         runner.run(new Intent.Connect(ConsoleFixture.TARGET));
-        runner.run(new Intent.ForceRelease(new ReleaseOrder(locks, "", "")));
+        runner.run(new Intent.ForceRelease(new ForceReleaseRequest(locks, "", "")));
 
         await().until(() -> store.state().requests().stream().anyMatch(entry -> !entry.isRunning()));
         assertThat(store.state().requests())
@@ -122,10 +122,10 @@ class RefusedIntentsTest {
     }
 
     @Test
-    void theMarkOfANodeThatAnotherTellsOfCounts() {
+    void theMarkOfADiscoveredNodeApplies() {
         runner.run(new Intent.Connect(Target.at(ClusterObservations.client(0))));
         await().until(() -> {
-            network.say(ClusterObservations.observer(0), ClusterObservations.connected(0));
+            network.send(ClusterObservations.observer(0), ClusterObservations.connected(0));
             return store.state()
                     .target()
                     .filter(target -> target.safeguards().readOnly())
@@ -146,7 +146,7 @@ class RefusedIntentsTest {
     void aReadOnlyConsoleSendsNothingToAnyProfile() {
         runner.close();
         runner = runner(true);
-        isRefused(ended(Safeguards.USUAL, force("order:1")), "--read-only");
+        isRefused(ended(Safeguards.NONE, force("order:1")), "--read-only");
         assertThat(store.state().target())
                 .hasValueSatisfying(target -> assertThat(target.safeguards().readOnly())
                         .as("what banner and buttons go by")
@@ -169,28 +169,28 @@ class RefusedIntentsTest {
     void whatWasMeantForTheServerShownBeforeIsNotSentToTheNextOne() {
         Target before = Target.at(new HostPort("10.0.3.9", 5225));
 
-        isRefused(ended(Safeguards.USUAL, force("").to(Optional.of(before))), "another server");
-        isRefused(ended(Safeguards.USUAL, new Intent.Release(KEY, 12).to(Optional.of(before))), "another server");
-        isRefused(ended(Safeguards.USUAL, new Intent.Acquire(KEY, 0, 30, 1).to(Optional.empty())), "another server");
+        isRefused(ended(Safeguards.NONE, force("").to(Optional.of(before))), "another server");
+        isRefused(ended(Safeguards.NONE, new Intent.Release(KEY, 12).to(Optional.of(before))), "another server");
+        isRefused(ended(Safeguards.NONE, new Intent.Acquire(KEY, 0, 30, 1).to(Optional.empty())), "another server");
         assertThat(written).isEmpty();
     }
 
     @Test
     void whatIsMeantForTheServerThatIsConnectedIsSent() {
-        assertThat(ended(Safeguards.USUAL, force("").to(Optional.of(ConsoleFixture.TARGET)))
+        assertThat(ended(Safeguards.NONE, force("").to(Optional.of(ConsoleFixture.TARGET)))
                         .status())
                 .isInstanceOf(RequestStatus.Released.class);
     }
 
     @Test
-    void whatCannotBeWrittenDownIsNotSent() {
+    void aRequestThatCannotBeAuditedIsNotSent() {
         disk = Optional.of("The disk is full.");
-        isRefused(ended(Safeguards.USUAL, force("")), "The disk is full.");
+        isRefused(ended(Safeguards.NONE, force("")), "The disk is full.");
     }
 
     @Test
-    void whatIsSentStandsInTheTrailWithItsOutcome() {
-        assertThat(ended(Safeguards.USUAL, force("")).status()).isInstanceOf(RequestStatus.Released.class);
+    void aSentRequestIsAuditedWithItsOutcome() {
+        assertThat(ended(Safeguards.NONE, force("")).status()).isInstanceOf(RequestStatus.Released.class);
 
         await().untilAsserted(
                         () -> assertThat(written).extracting(AuditLine::outcome).startsWith("", "released"));

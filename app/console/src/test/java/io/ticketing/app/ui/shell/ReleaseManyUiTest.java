@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.ticketing.app.audit.AuditFile;
-import io.ticketing.app.release.ReleaseOrder;
+import io.ticketing.app.release.ForceReleaseRequest;
 import io.ticketing.app.settings.Settings;
 import io.ticketing.app.state.Safeguards;
 import io.ticketing.client.ReleaseRequest;
@@ -112,7 +112,7 @@ class ReleaseManyUiTest {
 
     @Test
     void selectedRowsAreReleasedWithTheTokensThatTheDialogListed() {
-        connect(Safeguards.USUAL, 6);
+        connect(Safeguards.NONE, 6);
         robot.clickOn("shard:10000")
                 .press(KeyCode.SHIFT)
                 .clickOn("shard:10002")
@@ -133,14 +133,14 @@ class ReleaseManyUiTest {
 
     @Test
     void theKeysOfHoldersThatAreGoneCanBeSelectedAllAtOnceButNotReleasedByStaleData() {
-        connect(Safeguards.USUAL, 3);
+        connect(Safeguards.NONE, 3);
         robot.clickOn("#filter-gone");
         await().until(() -> onFx(() -> console.window.keys().shown().size()) == 3);
         UiRobot.settle();
         robot.clickOn("shard:10001").push(KeyCode.CONTROL, KeyCode.A).type(KeyCode.F);
         awaitSaid("#force-sentence", "Release 3 locks");
 
-        console.network.say(new Signal.Silent(System.nanoTime()));
+        console.network.send(new Signal.Silent(System.nanoTime()));
 
         awaitSaid("#force-standing", "The data is not live");
         assertThat(robot.lookup("#force-holder").<Labeled>query().getText()).isEmpty();
@@ -149,7 +149,7 @@ class ReleaseManyUiTest {
 
     @Test
     void moreLocksThanTheLimitAreRefusedWithTheLimit() {
-        connect(Safeguards.USUAL, ReleaseOrder.MAX_LOCKS);
+        connect(Safeguards.NONE, ForceReleaseRequest.MAX_LOCKS);
         robot.clickOn("alive").push(KeyCode.CONTROL, KeyCode.A).type(KeyCode.F);
 
         awaitSaid("#force-refusal", "You chose 20001 locks, but at most 20000 can be released at once.");

@@ -90,7 +90,7 @@ class ScreenshotsTest {
                     !robot.lookup("#audit-table").queryTableView().getItems().isEmpty());
             take("audit-" + suffix, console);
             open(console, "keys");
-            console.network.say(new Signal.Silent(System.nanoTime()));
+            console.network.send(new Signal.Silent(System.nanoTime()));
             await().until(() -> robot.lookup("#action-force").queryButton().isDisabled());
             take("keys-stale-" + suffix, console);
             production(console, robot, suffix);

@@ -46,7 +46,7 @@ class TourUiTest {
     @AfterEach
     void stop() throws Exception {
         onFx(() -> {
-            console.window.speak(Language.SYSTEM);
+            console.window.switchLanguage(Language.SYSTEM);
             return null;
         });
         console.close();
@@ -129,7 +129,7 @@ class TourUiTest {
     void theTourSpeaksGermanInTheMiddle(FxRobot robot) throws Exception {
         robot.clickOn("#start-tour");
         onFx(() -> {
-            console.window.speak(Language.GERMAN);
+            console.window.switchLanguage(Language.GERMAN);
             return null;
         });
         assertThat(title(robot)).isEqualTo("Rundgang, 1 von 12: In drei Minuten durch die Konsole");

@@ -37,7 +37,7 @@ class UncaughtErrorUiTest {
 
     @Test
     void anErrorIsANoticeWithItsDetailsToCopyAndTheConsoleGoesOn(FxRobot robot) throws Exception {
-        Platform.runLater(() -> console.window.sayError("It broke.", "the details"));
+        Platform.runLater(() -> console.window.showError("It broke.", "the details"));
 
         await().until(() -> robot.lookup("Copy details").tryQuery().isPresent());
         assertThat(robot.lookup((Labeled label) ->

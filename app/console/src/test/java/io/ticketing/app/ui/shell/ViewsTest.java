@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.export.Exportable;
-import io.ticketing.app.export.Rows;
+import io.ticketing.app.export.ExportedText;
+import io.ticketing.app.export.RowSource;
 import io.ticketing.app.export.Sheet;
 import io.ticketing.app.export.TableSnapshot;
-import io.ticketing.app.export.Written;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.scene.Group;
@@ -19,9 +19,9 @@ class ViewsTest {
     private long now = 1;
 
     /** Returns a view that exports the time of each tick that it has received. */
-    private static Feature clock(String id) {
+    private static ViewEntry clock(String id) {
         List<Long> seen = new ArrayList<>();
-        return new Feature(
+        return new ViewEntry(
                 id,
                 id,
                 MaterialDesignK.KEY,
@@ -32,7 +32,7 @@ class ViewsTest {
     }
 
     private static TableSnapshot captured(List<Long> seen) {
-        return new Sheet<Long>(List.of(new Sheet.Field<>("nanos", Cell.Whole::new)), Rows.of(seen));
+        return new Sheet<Long>(List.of(new Sheet.Field<>("nanos", Cell.Whole::new)), RowSource.of(seen));
     }
 
     private List<Exportable> offered() {
@@ -41,7 +41,7 @@ class ViewsTest {
 
     @Test
     void whatTheOpenViewShowsIsOfferedFirst() {
-        views.offer(List.of(clock("keys"), clock("waiting"), clock("alarms")));
+        views.setViews(List.of(clock("keys"), clock("waiting"), clock("alarms")));
         views.open("waiting");
 
         assertThat(offered()).extracting(Exportable::id).containsExactly("waiting", "keys", "alarms");
@@ -49,12 +49,12 @@ class ViewsTest {
 
     @Test
     void aViewThatIsNotOpenIsExportedAsItIsByThen() {
-        views.offer(List.of(clock("keys"), clock("waiting")));
+        views.setViews(List.of(clock("keys"), clock("waiting")));
         views.open("keys");
         views.tick(now);
         Exportable.Table waiting = (Exportable.Table) offered().getLast();
         now = 7;
 
-        assertThat(Written.csv(waiting.now().get().sheet())).containsExactly("nanos", "7");
+        assertThat(ExportedText.csv(waiting.now().get().sheet())).containsExactly("nanos", "7");
     }
 }

@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.ticketing.app.audit.AuditTrail;
 import io.ticketing.app.intent.Intent;
 import io.ticketing.app.intent.IntentRunner;
-import io.ticketing.app.intent.Permission;
+import io.ticketing.app.intent.RequestGuard;
 import io.ticketing.app.state.Store;
 import io.ticketing.observer.ObserverSubscription;
 import io.ticketing.protocol.Key;
@@ -27,10 +27,10 @@ class WatchedQueuesTest {
                 IntentRunner runner = new IntentRunner(
                         store,
                         network,
-                        new ConsoleFixture.PretendedSandbox(),
+                        new ConsoleFixture.StubSandbox(),
                         System::nanoTime,
                         trail,
-                        new Permission(false))) {
+                        new RequestGuard(false))) {
             runner.run(new Intent.Connect(ConsoleFixture.TARGET));
             runner.run(new Intent.WatchQueues(Set.of(KEY)));
             runner.run(new Intent.Connect(ConsoleFixture.TARGET));

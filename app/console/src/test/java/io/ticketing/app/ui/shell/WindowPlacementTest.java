@@ -42,7 +42,7 @@ class WindowPlacementTest {
         "1300, 100, true",
         "-600, 100, true",
     })
-    void whatCountsIsWhetherItsTitleBarCanBeReached(double x, double y, boolean stays) {
+    void aWindowStaysOnlyIfItsTitleBarCanBeReached(double x, double y, boolean stays) {
         Window wanted = new Window(x, y, 800, 600, false);
         Window placed = WindowPlacement.on(List.of(LAPTOP), wanted);
 

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.ticketing.app.EventScript;
 import io.ticketing.app.ScriptedLocks;
 import io.ticketing.app.drawing.Drawing;
-import io.ticketing.app.drawing.Mark;
-import io.ticketing.app.drawing.Sketch;
+import io.ticketing.app.drawing.DrawingBuilder;
+import io.ticketing.app.drawing.DrawingElement;
 import io.ticketing.app.insight.InsightFixture;
 import io.ticketing.app.insight.InsightQuery;
 import io.ticketing.app.insight.InsightSnapshot;
@@ -33,12 +33,13 @@ class WaitGraphViewModelTest {
     private final WaitGraphViewModel model = new WaitGraphViewModel(insights);
     private final InsightFixture scene = new InsightFixture();
     private final EventScript script = new EventScript(START);
-    private WaitWords words = new WaitWords(Texts.beside(WaitGraphView.class), NameTable.EMPTY);
+    private WaitGraphFormatter formatter =
+            new WaitGraphFormatter(Texts.forPackageOf(WaitGraphView.class), NameTable.EMPTY);
 
     @BeforeEach
     void english() {
         Locale.setDefault(Locale.ENGLISH);
-        words = new WaitWords(Texts.beside(WaitGraphView.class), NameTable.EMPTY);
+        formatter = new WaitGraphFormatter(Texts.forPackageOf(WaitGraphView.class), NameTable.EMPTY);
     }
 
     @Test
@@ -50,7 +51,7 @@ class WaitGraphViewModelTest {
         show();
         assertThat(model.cycles()).hasSize(1);
 
-        assertThat(words.end(model.cycles().getFirst(), script.now))
+        assertThat(formatter.end(model.cycles().getFirst(), script.now))
                 .isEqualTo("The lease of b (token 6) ends soonest, in 8.8 s.");
         assertThat(model.links()).filteredOn(model::isOnCycle).hasSize(2);
         assertThat(model.links()).hasSize(3);
@@ -63,13 +64,15 @@ class WaitGraphViewModelTest {
         show();
         script.after(SECOND / 4);
         show();
-        GraphPlan plan = GraphPlan.of(model.links(), model::isOnCycle);
+        GraphLayout layout = GraphLayout.of(model.links(), model::isOnCycle);
 
-        assertThat(plan.places()).hasSize(5);
-        assertThat(plan.places().values()).doesNotHaveDuplicates();
-        assertThat(plan.arrows()).hasSize(5);
-        assertThat(plan.arrows().values()).filteredOn(isCircle -> isCircle).hasSize(4);
-        assertThat(texts(picture())).extracting(Mark.Text::text).contains("a", "b", "2", "10.0.3.1:4000 #0001");
+        assertThat(layout.positions()).hasSize(5);
+        assertThat(layout.positions().values()).doesNotHaveDuplicates();
+        assertThat(layout.arrows()).hasSize(5);
+        assertThat(layout.arrows().values()).filteredOn(isCircle -> isCircle).hasSize(4);
+        assertThat(texts(picture()))
+                .extracting(DrawingElement.Text::text)
+                .contains("a", "b", "2", "10.0.3.1:4000 #0001");
     }
 
     @Test
@@ -84,7 +87,7 @@ class WaitGraphViewModelTest {
         script.queued(1, "c").queued(3, "c").queued(7, "a");
         show();
         Drawing picture = picture();
-        List<Mark.Text> texts = texts(picture);
+        List<DrawingElement.Text> texts = texts(picture);
 
         assertThat(texts).hasSizeGreaterThan(10).allSatisfy(text -> {
             assertThat(text.x() + widthOf(text)).isLessThanOrEqualTo(picture.width());
@@ -95,24 +98,24 @@ class WaitGraphViewModelTest {
     }
 
     private Drawing picture() {
-        GraphArtist artist = new GraphArtist(words, model.links(), model::isOnCycle);
-        Sketch sketch = new Sketch(artist.width(12), artist.height(12), 12);
-        artist.draw(sketch);
-        return sketch.done();
+        WaitGraphRenderer renderer = new WaitGraphRenderer(formatter, model.links(), model::isOnCycle);
+        DrawingBuilder builder = new DrawingBuilder(renderer.width(12), renderer.height(12), 12);
+        renderer.draw(builder);
+        return builder.build();
     }
 
-    private static List<Mark.Text> texts(Drawing picture) {
-        return picture.marks().stream()
-                .filter(Mark.Text.class::isInstance)
-                .map(Mark.Text.class::cast)
+    private static List<DrawingElement.Text> texts(Drawing picture) {
+        return picture.elements().stream()
+                .filter(DrawingElement.Text.class::isInstance)
+                .map(DrawingElement.Text.class::cast)
                 .toList();
     }
 
-    private static double widthOf(Mark.Text text) {
-        return new Sketch(1, 1, text.size()).widthOf(text.text());
+    private static double widthOf(DrawingElement.Text text) {
+        return new DrawingBuilder(1, 1, text.size()).widthOf(text.text());
     }
 
-    private static boolean covers(Mark.Text one, Mark.Text other) {
+    private static boolean covers(DrawingElement.Text one, DrawingElement.Text other) {
         return Math.abs(one.y() - other.y()) < one.size()
                 && one.x() < other.x() + widthOf(other)
                 && other.x() < one.x() + widthOf(one);
@@ -125,22 +128,22 @@ class WaitGraphViewModelTest {
         show();
         script.after(SECOND / 4);
         show();
-        assertThat(words.explanation(model.cycles().getFirst(), true)).contains("might still go on");
-        assertThat(words.party(model.links().getFirst().waiter())).isEqualTo("10.0.3.7:4000, 2 owners");
+        assertThat(formatter.explanation(model.cycles().getFirst(), true)).contains("might still go on");
+        assertThat(formatter.party(model.links().getFirst().waiter())).isEqualTo("10.0.3.7:4000, 2 owners");
     }
 
     @Test
     void aCycleIsADeadlockOnlyOnceTheDiagnosisCallsItOne() {
         ScriptedLocks locks =
                 new ScriptedLocks(START).hold(1, "a").hold(2, "b").queue(1, "b").queue(2, "a");
-        var _ = scene.of(locks, InsightQuery.FIRST);
+        var _ = scene.of(locks, InsightQuery.DEFAULT);
 
-        InsightSnapshot early = scene.at(InsightQuery.FIRST, START + SECOND);
-        assertThat(Deadlocks.include(early.graph().cycles().getFirst(), early.diagnosis()))
+        InsightSnapshot early = scene.at(InsightQuery.DEFAULT, START + SECOND);
+        assertThat(Deadlocks.isDeadlock(early.graph().cycles().getFirst(), early.diagnosis()))
                 .isFalse();
 
-        InsightSnapshot late = scene.at(InsightQuery.FIRST, START + 5 * SECOND);
-        assertThat(Deadlocks.include(late.graph().cycles().getFirst(), late.diagnosis()))
+        InsightSnapshot late = scene.at(InsightQuery.DEFAULT, START + 5 * SECOND);
+        assertThat(Deadlocks.isDeadlock(late.graph().cycles().getFirst(), late.diagnosis()))
                 .isTrue();
     }
 
@@ -164,7 +167,7 @@ class WaitGraphViewModelTest {
         scene.keys(START, held("a", 1, 5, 1));
         script.queued(2, "a").after(SECOND);
         show();
-        assertThat(words.leaseEnds(model.links().getFirst(), script.now)).isEqualTo("ended");
+        assertThat(formatter.leaseEnds(model.links().getFirst(), script.now)).isEqualTo("ended");
     }
 
     @Test
@@ -172,9 +175,9 @@ class WaitGraphViewModelTest {
         script.granted(1, 5, "a").queued(2, "a").queued(3, "a");
         script.released(MatrixRow.R1, 1, 5, 0, "a").handed(MatrixRow.R1, 3, 6, 5, 0, "a");
         show();
-        assertThat(words.verdict(model.fairness()))
+        assertThat(formatter.verdict(model.fairness()))
                 .startsWith("By the events that this console received, 1 of 2 grants");
-        assertThat(words.error(model.errors().getFirst()))
+        assertThat(formatter.error(model.errors().getFirst()))
                 .isEqualTo("a: 2 (10.0.3.2:4000, event 2) waited, and 3 (10.0.3.3:4000, event 3) got token 6 by R1"
                         + " before it.");
     }
@@ -182,18 +185,18 @@ class WaitGraphViewModelTest {
     @Test
     void withoutAnyGrantNothingIsClaimed() {
         show();
-        assertThat(words.verdict(model.fairness())).isEqualTo("No grant has been checked yet.");
+        assertThat(formatter.verdict(model.fairness())).isEqualTo("No grant has been checked yet.");
     }
 
     @Test
-    void whoWaitsUnseenIsCounted() {
+    void unobservedWaitersAreCounted() {
         scene.keys(START, held("a", 1, 5, 30));
         show();
-        assertThat(words.leftOut(model.graph())).isEqualTo("1 more waits whose request was not seen");
+        assertThat(formatter.leftOut(model.graph())).isEqualTo("1 more waits whose request was not seen");
     }
 
     private void show() {
-        insights.say(scene.see(script).at(InsightQuery.FIRST, script.now));
+        insights.setSnapshot(scene.see(script).at(InsightQuery.DEFAULT, script.now));
         model.tick(script.now);
     }
 

@@ -25,7 +25,7 @@ record Checkup(List<Look> looks) {
     /** Diagnoses a run by feeding its signals to a store, as the console's sessions do. */
     static Checkup of(Run run) {
         AtomicLong now = new AtomicLong(run.signals().getFirst().atNanos());
-        Store store = Store.ofCaller(now::get);
+        Store store = Store.onCallingThread(now::get);
         Insight insight = new Insight();
         store.listen((state, changes) -> insight.accept(state, changes, now.get()));
         store.dispatch(new Action.TargetChosen(run.target(), false));
@@ -56,7 +56,7 @@ record Checkup(List<Look> looks) {
             feedUntil.accept(atNanos);
             looks.add(new Look(
                     atNanos,
-                    insight.diagnosis(atNanos).standing().stream()
+                    insight.diagnosis(atNanos).active().stream()
                             .filter(finding -> finding.severity() != Severity.NOTICE)
                             .toList()));
         }

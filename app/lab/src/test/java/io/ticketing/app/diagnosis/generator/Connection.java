@@ -134,7 +134,7 @@ final class Connection implements ReplySink {
     }
 
     @Override
-    public void leaderIs(int slot) {}
+    public void leaderChanged(int slot) {}
 
     @Override
     public void flush() {}

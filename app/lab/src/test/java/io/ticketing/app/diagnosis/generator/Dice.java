@@ -20,17 +20,17 @@ final class Dice {
         return random.nextDouble() < probability;
     }
 
-    int count(int least, int most) {
-        return random.nextInt(least, most + 1);
+    int count(int min, int max) {
+        return random.nextInt(min, max + 1);
     }
 
-    double between(double least, double most) {
-        return least + random.nextDouble() * (most - least);
+    double between(double min, double max) {
+        return min + random.nextDouble() * (max - min);
     }
 
     /** Returns a log-uniform value, so that each order of magnitude in the range is equally likely. */
-    double scale(double least, double most) {
-        return Math.exp(between(Math.log(least), Math.log(most)));
+    double scale(double min, double max) {
+        return Math.exp(between(Math.log(min), Math.log(max)));
     }
 
     /** Returns random work durations. Most are near the typical one, and none is more than 2.5 times as long. */

@@ -50,7 +50,7 @@ final class Observer {
                 service.nodes().stream().map(node -> Endpoint.at(node.address)).toList(),
                 Tokens.NONE);
         sessions = service.nodes().stream().map(Session::new).toList();
-        store = Store.ofCaller(time::nowNanos);
+        store = Store.onCallingThread(time::nowNanos);
         store.dispatch(new Action.TargetChosen(target, false));
         time.execute(this::tick);
     }
@@ -167,12 +167,12 @@ final class Observer {
         }
 
         private boolean isFollowingKeys() {
-            return reading == store.state().nodes().reading();
+            return reading == store.state().nodes().snapshotGeneration();
         }
 
         private void readKeys(ObserverTap tap, MessageDecoder reader) {
             if (!isFollowingKeys()) {
-                reading = store.state().nodes().reading();
+                reading = store.state().nodes().snapshotGeneration();
                 report(tap.snapshot(reader));
                 return;
             }

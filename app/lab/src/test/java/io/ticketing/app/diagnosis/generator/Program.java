@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 final class Program {
     private static final Ticket KEEP_ALIVE = new Ticket(KeySet.of(Key.of("ticketing:keep-alive")), -1);
     private static final double KEEP_ALIVE_SECONDS = 6;
-    private static final int LONGEST_WAIT_04 = 255;
-    private static final int LONGEST_LEASE_04 = 250;
+    private static final int MAX_WAIT_04 = 255;
+    private static final int MAX_LEASE_04 = 250;
 
     private final Service service;
     private final VirtualTime time;
@@ -99,8 +99,8 @@ final class Program {
 
     void acquire(KeySet keys, int waitSeconds, int leaseSeconds, Consumer<Ticket> granted, Runnable failed) {
         boolean isWire03 = identity.wire() == WireVersion.V0_3;
-        int wait = isWire03 ? waitSeconds : Math.min(waitSeconds, LONGEST_WAIT_04);
-        int lease = isWire03 ? leaseSeconds : Math.min(leaseSeconds, LONGEST_LEASE_04);
+        int wait = isWire03 ? waitSeconds : Math.min(waitSeconds, MAX_WAIT_04);
+        int lease = isWire03 ? leaseSeconds : Math.min(leaseSeconds, MAX_LEASE_04);
         long deadlineNanos = time.nowNanos() + VirtualTime.nanos(Math.max(2, wait));
         attempt(
                 new Acquisition(keys, identity.ownerBase() ^ ++acquires, wait, lease, deadlineNanos, granted, failed),

@@ -3,11 +3,11 @@ package io.ticketing.app.diagnosis.generator;
 import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.loop.ConnectionInfo;
-import io.ticketing.server.loop.FrontEndFigures;
+import io.ticketing.server.loop.FrontEndCounters;
 import io.ticketing.server.loop.RowCounts;
-import io.ticketing.server.observer.FiguresSource;
 import io.ticketing.server.observer.NodeFacts;
 import io.ticketing.server.observer.ObserverTap;
+import io.ticketing.server.observer.StatisticsSource;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -17,19 +17,19 @@ final class ServerProcess {
     private final String id;
     private final TableLoop loop;
     private final ObserverTap tap;
-    private final int mostConnections;
+    private final int maxConnections;
     private final int ownerOffset;
-    private final FrontEndFigures frontEnd = new FrontEndFigures();
+    private final FrontEndCounters frontEnd = new FrontEndCounters();
     private final Set<Connection> connections = new LinkedHashSet<>();
 
     ServerProcess(Setup setup, NodeFacts facts, VirtualTime time, Dice dice) {
         id = Long.toHexString(dice.bits());
         ownerOffset = dice.count(1, Integer.MAX_VALUE / 2);
-        mostConnections = setup.limits().connections();
+        maxConnections = setup.limits().connections();
         loop = new TableLoop(setup, time);
         RowCounts rows = new RowCounts();
         loop.watch(rows);
-        tap = new ObserverTap(new FiguresSource(loop, frontEnd, rows, facts));
+        tap = new ObserverTap(new StatisticsSource(loop, frontEnd, rows, facts));
     }
 
     String id() {
@@ -51,7 +51,7 @@ final class ServerProcess {
 
     /** Returns whether the server accepts one more connection, and counts a refusal. */
     boolean admits() {
-        boolean hasRoom = frontEnd.openCount() < mostConnections;
+        boolean hasRoom = frontEnd.openCount() < maxConnections;
         if (!hasRoom) {
             frontEnd.refused();
         }

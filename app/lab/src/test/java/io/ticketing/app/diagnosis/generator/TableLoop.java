@@ -7,10 +7,10 @@ import io.ticketing.server.lock.InitialHolder;
 import io.ticketing.server.lock.KeyView;
 import io.ticketing.server.lock.LockState;
 import io.ticketing.server.lock.LockTable;
+import io.ticketing.server.loop.AbstractLockLoop;
 import io.ticketing.server.loop.DeadlineTimer;
-import io.ticketing.server.loop.LockService;
 import io.ticketing.server.loop.NotServed;
-import io.ticketing.server.single.LockLoop;
+import io.ticketing.server.single.InMemoryLockLoop;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * The lock loop of one simulated server process, around the real lock table. It has no Raft log: a decision takes
  * effect at once, and a new term begins with the holders that it is given.
  */
-final class TableLoop extends LockService {
+final class TableLoop extends AbstractLockLoop {
     private final LockLimits limits;
     private final boolean sweepsAtOnce;
     private final DeadlineTimer deadline;
@@ -105,7 +105,7 @@ final class TableLoop extends LockService {
     }
 
     @Override
-    protected NotServed whyNotServed() {
+    protected NotServed notServedReason() {
         return new NotServed.NoLeader();
     }
 
@@ -125,6 +125,6 @@ final class TableLoop extends LockService {
     private void sweep() {
         apply(new Command.Sweep());
         flush();
-        var _ = thread.schedule(this::sweep, LockLoop.SWEEP_EVERY_NANOS);
+        var _ = thread.schedule(this::sweep, InMemoryLockLoop.SWEEP_EVERY_NANOS);
     }
 }

@@ -1,8 +1,8 @@
 package io.ticketing.app.diagnosis.generator;
 
 import io.ticketing.app.diagnosis.Finding;
-import io.ticketing.app.diagnosis.FindingWords;
-import io.ticketing.app.export.Instants;
+import io.ticketing.app.diagnosis.FindingFormatter;
+import io.ticketing.app.export.ClockMapping;
 import io.ticketing.app.names.NameTable;
 import java.util.List;
 import java.util.Locale;
@@ -61,14 +61,15 @@ record Verdict(Story story, long seed, OptionalDouble foundAfterSeconds, Optiona
     }
 
     private static String describe(Checkup.Look look, List<Finding> findings) {
-        FindingWords words = new FindingWords(
+        FindingFormatter formatter = new FindingFormatter(
                 NameTable.EMPTY,
-                new Instants(look.atNanos(), VirtualTime.wallAt(look.atNanos()).toEpochMilli()));
+                new ClockMapping(
+                        look.atNanos(), VirtualTime.wallAt(look.atNanos()).toEpochMilli()));
         return String.format(Locale.ROOT, "at %.1f s", VirtualTime.secondsAt(look.atNanos()))
                 + (findings.isEmpty() ? " no warning stands" : "")
                 + findings.stream()
                         .map(finding -> "\n    " + finding.severity() + " "
-                                + finding.kind().id() + ": " + words.summary(finding))
+                                + finding.kind().id() + ": " + formatter.summary(finding))
                         .collect(Collectors.joining());
     }
 

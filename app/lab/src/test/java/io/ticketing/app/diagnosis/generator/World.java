@@ -12,7 +12,7 @@ final class World {
     /** The earliest start of an incident. Any failover before the incident is over by then. */
     private static final double SETTLED_SECONDS = 20;
 
-    private static final double LONGEST_SECONDS = 400;
+    private static final double MAX_SECONDS = 400;
 
     private final Story story;
     private final Dice dice;
@@ -44,7 +44,7 @@ final class World {
 
     private Run play(long seed, Sampling sampling) {
         Observer observer = new Observer(service, time, sampling, new Dice(seed));
-        endNanos = time.nowNanos() + VirtualTime.nanos(story.isHealthy() ? dice.between(90, 180) : LONGEST_SECONDS);
+        endNanos = time.nowNanos() + VirtualTime.nanos(story.isHealthy() ? dice.between(90, 180) : MAX_SECONDS);
         if (setup.hasBackground()) {
             Background.start(this, dice);
         }

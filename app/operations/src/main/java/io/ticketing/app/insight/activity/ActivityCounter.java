@@ -1,10 +1,10 @@
 package io.ticketing.app.insight.activity;
 
-import io.ticketing.app.insight.locks.Bar;
-import io.ticketing.app.insight.locks.Ended;
+import io.ticketing.app.insight.locks.EndedSpan;
 import io.ticketing.app.insight.locks.LockListener;
+import io.ticketing.app.insight.locks.LockSpan;
 import io.ticketing.app.insight.locks.OpenWaits;
-import io.ticketing.app.insight.locks.Waiters;
+import io.ticketing.app.insight.locks.WaiterGroup;
 import io.ticketing.app.insight.series.Coverage;
 import io.ticketing.app.insight.series.Series;
 import io.ticketing.app.insight.series.SlidingWindow;
@@ -49,7 +49,7 @@ public final class ActivityCounter implements LockListener {
     }
 
     @Override
-    public void happened(ReportedEvent event) {
+    public void onEvent(ReportedEvent event) {
         if (event.kind() == ObservedEvent.Kind.GRANTED) {
             window.at(event.atNanos()).grants++;
         } else if (event.kind() == ObservedEvent.Kind.TIMED_OUT || event.kind() == ObservedEvent.Kind.BUSY) {
@@ -58,27 +58,28 @@ public final class ActivityCounter implements LockListener {
     }
 
     @Override
-    public void waitEnded(Ended wait) {
-        waited(1, wait.bar().fromNanos(), wait.bar().toNanos());
+    public void waitEnded(EndedSpan wait) {
+        waited(1, wait.span().fromNanos(), wait.span().toNanos());
     }
 
     @Override
-    public void unseenWaitsEnded(Waiters waiters, long atNanos) {
-        waited(waiters.count(), waiters.sinceNanos(), atNanos);
+    public void unseenWaitsEnded(WaiterGroup group, long atNanos) {
+        waited(group.count(), group.sinceNanos(), atNanos);
     }
 
     @Override
-    public void holdEnded(Ended hold) {
-        Bar bar = hold.bar();
-        held(bar.keys().size(), bar.fromNanos(), bar.toNanos());
+    public void holdEnded(EndedSpan hold) {
+        LockSpan span = hold.span();
+        held(span.keys().size(), span.fromNanos(), span.toNanos());
         if (hold.end() != null
-                && (bar.outcome() == Bar.Ending.FORCED || bar.outcome() == Bar.Ending.RELEASED_ELSEWHERE)) {
+                && (span.outcome() == LockSpan.SpanOutcome.FORCED
+                        || span.outcome() == LockSpan.SpanOutcome.RELEASED_ELSEWHERE)) {
             mark(new Marker.ForcedRelease(
-                    bar.toNanos(),
-                    bar.keys().getFirst(),
-                    bar.fencingToken(),
+                    span.toNanos(),
+                    span.keys().getFirst(),
+                    span.fencingToken(),
                     hold.end().address(),
-                    bar.outcome() == Bar.Ending.FORCED));
+                    span.outcome() == LockSpan.SpanOutcome.FORCED));
         }
     }
 
@@ -144,22 +145,22 @@ public final class ActivityCounter implements LockListener {
     }
 
     public Activity read(OpenWaits open, long nowNanos) {
-        Reading waiting = new Reading(nowNanos);
-        open.queues().all().forEach(wait -> waiting.goesOn(1, wait.sinceNanos()));
-        open.unseen(nowNanos).forEach(waiters -> waiting.goesOn(waiters.count(), waiters.sinceNanos()));
-        Reading held = new Reading(nowNanos);
+        SeriesBuilder waiting = new SeriesBuilder(nowNanos);
+        open.queues().all().forEach(wait -> waiting.addOpen(1, wait.sinceNanos()));
+        open.unseen(nowNanos).forEach(group -> waiting.addOpen(group.count(), group.sinceNanos()));
+        SeriesBuilder held = new SeriesBuilder(nowNanos);
         for (ReportedKey key : open.keys().all().values()) {
             ObservedHolder holder = key.holder();
             if (holder != null) {
-                held.goesOn(1, holder.grantedNanos());
+                held.addOpen(1, holder.grantedNanos());
             }
         }
-        Series waiters = waiting.with(sums -> sums.waitedNanos, 0);
+        Series waiters = waiting.build(sums -> sums.waitedNanos, 0);
         return new Activity(
                 waiters,
-                withReported(held.with(sums -> sums.heldNanos, 0), nowNanos),
-                new Reading(nowNanos).with(sums -> sums.grants * SECOND, SECOND),
-                new Reading(nowNanos).with(sums -> sums.refusals * SECOND, SECOND),
+                withReported(held.build(sums -> sums.heldNanos, 0), nowNanos),
+                new SeriesBuilder(nowNanos).build(sums -> sums.grants * SECOND, SECOND),
+                new SeriesBuilder(nowNanos).build(sums -> sums.refusals * SECOND, SECOND),
                 longestWaits(waiters, waiting.oldestNanos, nowNanos),
                 markers.stream()
                         .filter(marker -> marker.atNanos() >= window.beginNanos(nowNanos))
@@ -197,19 +198,19 @@ public final class ActivityCounter implements LockListener {
      * Builds one series. A hold or wait in progress is recorded only in the slot where it began, and is carried forward
      * later, because there may be 100,000 of them.
      */
-    private final class Reading {
+    private final class SeriesBuilder {
         private final long[] begun = new long[SLOTS];
         private final long[] sums = new long[SLOTS];
         private final long nowNanos;
         private final long beginNanos;
         private long oldestNanos = Long.MAX_VALUE;
 
-        Reading(long nowNanos) {
+        SeriesBuilder(long nowNanos) {
             this.nowNanos = nowNanos;
             this.beginNanos = window.beginNanos(nowNanos);
         }
 
-        void goesOn(int count, long sinceNanos) {
+        void addOpen(int count, long sinceNanos) {
             oldestNanos = Math.min(oldestNanos, sinceNanos);
             long from = Math.max(sinceNanos, Math.max(beginNanos, coverage.fromNanos(nowNanos)));
             if (from < coverage.toNanos(nowNanos)) {
@@ -219,7 +220,7 @@ public final class ActivityCounter implements LockListener {
             }
         }
 
-        Series with(ToLongFunction<Sums> ended, long leastNanos) {
+        Series build(ToLongFunction<Sums> ended, long minNanos) {
             List<Sums> slots = window.upTo(nowNanos);
             long level = 0;
             for (int slot = 0; slot < SLOTS; slot++) {
@@ -233,7 +234,7 @@ public final class ActivityCounter implements LockListener {
                     beginNanos,
                     SLOT_NANOS,
                     Arrays.copyOf(sums, isLastTooShort ? SLOTS - 1 : SLOTS),
-                    leastNanos,
+                    minNanos,
                     nowNanos);
         }
     }

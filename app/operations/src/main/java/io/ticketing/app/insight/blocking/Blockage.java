@@ -1,11 +1,11 @@
 package io.ticketing.app.insight.blocking;
 
 import io.ticketing.app.insight.client.Client;
-import io.ticketing.app.insight.locks.Bar;
-import io.ticketing.app.insight.locks.Ended;
+import io.ticketing.app.insight.locks.EndedSpan;
 import io.ticketing.app.insight.locks.Hold;
+import io.ticketing.app.insight.locks.LockSpan;
 import io.ticketing.app.insight.series.Coverage;
-import io.ticketing.app.insight.series.Rate;
+import io.ticketing.app.insight.series.RateCounter;
 import io.ticketing.app.insight.series.Series;
 import io.ticketing.app.state.BoundedMap;
 import io.ticketing.observer.ObservedEvent;
@@ -41,26 +41,26 @@ public final class Blockage {
     private long episodeSinceNanos = Long.MAX_VALUE;
     private long lastWantedNanos = Long.MIN_VALUE;
     private long episodeWaitedNanos;
-    private long episodeTurns;
-    private long episodeTurnsNanos;
-    private UnderGrant underGrant = new UnderGrant(Long.MIN_VALUE);
+    private long episodeHolds;
+    private long episodeHoldNanos;
+    private GrantWaits grantWaits = new GrantWaits(Long.MIN_VALUE);
     private Turnover turnover = new Turnover(0, 0, 0);
     private long freeSinceNanos = Long.MAX_VALUE;
     private long lastBusyNanos = Long.MIN_VALUE;
     private final Set<Client> winners = new HashSet<>();
-    private final Map<Object, FailedTries> failed = new BoundedMap<>(MAX_CLIENTS, false);
-    private @Nullable Rate refusals;
+    private final Map<Object, FailedAttempts> failed = new BoundedMap<>(MAX_CLIENTS, false);
+    private @Nullable RateCounter refusals;
 
     /**
      * Running totals for the key.
      *
-     * @param handOvers the grants that went to a waiter
+     * @param handovers the grants that went to a waiter
      * @param freeNanos the total time for which the key had no holder
      */
-    public record Turnover(long grants, long handOvers, long freeNanos) {
+    public record Turnover(long grants, long handovers, long freeNanos) {
         /** Returns the difference between these totals and earlier ones. */
         public Turnover minus(Turnover earlier) {
-            return new Turnover(grants - earlier.grants, handOvers - earlier.handOvers, freeNanos - earlier.freeNanos);
+            return new Turnover(grants - earlier.grants, handovers - earlier.handovers, freeNanos - earlier.freeNanos);
         }
     }
 
@@ -68,7 +68,7 @@ public final class Blockage {
      * Tracks the waits that ended without success during one grant. Without them, a long blockage would look recent
      * when its clients time out and retry.
      */
-    private static final class UnderGrant {
+    private static final class GrantWaits {
         final long grantedNanos;
         long firstWantedNanos = Long.MAX_VALUE;
         long firstNanos = Long.MAX_VALUE;
@@ -76,7 +76,7 @@ public final class Blockage {
         long lastNanos = Long.MIN_VALUE;
         long waitedNanos;
 
-        UnderGrant(long grantedNanos) {
+        GrantWaits(long grantedNanos) {
             this.grantedNanos = grantedNanos;
         }
     }
@@ -95,12 +95,12 @@ public final class Blockage {
         if (wasQueueEmpty && isPause(lastWantedNanos, fromNanos)) {
             episodeSinceNanos = fromNanos;
             episodeWaitedNanos = 0;
-            episodeTurns = 0;
-            episodeTurnsNanos = 0;
+            episodeHolds = 0;
+            episodeHoldNanos = 0;
         }
         episodeSinceNanos = Math.min(episodeSinceNanos, fromNanos);
         lastWantedNanos = Math.max(lastWantedNanos, toNanos);
-        underGrant.firstWantedNanos = Math.min(underGrant.firstWantedNanos, fromNanos);
+        grantWaits.firstWantedNanos = Math.min(grantWaits.firstWantedNanos, fromNanos);
     }
 
     private boolean isPause(long fromNanos, long toNanos) {
@@ -113,15 +113,15 @@ public final class Blockage {
      * @param counts whether to add the waiting time. A wait for a key set counts once for each grant that blocks it, so
      *     this is false for the further keys of the same grant
      */
-    void waitEnded(Bar wait, boolean counts) {
+    void waitEnded(LockSpan wait, boolean counts) {
         wanted(wait.fromNanos(), wait.toNanos(), false);
         episodeWaitedNanos += counts ? wait.toNanos() - wait.fromNanos() : 0;
-        if (wait.outcome() != Bar.Ending.GRANTED) {
-            long from = Math.max(wait.fromNanos(), underGrant.grantedNanos);
-            underGrant.unbrokenSinceNanos = waitedForSinceNanos(from);
-            underGrant.firstNanos = Math.min(underGrant.firstNanos, from);
-            underGrant.lastNanos = Math.max(underGrant.lastNanos, wait.toNanos());
-            underGrant.waitedNanos += counts ? Math.max(0, wait.toNanos() - from) : 0;
+        if (wait.outcome() != LockSpan.SpanOutcome.GRANTED) {
+            long from = Math.max(wait.fromNanos(), grantWaits.grantedNanos);
+            grantWaits.unbrokenSinceNanos = waitedForSinceNanos(from);
+            grantWaits.firstNanos = Math.min(grantWaits.firstNanos, from);
+            grantWaits.lastNanos = Math.max(grantWaits.lastNanos, wait.toNanos());
+            grantWaits.waitedNanos += counts ? Math.max(0, wait.toNanos() - from) : 0;
         }
     }
 
@@ -131,25 +131,25 @@ public final class Blockage {
             lastBusyNanos = atNanos;
         }
         if (refusals == null) {
-            refusals = new Rate();
+            refusals = new RateCounter();
         }
         refusals.count(atNanos);
         // A script that runs a new command for each attempt is a new client each time, so identify it by its host.
         Object who = client.acquires() > 1 ? client : client.host();
-        FailedTries before = failed.get(who);
+        FailedAttempts before = failed.get(who);
         long triedNanos = atNanos - TimeUnit.MILLISECONDS.toNanos(answer.waitedMillis());
         if (before == null || coverage.observedNanos(before.lastNanos(), triedNanos) > GIVEN_UP_NANOS) {
-            before = new FailedTries(client, 0, 0, triedNanos, atNanos, turnover);
+            before = new FailedAttempts(client, 0, 0, triedNanos, atNanos, turnover);
         }
-        failed.put(who, before.andAnother(answer.row() == MatrixRow.A4, atNanos));
+        failed.put(who, before.plusAttempt(answer.row() == MatrixRow.A4, atNanos));
     }
 
     void granted(Hold hold) {
         long atNanos = hold.grant().atNanos();
-        underGrant = new UnderGrant(atNanos);
+        grantWaits = new GrantWaits(atNanos);
         turnover = new Turnover(
                 turnover.grants() + 1,
-                turnover.handOvers() + (hold.grant().row() == MatrixRow.A4 ? 1 : 0),
+                turnover.handovers() + (hold.grant().row() == MatrixRow.A4 ? 1 : 0),
                 turnover.freeNanos() + atNanos - Math.min(freeSinceNanos, atNanos));
         freeSinceNanos = Long.MAX_VALUE;
         failed.remove(hold.client());
@@ -159,15 +159,15 @@ public final class Blockage {
         }
     }
 
-    void holdEnded(Ended hold) {
-        Bar bar = hold.bar();
+    void holdEnded(EndedSpan hold) {
+        LockSpan span = hold.span();
         if (hold.end() != null) {
-            episodeTurns++;
-            episodeTurnsNanos += hold.lastedNanos();
+            episodeHolds++;
+            episodeHoldNanos += hold.lastedNanos();
             // A single server removes an expired grant with a delay, but the key was free from the end of the lease.
             freeSinceNanos = hold.leaseNanos() > 0
-                    ? Math.min(bar.toNanos(), bar.fromNanos() + hold.leaseNanos())
-                    : bar.toNanos();
+                    ? Math.min(span.toNanos(), span.fromNanos() + hold.leaseNanos())
+                    : span.toNanos();
         }
     }
 
@@ -186,13 +186,13 @@ public final class Blockage {
     }
 
     /** Returns how many holds have ended in this episode. */
-    public long episodeTurns() {
-        return episodeTurns;
+    public long episodeHolds() {
+        return episodeHolds;
     }
 
     /** Returns the mean duration of the holds that have ended in this episode, or 0 if there are none. */
-    public long meanTurnNanos() {
-        return episodeTurnsNanos / Math.max(1, episodeTurns);
+    public long meanHoldNanos() {
+        return episodeHoldNanos / Math.max(1, episodeHolds);
     }
 
     /** Returns when a request was last queued or refused, or a wait last ended. */
@@ -202,7 +202,7 @@ public final class Blockage {
 
     /** Returns when the key was first wanted during the current grant, or {@link Long#MAX_VALUE} if it was not. */
     public long firstWantedNanos() {
-        return underGrant.firstWantedNanos;
+        return grantWaits.firstWantedNanos;
     }
 
     /** Returns when a request last got a B (busy) reply, or {@link Long#MIN_VALUE} if none did. */
@@ -215,16 +215,16 @@ public final class Blockage {
      * {@code waitSinceNanos}.
      */
     public long waitedForSinceNanos(long waitSinceNanos) {
-        return isPause(underGrant.lastNanos, waitSinceNanos)
+        return isPause(grantWaits.lastNanos, waitSinceNanos)
                 ? waitSinceNanos
-                : Math.min(underGrant.unbrokenSinceNanos, waitSinceNanos);
+                : Math.min(grantWaits.unbrokenSinceNanos, waitSinceNanos);
     }
 
     /**
      * Returns when a wait during the current grant last ended without success, or {@link Long#MIN_VALUE} if none did.
      */
     long lastGivenUpNanos() {
-        return underGrant.lastNanos;
+        return grantWaits.lastNanos;
     }
 
     /**
@@ -232,14 +232,14 @@ public final class Blockage {
      * {@code fromNanos}. The waiting is assumed to be spread evenly from the first such wait to the last.
      */
     public long givenUpNanos(long fromNanos) {
-        if (underGrant.lastNanos <= fromNanos) {
+        if (grantWaits.lastNanos <= fromNanos) {
             return 0;
         }
-        if (fromNanos <= underGrant.firstNanos) {
-            return underGrant.waitedNanos;
+        if (fromNanos <= grantWaits.firstNanos) {
+            return grantWaits.waitedNanos;
         }
-        double share = (underGrant.lastNanos - fromNanos) / (double) (underGrant.lastNanos - underGrant.firstNanos);
-        return Math.round(underGrant.waitedNanos * share);
+        double share = (grantWaits.lastNanos - fromNanos) / (double) (grantWaits.lastNanos - grantWaits.firstNanos);
+        return Math.round(grantWaits.waitedNanos * share);
     }
 
     public Turnover turnover() {
@@ -255,12 +255,12 @@ public final class Blockage {
      * Returns the failed attempts of each client whose latest attempt failed, for at most {@value #MAX_CLIENTS}
      * clients.
      */
-    public Collection<FailedTries> failedTries() {
+    public Collection<FailedAttempts> failedTries() {
         return Collections.unmodifiableCollection(failed.values());
     }
 
     /** Returns the T (timeout) and B (busy) replies per second over the last five minutes. */
     public Series refusals(long nowNanos) {
-        return (refusals == null ? new Rate() : refusals).series(coverage, nowNanos);
+        return (refusals == null ? new RateCounter() : refusals).series(coverage, nowNanos);
     }
 }

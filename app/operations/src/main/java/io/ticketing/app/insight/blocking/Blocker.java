@@ -1,6 +1,6 @@
 package io.ticketing.app.insight.blocking;
 
-import io.ticketing.app.insight.client.Party;
+import io.ticketing.app.insight.client.ClientSnapshot;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -11,7 +11,7 @@ import java.util.Optional;
  * A cause of waiting. It is either a client that other clients wait for, with all its keys, or a convoy: a key whose
  * holders take turns while its queue never empties. Times are from the local monotonic clock. Instances are immutable.
  *
- * @param party the blocking client; for a convoy, the current holder, with the key as its {@link Party#subject}
+ * @param client the blocking client; for a convoy, the current holder, with the key as its {@link ClientSnapshot#subject}
  * @param holder the client's grant of the first of {@code keys}, which shows whether its connection is still open
  * @param keys the client's keys that others wait for, worst first. They are the roots of the tree of blocked clients.
  *     There is at least one; if there are very many, only the worst are listed
@@ -27,7 +27,7 @@ import java.util.Optional;
  * @param convoy present if the holders take turns, so that no single holder is to blame
  */
 public record Blocker(
-        Party party,
+        ClientSnapshot client,
         ObservedHolder holder,
         List<BlockedKey> keys,
         int direct,
@@ -57,7 +57,8 @@ public record Blocker(
      * @param causedNanos the total time that requests have waited for the key because of the blocker
      * @param victims the waiting clients in queue order; the number of them in one tree is limited
      */
-    public record BlockedKey(ReportedKey state, int waiting, long causedNanos, long sinceNanos, List<Victim> victims) {
+    public record BlockedKey(
+            ReportedKey state, int waiting, long causedNanos, long sinceNanos, List<BlockedClient> victims) {
         public Key key() {
             return state.key();
         }
@@ -67,7 +68,7 @@ public record Blocker(
          * full.
          */
         public int unlisted() {
-            return waiting - victims.stream().mapToInt(Victim::requests).sum();
+            return waiting - victims.stream().mapToInt(BlockedClient::requests).sum();
         }
     }
 
@@ -78,5 +79,6 @@ public record Blocker(
      * @param waitedNanos the total time that its requests have waited because of the blocker
      * @param keys the keys for which other clients in turn wait for this client
      */
-    public record Victim(Party party, int requests, long sinceNanos, long waitedNanos, List<BlockedKey> keys) {}
+    public record BlockedClient(
+            ClientSnapshot client, int requests, long sinceNanos, long waitedNanos, List<BlockedKey> keys) {}
 }

@@ -1,17 +1,17 @@
 package io.ticketing.app.insight.blocking;
 
 import io.ticketing.app.insight.client.Client;
-import io.ticketing.app.insight.client.Parties;
-import io.ticketing.app.insight.client.Party;
+import io.ticketing.app.insight.client.ClientSnapshot;
+import io.ticketing.app.insight.client.ClientSnapshots;
 import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.insight.contention.HeatCounter;
-import io.ticketing.app.insight.locks.Holdings;
-import io.ticketing.app.insight.locks.Holds;
+import io.ticketing.app.insight.locks.KeysByClient;
 import io.ticketing.app.insight.locks.LockTracker;
+import io.ticketing.app.insight.locks.OpenHolds;
 import io.ticketing.app.insight.locks.OpenWaits;
 import io.ticketing.app.insight.locks.Wait;
-import io.ticketing.app.insight.locks.Waiters;
-import io.ticketing.app.insight.series.Growth;
+import io.ticketing.app.insight.locks.WaiterGroup;
+import io.ticketing.app.insight.series.QueueTrend;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
@@ -64,30 +64,34 @@ public final class BlockerFinder {
     private static final int EARLIER_INSTANTS = 10;
 
     private final OpenWaits open;
-    private final Holds holds;
-    private final Holdings holdings;
-    private final Blockages blockages;
+    private final OpenHolds holds;
+    private final KeysByClient holdings;
+    private final BlockageTracker tracker;
     private final HeatCounter lastMinute;
     private final long nowNanos;
-    private final Parties parties = new Parties();
-    private final Map<Party, List<ReportedKey>> held = new LinkedHashMap<>();
-    private final Map<Key, Map<Party, List<Wait>>> queues = new HashMap<>();
-    private final Map<Party, Set<Party>> waitsFor = new HashMap<>();
+    private final ClientSnapshots snapshots = new ClientSnapshots();
+    private final Map<ClientSnapshot, List<ReportedKey>> held = new LinkedHashMap<>();
+    private final Map<Key, Map<ClientSnapshot, List<Wait>>> queues = new HashMap<>();
+    private final Map<ClientSnapshot, Set<ClientSnapshot>> waitsFor = new HashMap<>();
     private final Map<Key, Long> causedByKey = new HashMap<>();
 
-    private final Map<Party, Client> holders = new HashMap<>();
-    private final Map<Party, Blocker.Convoy> convoys = new HashMap<>();
+    private final Map<ClientSnapshot, Client> holders = new HashMap<>();
+    private final Map<ClientSnapshot, Blocker.Convoy> convoys = new HashMap<>();
 
     /** Keys that have no waiters now but had some during their current grant, grouped by holder. */
     private final Map<Client, List<Blockage>> waitedForEarlier = new HashMap<>();
 
     /** Prepares a single search at the given time. */
     public BlockerFinder(
-            LockTracker tracker, Holdings holdings, Blockages blockages, HeatCounter lastMinute, long nowNanos) {
+            LockTracker tracker,
+            KeysByClient client,
+            BlockageTracker blockages,
+            HeatCounter lastMinute,
+            long nowNanos) {
         this.open = tracker.openWaits();
         this.holds = tracker.holds();
-        this.holdings = holdings;
-        this.blockages = blockages;
+        this.holdings = client;
+        this.tracker = blockages;
         this.lastMinute = lastMinute;
         this.nowNanos = nowNanos;
     }
@@ -100,9 +104,9 @@ public final class BlockerFinder {
                 .sorted(Comparator.comparingLong(state -> holder(state).fencingToken()))
                 .toList();
         contended.forEach(state ->
-                parties.count(holds.clientOf(holder(state)), holder(state).owner()));
-        open.queues().all().forEach(wait -> parties.count(wait.client(), wait.owner()));
-        blockages.all().forEach(this::addIfWaitedForEarlier);
+                snapshots.count(holds.clientOf(holder(state)), holder(state).owner()));
+        open.queues().all().forEach(wait -> snapshots.count(wait.client(), wait.owner()));
+        tracker.all().forEach(this::addIfWaitedForEarlier);
         contended.forEach(this::addHeld);
         open.queues().all().forEach(this::addWait);
         held.values()
@@ -110,7 +114,7 @@ public final class BlockerFinder {
                         keys.sort(Comparator.comparingLong(this::causedNanos).reversed()));
         List<Blocker> worst = new ArrayList<>();
         int counted = 0;
-        Iterator<Party> followed = followed().iterator();
+        Iterator<ClientSnapshot> followed = followed().iterator();
         while (followed.hasNext() && counted < MAX_COUNTED) {
             Tree tree = new Tree(followed.next());
             worst.add(tree.grow());
@@ -126,11 +130,11 @@ public final class BlockerFinder {
         return Objects.requireNonNull(state.holder());
     }
 
-    private Party party(ObservedHolder holder) {
+    private ClientSnapshot party(ObservedHolder holder) {
         Client client = holds.clientOf(holder);
-        Party party = parties.of(client, holder.owner(), holder.connection(), holder.address());
-        holders.put(party, client);
-        return party;
+        ClientSnapshot snapshot = snapshots.of(client, holder.owner(), holder.connection(), holder.address());
+        holders.put(snapshot, client);
+        return snapshot;
     }
 
     private void addIfWaitedForEarlier(Blockage blockage) {
@@ -146,24 +150,24 @@ public final class BlockerFinder {
 
     private void addHeld(ReportedKey state) {
         Optional<Blockage> convoy = convoyAt(state);
-        Party party = party(holder(state));
+        ClientSnapshot snapshot = party(holder(state));
         if (convoy.isPresent()) {
-            party = new Party(
-                    party.number(),
-                    party.address(),
-                    party.connection(),
-                    party.owner(),
-                    party.owners(),
+            snapshot = new ClientSnapshot(
+                    snapshot.number(),
+                    snapshot.address(),
+                    snapshot.connection(),
+                    snapshot.owner(),
+                    snapshot.owners(),
                     new Subject.OfKey(state.key()));
             convoys.put(
-                    party,
-                    new Blocker.Convoy(convoy.get().episodeTurns(), convoy.get().meanTurnNanos()));
+                    snapshot,
+                    new Blocker.Convoy(convoy.get().episodeHolds(), convoy.get().meanHoldNanos()));
         }
-        held.computeIfAbsent(party, _ -> new ArrayList<>()).add(state);
+        held.computeIfAbsent(snapshot, _ -> new ArrayList<>()).add(state);
         long from = blameFromNanos(state);
         long caused = endedWaitsNanos(state, from);
-        for (Waiters waiters : open.of(new Subject.OfKey(state.key()), nowNanos)) {
-            caused += waiters.waitedNanos(from, nowNanos);
+        for (WaiterGroup group : open.of(new Subject.OfKey(state.key()), nowNanos)) {
+            caused += group.waitedNanos(from, nowNanos);
         }
         causedByKey.put(state.key(), caused);
     }
@@ -173,12 +177,11 @@ public final class BlockerFinder {
      * long.
      */
     private Optional<Blockage> convoyAt(ReportedKey state) {
-        return blockages
-                .of(state.key())
+        return tracker.of(state.key())
                 .filter(blockage -> state.holder() != null
-                        && blockage.episodeTurns() >= 2
+                        && blockage.episodeHolds() >= 2
                         && nowNanos - holder(state).grantedNanos()
-                                <= Math.max(2 * SECOND, LONG_TURN * blockage.meanTurnNanos()));
+                                <= Math.max(2 * SECOND, LONG_TURN * blockage.meanHoldNanos()));
     }
 
     private long blameFromNanos(ReportedKey state) {
@@ -191,7 +194,7 @@ public final class BlockerFinder {
         return convoyAt(state)
                 .filter(blockage -> fromNanos <= blockage.episodeSinceNanos())
                 .map(Blockage::episodeWaitedNanos)
-                .or(() -> blockages.of(state.key()).map(blockage -> blockage.givenUpNanos(fromNanos)))
+                .or(() -> tracker.of(state.key()).map(blockage -> blockage.givenUpNanos(fromNanos)))
                 .orElse(0L);
     }
 
@@ -200,7 +203,8 @@ public final class BlockerFinder {
     }
 
     private void addWait(Wait wait) {
-        Party waiter = parties.of(wait.client(), wait.owner(), wait.queued().connection(), wait.address());
+        ClientSnapshot waiter =
+                snapshots.of(wait.client(), wait.owner(), wait.queued().connection(), wait.address());
         for (Key key : wait.queued().keys()) {
             ObservedHolder holder = open.keys().holder(key);
             if (open.keys().contended().containsKey(key) && (holder == null || !wait.becameGrantOf(holder))) {
@@ -218,22 +222,22 @@ public final class BlockerFinder {
      * Returns the worst blockers, each followed by the clients that it waits for. Those are included because the head
      * of a chain may have only one waiter and still cause all the waiting.
      */
-    private Set<Party> followed() {
-        Set<Party> followed = new LinkedHashSet<>();
+    private Set<ClientSnapshot> followed() {
+        Set<ClientSnapshot> followed = new LinkedHashSet<>();
         held.entrySet().stream()
                 .map(each -> Map.entry(
                         each.getKey(),
                         each.getValue().stream().mapToLong(this::causedNanos).sum()))
-                .sorted(Map.Entry.<Party, Long>comparingByValue().reversed())
+                .sorted(Map.Entry.<ClientSnapshot, Long>comparingByValue().reversed())
                 .limit(MAX_FOLLOWED)
                 .map(Map.Entry::getKey)
-                .forEachOrdered(party -> follow(party, followed));
+                .forEachOrdered(snapshot -> follow(snapshot, followed));
         return followed;
     }
 
-    private void follow(Party party, Set<Party> followed) {
-        if (followed.add(party)) {
-            for (Party ahead : waitsFor.getOrDefault(party, Set.of())) {
+    private void follow(ClientSnapshot snapshot, Set<ClientSnapshot> followed) {
+        if (followed.add(snapshot)) {
+            for (ClientSnapshot ahead : waitsFor.getOrDefault(snapshot, Set.of())) {
                 if (followed.size() < 2 * MAX_FOLLOWED) {
                     follow(ahead, followed);
                 }
@@ -254,13 +258,13 @@ public final class BlockerFinder {
      * once, at its shortest distance from the blocker.
      */
     private final class Tree {
-        private final Party root;
+        private final ClientSnapshot root;
         private final ArrayDeque<Branch> next = new ArrayDeque<>();
         private final Set<Key> reached = new HashSet<>();
         private final Set<Wait> counted = new HashSet<>();
-        private final Set<Party> clients = new HashSet<>();
+        private final Set<ClientSnapshot> clients = new HashSet<>();
         private final List<Key> treeKeys = new ArrayList<>();
-        private final List<Waiters> waiting = new ArrayList<>();
+        private final List<WaiterGroup> waiting = new ArrayList<>();
         private int listedKeys;
         private int listedVictims;
         private int unseen;
@@ -269,7 +273,7 @@ public final class BlockerFinder {
         private long causedNanos;
         private long sinceNanos = nowNanos;
 
-        Tree(Party root) {
+        Tree(ClientSnapshot root) {
             this.root = root;
         }
 
@@ -313,7 +317,7 @@ public final class BlockerFinder {
                     .min()
                     .orElse(sinceNanos);
             sinceNanos =
-                    Math.min(sinceNanos, Math.max(oldestGrantNanos, blockages.waitedForSinceNanos(client, sinceNanos)));
+                    Math.min(sinceNanos, Math.max(oldestGrantNanos, tracker.waitedForSinceNanos(client, sinceNanos)));
             for (Blockage blockage : earlier) {
                 causedNanos += blockage.givenUpNanos(sinceNanos);
                 treeKeys.add(blockage.key());
@@ -326,14 +330,16 @@ public final class BlockerFinder {
          */
         private boolean isGrowing() {
             long fromNanos = Math.max(
-                    Math.max(nowNanos - Growth.OVER_NANOS, sinceNanos),
+                    Math.max(nowNanos - QueueTrend.OVER_NANOS, sinceNanos),
                     open.coverage().unbrokenSinceNanos(nowNanos));
             long spanNanos = (nowNanos - fromNanos) * 2 / 3;
             double peak = IntStream.rangeClosed(1, EARLIER_INSTANTS)
                     .mapToDouble(instant -> waitingAt(fromNanos + spanNanos * instant / EARLIER_INSTANTS))
                     .max()
                     .orElseThrow();
-            return spanNanos >= SECOND && direct + indirect > 1 && Growth.of(peak, direct + indirect) == Growth.GROWING;
+            return spanNanos >= SECOND
+                    && direct + indirect > 1
+                    && QueueTrend.of(peak, direct + indirect) == QueueTrend.GROWING;
         }
 
         private double waitingAt(long nanos) {
@@ -341,8 +347,8 @@ public final class BlockerFinder {
                             .mapToDouble(key -> lastMinute.endedWaitersAt(key, nanos))
                             .sum()
                     + waiting.stream()
-                            .filter(waiters -> waiters.sinceNanos() <= nanos)
-                            .mapToInt(Waiters::count)
+                            .filter(group -> group.sinceNanos() <= nanos)
+                            .mapToInt(WaiterGroup::count)
                             .sum();
         }
 
@@ -357,26 +363,25 @@ public final class BlockerFinder {
             Key key = branch.state().key();
             int requests = 0;
             long caused = endedWaitsNanos(branch.state(), branch.fromNanos());
-            List<Blocker.Victim> listed = new ArrayList<>();
-            for (Blocker.Victim victim : victims(branch)) {
-                requests += victim.requests();
-                caused += victim.waitedNanos();
+            List<Blocker.BlockedClient> listed = new ArrayList<>();
+            for (Blocker.BlockedClient client : victims(branch)) {
+                requests += client.requests();
+                caused += client.waitedNanos();
                 if (listedVictims++ < MAX_LISTED) {
-                    listed.add(victim);
+                    listed.add(client);
                 }
             }
-            for (Waiters waiters : open.unseen(new Subject.OfKey(key), nowNanos)) {
-                requests += waiters.count();
-                unseen += waiters.count();
-                caused += waited(waiters, branch);
+            for (WaiterGroup group : open.unseen(new Subject.OfKey(key), nowNanos)) {
+                requests += group.count();
+                unseen += group.count();
+                caused += waited(group, branch);
             }
             long oldest = branch.state().oldestWaiterSinceNanos();
             long since = convoyAt(branch.state()).isPresent()
                     ? branch.fromNanos()
                     : Math.max(
                             branch.fromNanos(),
-                            blockages
-                                    .of(key)
+                            tracker.of(key)
                                     .map(blockage -> blockage.waitedForSinceNanos(oldest))
                                     .orElse(oldest));
             if (requests > 0) {
@@ -395,37 +400,38 @@ public final class BlockerFinder {
             }
         }
 
-        private long waited(Waiters waiters, Branch branch) {
-            waiting.add(waiters);
-            return waiters.waitedNanos(branch.fromNanos(), nowNanos);
+        private long waited(WaiterGroup group, Branch branch) {
+            waiting.add(group);
+            return group.waitedNanos(branch.fromNanos(), nowNanos);
         }
 
-        private List<Blocker.Victim> victims(Branch branch) {
-            List<Blocker.Victim> victims = new ArrayList<>();
-            queues.getOrDefault(branch.state().key(), Map.of()).forEach((party, all) -> {
+        private List<Blocker.BlockedClient> victims(Branch branch) {
+            List<Blocker.BlockedClient> victims = new ArrayList<>();
+            queues.getOrDefault(branch.state().key(), Map.of()).forEach((snapshot, all) -> {
                 // In a cycle, do not count the blocker as being blocked by itself.
-                if (branch.isDirect() || !party.equals(root)) {
+                if (branch.isDirect() || !snapshot.equals(root)) {
                     List<Wait> waits = all.stream().filter(counted::add).toList();
                     if (!waits.isEmpty()) {
-                        victims.add(victim(party, waits, branch));
+                        victims.add(victim(snapshot, waits, branch));
                     }
                 }
             });
             return victims;
         }
 
-        private Blocker.Victim victim(Party party, List<Wait> waits, Branch branch) {
+        private Blocker.BlockedClient victim(ClientSnapshot snapshot, List<Wait> waits, Branch branch) {
             List<Blocker.BlockedKey> behind = new ArrayList<>();
             long from = Math.max(waits.getFirst().sinceNanos(), branch.fromNanos());
-            if (clients.add(party)) {
-                held.getOrDefault(party, List.of()).forEach(state -> reach(state, from, false, behind));
+            if (clients.add(snapshot)) {
+                held.getOrDefault(snapshot, List.of()).forEach(state -> reach(state, from, false, behind));
             }
             long waited = 0;
             for (Wait wait : waits) {
-                waited += waited(new Waiters(branch.state().key(), 1, wait.sinceNanos()), branch);
+                waited += waited(new WaiterGroup(branch.state().key(), 1, wait.sinceNanos()), branch);
                 reservedBy(wait).forEach(state -> reach(state, from, false, behind));
             }
-            return new Blocker.Victim(party, waits.size(), from, waited, Collections.unmodifiableList(behind));
+            return new Blocker.BlockedClient(
+                    snapshot, waits.size(), from, waited, Collections.unmodifiableList(behind));
         }
 
         /**

@@ -49,8 +49,9 @@ final class CycleFinder {
         Set<Integer> seen = new HashSet<>();
         List<WaitCycle> cycles = new ArrayList<>();
         for (int start : possible.stream().sorted().toList()) {
-            List<WaitLink> way =
-                    seen.contains(start) || cycles.size() >= MAX_CYCLES ? List.of() : wayBackTo(start, possible);
+            List<WaitLink> way = seen.contains(start) || cycles.size() >= MAX_CYCLES
+                    ? List.of()
+                    : shortestCycleThrough(start, possible);
             if (!way.isEmpty()) {
                 way.forEach(link -> seen.add(link.waiter().number()));
                 cycles.add(new WaitCycle(way, isCertain(way), 0));
@@ -86,7 +87,7 @@ final class CycleFinder {
      * Returns a shortest path from {@code start} back to itself, found by breadth-first search, or an empty list if
      * there is none.
      */
-    private List<WaitLink> wayBackTo(int start, Set<Integer> within) {
+    private List<WaitLink> shortestCycleThrough(int start, Set<Integer> within) {
         Map<Integer, WaitLink> reachedBy = new HashMap<>();
         ArrayDeque<Integer> next = new ArrayDeque<>(List.of(start));
         while (!next.isEmpty() && !reachedBy.containsKey(start)) {

@@ -1,11 +1,11 @@
 package io.ticketing.app.insight.blocking;
 
 import io.ticketing.app.insight.client.Client;
-import io.ticketing.app.insight.client.Parties;
-import io.ticketing.app.insight.client.Party;
+import io.ticketing.app.insight.client.ClientSnapshot;
+import io.ticketing.app.insight.client.ClientSnapshots;
 import io.ticketing.app.insight.locks.LockTracker;
-import io.ticketing.app.insight.locks.Queues;
 import io.ticketing.app.insight.locks.Wait;
+import io.ticketing.app.insight.locks.WaitQueues;
 import io.ticketing.app.state.KeyMirror;
 import io.ticketing.observer.ObservedHolder;
 import io.ticketing.observer.ReportedKey;
@@ -29,7 +29,7 @@ import java.util.function.UnaryOperator;
  */
 public final class WaitGraphBuilder {
     private static final int MAX_LINKS = 400;
-    private static final long STANDS_AFTER_NANOS = 200_000_000L;
+    private static final long MIN_CYCLE_AGE_NANOS = 200_000_000L;
 
     /**
      * The age from which a cycle is accepted on first sight. It is longer than the usual lag between events and state.
@@ -43,7 +43,7 @@ public final class WaitGraphBuilder {
      * holders could then be from different times.
      */
     public WaitGraph build(LockTracker tracker, long nowNanos) {
-        Queues queues = tracker.queues();
+        WaitQueues queues = tracker.queues();
         KeyMirror keys = tracker.keys();
         List<WaitLink> links = links(tracker, _ -> true, client -> client, nowNanos);
         List<WaitCycle> cycles =
@@ -70,7 +70,7 @@ public final class WaitGraphBuilder {
 
     private static List<WaitLink> links(
             LockTracker tracker, Predicate<Key> counts, UnaryOperator<Client> together, long nowNanos) {
-        Parties parties = new Parties();
+        ClientSnapshots snapshots = new ClientSnapshots();
         List<Blocked> blocked = new ArrayList<>();
         for (Wait wait : tracker.queues().all()) {
             for (Key key : wait.queued().keys()) {
@@ -78,16 +78,16 @@ public final class WaitGraphBuilder {
                 if (holder != null && !wait.becameGrantOf(holder)) {
                     Client waiting = together.apply(wait.client());
                     Client holding = together.apply(tracker.holds().clientOf(holder));
-                    parties.count(waiting, wait.owner());
-                    parties.count(holding, holder.owner());
+                    snapshots.count(waiting, wait.owner());
+                    snapshots.count(holding, holder.owner());
                     blocked.add(new Blocked(wait, waiting, key, holder, holding));
                 }
             }
         }
-        Map<Place, WaitLink> links = new LinkedHashMap<>();
+        Map<ClientAndKey, WaitLink> links = new LinkedHashMap<>();
         for (Blocked one : blocked) {
-            WaitLink link = link(parties, one);
-            links.merge(new Place(link.waiter().number(), link.key()), link, WaitGraphBuilder::both);
+            WaitLink link = link(snapshots, one);
+            links.merge(new ClientAndKey(link.waiter().number(), link.key()), link, WaitGraphBuilder::merge);
         }
         List<WaitLink> sorted = new ArrayList<>(links.values());
         sorted.sort(Comparator.comparingLong(link -> link.request().sinceNanos() - nowNanos));
@@ -95,15 +95,16 @@ public final class WaitGraphBuilder {
     }
 
     /** Identifies the waits of one client for one key. */
-    private record Place(int party, Key key) {}
+    private record ClientAndKey(int party, Key key) {}
 
     private record Blocked(Wait request, Client waiting, Key key, ObservedHolder holder, Client holding) {}
 
-    private static WaitLink link(Parties parties, Blocked blocked) {
+    private static WaitLink link(ClientSnapshots snapshots, Blocked blocked) {
         Wait wait = blocked.request();
         ObservedHolder of = blocked.holder();
-        Party waiter = parties.of(blocked.waiting(), wait.owner(), wait.queued().connection(), wait.address());
-        Party holder = parties.of(blocked.holding(), of.owner(), of.connection(), of.address());
+        ClientSnapshot waiter =
+                snapshots.of(blocked.waiting(), wait.owner(), wait.queued().connection(), wait.address());
+        ClientSnapshot holder = snapshots.of(blocked.holding(), of.owner(), of.connection(), of.address());
         return new WaitLink(
                 waiter,
                 holder,
@@ -120,7 +121,7 @@ public final class WaitGraphBuilder {
      * Merges two links of one client for one key. The first wait is kept, unless the other wait is from the owner that
      * holds the key.
      */
-    private static WaitLink both(WaitLink one, WaitLink other) {
+    private static WaitLink merge(WaitLink one, WaitLink other) {
         boolean own = other.isForOwnKey();
         WaitLink kept = own ? other : one;
         return new WaitLink(
@@ -144,7 +145,7 @@ public final class WaitGraphBuilder {
             standing.add(new WaitCycle(cycle.links(), cycle.certain(), since));
         }
         foundNanos = next;
-        Predicate<WaitCycle> stands = cycle -> nowNanos - cycle.foundNanos() >= STANDS_AFTER_NANOS;
+        Predicate<WaitCycle> stands = cycle -> nowNanos - cycle.foundNanos() >= MIN_CYCLE_AGE_NANOS;
         return standing.stream().filter(stands).toList();
     }
 

@@ -1,6 +1,6 @@
 package io.ticketing.app.insight.blocking;
 
-import io.ticketing.app.insight.client.Party;
+import io.ticketing.app.insight.client.ClientSnapshot;
 import io.ticketing.app.insight.locks.Wait;
 import io.ticketing.protocol.Key;
 
@@ -17,8 +17,8 @@ import io.ticketing.protocol.Key;
  * @param leaseEndsNanos when the lease of that grant ends, from the local monotonic clock
  */
 public record WaitLink(
-        Party waiter,
-        Party holder,
+        ClientSnapshot waiter,
+        ClientSnapshot holder,
         Key key,
         Wait request,
         int waits,

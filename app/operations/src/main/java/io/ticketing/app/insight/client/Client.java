@@ -70,8 +70,8 @@ public final class Client {
     }
 
     /** Returns an immutable description of this client that other threads may use. */
-    public Party party() {
-        return new Party(number, address, 0, owner, 1, subject(owner, 0, address));
+    public ClientSnapshot snapshot() {
+        return new ClientSnapshot(number, address, 0, owner, 1, subject(owner, 0, address));
     }
 
     /** Returns the subject whose timeline shows as much as possible of this client and nothing of other clients. */

@@ -16,11 +16,11 @@ public final class EventCounts {
     private final Samples waits = new Samples();
     private final Samples holds = new Samples();
     private long grants;
-    private long handOvers;
-    private long timeOuts;
+    private long handovers;
+    private long timeouts;
     private long busy;
     private long expiries;
-    private int mostWaiting;
+    private int peakWaiting;
     private int waitingAtStart;
 
     /**
@@ -35,11 +35,11 @@ public final class EventCounts {
                 switch (event.kind()) {
                     case GRANTED -> {
                         grants++;
-                        handOvers += wasQueued ? 1 : 0;
+                        handovers += wasQueued ? 1 : 0;
                         yield wasQueued ? waits : null;
                     }
                     case TIMED_OUT -> {
-                        timeOuts++;
+                        timeouts++;
                         yield wasQueued ? waits : null;
                     }
                     case BUSY -> {
@@ -63,14 +63,14 @@ public final class EventCounts {
         waits.add(other.waits);
         holds.add(other.holds);
         grants += other.grants;
-        handOvers += other.handOvers;
-        timeOuts += other.timeOuts;
+        handovers += other.handovers;
+        timeouts += other.timeouts;
         busy += other.busy;
         expiries += other.expiries;
     }
 
     void noteWaiting(int waiting) {
-        mostWaiting = Math.max(mostWaiting, waiting);
+        peakWaiting = Math.max(peakWaiting, waiting);
     }
 
     /** Records that a wait, which has since ended, was in progress when this slot began. */
@@ -83,13 +83,13 @@ public final class EventCounts {
      *
      * @param openAtStart how many of the waits that are still in progress had begun before this slot
      */
-    int mostWaiting(int openAtStart) {
-        return Math.max(mostWaiting, waitingAtStart + openAtStart);
+    int peakWaiting(int openAtStart) {
+        return Math.max(peakWaiting, waitingAtStart + openAtStart);
     }
 
     /** Returns how many grants went to a waiter. */
-    public long handOvers() {
-        return handOvers;
+    public long handovers() {
+        return handovers;
     }
 
     /** Returns the durations of the waits that ended. */
@@ -106,7 +106,7 @@ public final class EventCounts {
     public Totals totals() {
         return new Totals(
                 grants,
-                timeOuts,
+                timeouts,
                 busy,
                 expiries,
                 waits.count(),
@@ -117,8 +117,9 @@ public final class EventCounts {
                 holds.percentile(99));
     }
 
-    Figures figures(Subject subject, int waiting, long longestSinceNanos, double seconds, List<Integer> trend) {
-        return new Figures(
+    ContentionStatistics statistics(
+            Subject subject, int waiting, long longestSinceNanos, double seconds, List<Integer> trend) {
+        return new ContentionStatistics(
                 subject,
                 waiting,
                 longestSinceNanos,
@@ -128,10 +129,10 @@ public final class EventCounts {
                 holds.count(),
                 holds.percentile(50) * NANOS_PER_MICRO,
                 holds.percentile(99) * NANOS_PER_MICRO,
-                timeOuts,
+                timeouts,
                 busy,
                 expiries,
-                handOvers,
+                handovers,
                 seconds,
                 trend);
     }

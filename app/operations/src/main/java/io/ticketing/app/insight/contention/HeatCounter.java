@@ -1,10 +1,10 @@
 package io.ticketing.app.insight.contention;
 
 import io.ticketing.app.insight.client.Subject;
-import io.ticketing.app.insight.locks.Ended;
+import io.ticketing.app.insight.locks.EndedSpan;
 import io.ticketing.app.insight.locks.LockListener;
 import io.ticketing.app.insight.locks.OpenWaits;
-import io.ticketing.app.insight.locks.Waiters;
+import io.ticketing.app.insight.locks.WaiterGroup;
 import io.ticketing.app.insight.series.Coverage;
 import io.ticketing.app.insight.series.Series;
 import io.ticketing.app.insight.series.TimeWindow;
@@ -69,19 +69,19 @@ public final class HeatCounter implements LockListener {
     }
 
     @Override
-    public void waitEnded(Ended wait) {
-        for (Key key : wait.bar().keys()) {
-            add(new Waiters(key, 1, wait.bar().fromNanos()), wait.bar().toNanos());
+    public void waitEnded(EndedSpan wait) {
+        for (Key key : wait.span().keys()) {
+            add(new WaiterGroup(key, 1, wait.span().fromNanos()), wait.span().toNanos());
         }
     }
 
     @Override
-    public void unseenWaitsEnded(Waiters waiters, long atNanos) {
-        add(waiters, atNanos);
+    public void unseenWaitsEnded(WaiterGroup group, long atNanos) {
+        add(group, atNanos);
     }
 
-    private void add(Waiters waiters, long atNanos) {
-        row(byKey, waiters.key()).add(waiters, atNanos, coverage);
+    private void add(WaiterGroup group, long atNanos) {
+        row(byKey, group.key()).add(group, atNanos, coverage);
         if (byKey.size() > limit) {
             for (Key key : hottestFirst(totals(byKey, atNanos)).skip(limit / 2).toList()) {
                 prefixRow(byPrefix, prefixOf(key), atNanos).add(Objects.requireNonNull(byKey.remove(key)), atNanos);
@@ -100,11 +100,11 @@ public final class HeatCounter implements LockListener {
         HeatRow row = new HeatRow(window);
         row.add(byKey.getOrDefault(key, new HeatRow(window)), nowNanos);
         open.of(new Subject.OfKey(key), nowNanos)
-                .forEach(waiters -> row.add(waiters, coverage.toNanos(nowNanos), coverage));
+                .forEach(group -> row.add(group, coverage.toNanos(nowNanos), coverage));
         return row.waiters(coverage, nowNanos);
     }
 
-    public HeatMap read(List<Waiters> open, long nowNanos) {
+    public HeatMap read(List<WaiterGroup> open, long nowNanos) {
         byKey.values().removeIf(row -> row.totalNanos(nowNanos) == 0);
         byPrefix.values().removeIf(row -> row.totalNanos(nowNanos) == 0);
         Set<Key> single = keysWithOwnRow(open, nowNanos);
@@ -114,7 +114,7 @@ public final class HeatCounter implements LockListener {
                 key -> single.contains(key) ? row(keys, key) : prefixRow(prefixes, prefixOf(key), nowNanos);
         byPrefix.forEach((prefix, row) -> row(prefixes, prefix).add(row, nowNanos));
         byKey.forEach((key, row) -> rowOf.apply(key).add(row, nowNanos));
-        open.forEach(waiters -> rowOf.apply(waiters.key()).add(waiters, coverage.toNanos(nowNanos), coverage));
+        open.forEach(group -> rowOf.apply(group.key()).add(group, coverage.toNanos(nowNanos), coverage));
         shrink(prefixes, HeatMap.MAX_ROWS - keys.size(), nowNanos);
 
         List<HeatMap.Row> rows = new ArrayList<>();
@@ -129,10 +129,10 @@ public final class HeatCounter implements LockListener {
         return new HeatMap.Row(name, isPrefix, row.waiters(coverage, nowNanos), row.hottest(nowNanos));
     }
 
-    private Set<Key> keysWithOwnRow(List<Waiters> open, long nowNanos) {
+    private Set<Key> keysWithOwnRow(List<WaiterGroup> open, long nowNanos) {
         Map<Key, Long> totals = totals(byKey, nowNanos);
-        open.forEach(waiters ->
-                totals.merge(waiters.key(), waiters.waitedNanos(nowNanos - window.nanos(), nowNanos), Long::sum));
+        open.forEach(
+                group -> totals.merge(group.key(), group.waitedNanos(nowNanos - window.nanos(), nowNanos), Long::sum));
         if (totals.size() + byPrefix.size() <= HeatMap.MAX_ROWS) {
             return totals.keySet();
         }

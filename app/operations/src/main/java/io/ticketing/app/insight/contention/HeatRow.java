@@ -1,6 +1,6 @@
 package io.ticketing.app.insight.contention;
 
-import io.ticketing.app.insight.locks.Waiters;
+import io.ticketing.app.insight.locks.WaiterGroup;
 import io.ticketing.app.insight.series.Coverage;
 import io.ticketing.app.insight.series.Series;
 import io.ticketing.app.insight.series.SlidingWindow;
@@ -47,11 +47,11 @@ final class HeatRow {
     }
 
     /** Adds the time that these waiters have waited until {@code toNanos}, excluding time before observation began. */
-    void add(Waiters waiters, long toNanos, Coverage coverage) {
+    void add(WaiterGroup group, long toNanos, Coverage coverage) {
         slots.spread(
-                Math.max(waiters.sinceNanos(), coverage.fromNanos(toNanos)),
+                Math.max(group.sinceNanos(), coverage.fromNanos(toNanos)),
                 toNanos,
-                (slot, nanos) -> slot.add(waiters.count() * nanos, waiters.key(), waiters.count() * nanos));
+                (slot, nanos) -> slot.add(group.count() * nanos, group.key(), group.count() * nanos));
     }
 
     void add(HeatRow other, long nowNanos) {

@@ -11,7 +11,7 @@ final class EventLag {
     /** Late events arrive in one burst, with pauses no longer than this. */
     private static final long PAUSE_NANOS = 5 * SECOND;
 
-    private boolean isHeard = true;
+    private boolean isConnected = true;
     private boolean hasChecked;
     private final Grace late = new Grace();
     private final Grace reconnected = new Grace();
@@ -39,7 +39,7 @@ final class EventLag {
     }
 
     /** Records the time of the newest event and the time at which it arrived. */
-    void came(long eventNanos, long nowNanos) {
+    void eventArrived(long eventNanos, long nowNanos) {
         if (nowNanos - eventNanos > LATE_NANOS) {
             late.begin(nowNanos, PAUSE_NANOS);
         } else {
@@ -53,29 +53,29 @@ final class EventLag {
     }
 
     /** Records whether the server is currently responding. */
-    void link(boolean isHeardNow, long nowNanos) {
-        if (isHeardNow && !isHeard) {
+    void setConnected(boolean isHeardNow, long nowNanos) {
+        if (isHeardNow && !isConnected) {
             reconnected.begin(nowNanos, LATE_NANOS);
         }
-        isHeard = isHeardNow;
+        isConnected = isHeardNow;
     }
 
     /** Returns whether the state may contain holders whose events have not arrived yet. */
-    boolean isApart(long nowNanos) {
-        return !isHeard || late.lasts(nowNanos) || reconnected.lasts(nowNanos);
+    boolean isLagging(long nowNanos) {
+        return !isConnected || late.lasts(nowNanos) || reconnected.lasts(nowNanos);
     }
 
     /**
      * Returns whether the missing end event of a hold or wait may still arrive. This method is called regularly, so a
      * long pause between calls means that this process was suspended, for example because the machine slept.
      */
-    boolean isUnsure(long nowNanos) {
+    boolean mayStillArrive(long nowNanos) {
         if (hasChecked && !awake.lasts(nowNanos)) {
             unsure.begin(nowNanos, LATE_NANOS);
         }
         hasChecked = true;
         awake.begin(nowNanos, PAUSE_NANOS);
-        return isApart(nowNanos) || unsure.lasts(nowNanos);
+        return isLagging(nowNanos) || unsure.lasts(nowNanos);
     }
 
     void clear() {

@@ -24,23 +24,23 @@ final class ExpiredHolds {
         final long endedNanos;
         boolean wasTakenOver;
 
-        Expired(Ended hold) {
-            key = hold.bar().keys().getFirst();
+        Expired(EndedSpan hold) {
+            key = hold.span().keys().getFirst();
             client = hold.client();
-            grantedNanos = hold.bar().fromNanos();
+            grantedNanos = hold.span().fromNanos();
             leaseNanos = hold.leaseNanos() > 0
                     ? hold.leaseNanos()
                     : Duration.ofNanos(hold.lastedNanos())
                             .truncatedTo(ChronoUnit.SECONDS)
                             .toNanos();
-            endedNanos = hold.bar().toNanos();
+            endedNanos = hold.span().toNanos();
         }
     }
 
-    void add(Ended hold) {
+    void add(EndedSpan hold) {
         Expired expired = new Expired(hold);
-        byToken.put(hold.bar().fencingToken(), expired);
-        hold.bar().keys().forEach(key -> notTakenOver.put(key, expired));
+        byToken.put(hold.span().fencingToken(), expired);
+        hold.span().keys().forEach(key -> notTakenOver.put(key, expired));
     }
 
     void granted(ReportedEvent grant) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface LockListener {
     /** Called for every event, before the method for the event's kind. */
-    default void happened(ReportedEvent event) {}
+    default void onEvent(ReportedEvent event) {}
 
     /** Called when a request has joined a queue. */
     default void queued(ReportedEvent event, Client client) {}
@@ -32,13 +32,13 @@ public interface LockListener {
     default void granted(Hold hold) {}
 
     /** Called when a wait has ended, for any reason. */
-    default void waitEnded(Ended wait) {}
+    default void waitEnded(EndedSpan wait) {}
 
     /** Called when the end of a leader's term ends waits that were known only from the state of the keys. */
-    default void unseenWaitsEnded(Waiters waiters, long atNanos) {}
+    default void unseenWaitsEnded(WaiterGroup group, long atNanos) {}
 
     /** Called when a hold has ended, for any reason. */
-    default void holdEnded(Ended hold) {}
+    default void holdEnded(EndedSpan hold) {}
 
     /** Called when a holder has released after the end of its lease. */
     default void releasedLate(LateRelease release) {}

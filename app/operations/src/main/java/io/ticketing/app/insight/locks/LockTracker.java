@@ -1,7 +1,7 @@
 package io.ticketing.app.insight.locks;
 
 import io.ticketing.app.insight.client.Client;
-import io.ticketing.app.insight.client.Clients;
+import io.ticketing.app.insight.client.ClientRegistry;
 import io.ticketing.app.insight.client.Subject;
 import io.ticketing.app.insight.series.Coverage;
 import io.ticketing.app.insight.series.Gap;
@@ -40,7 +40,7 @@ public final class LockTracker {
     private final KeyMirror keys = new KeyMirror();
     private final Coverage coverage = new Coverage();
     private final EventLag lag = new EventLag();
-    private final Clients clients = new Clients();
+    private final ClientRegistry registry = new ClientRegistry();
     private final ExpiredHolds expired = new ExpiredHolds();
     /**
      * Former holders whose grant was not seen, by token. The state may drop a holder before the event that ends its
@@ -48,8 +48,8 @@ public final class LockTracker {
      */
     private final Map<Long, ObservedHolder> formerHolders = new BoundedMap<>(MAX_FORMER_HOLDERS, false);
 
-    private final Queues queues;
-    private final Holds holds;
+    private final WaitQueues queues;
+    private final OpenHolds holds;
     private final OpenWaits open;
     private LongPredicate isOwnForcedRelease = _ -> false;
     private @Nullable Client lastReleaser;
@@ -63,9 +63,9 @@ public final class LockTracker {
     private long missed;
     private int keysLeftOut;
 
-    public LockTracker(Limits limits) {
-        queues = new Queues(limits.waits());
-        holds = new Holds(limits.holds(), clients);
+    public LockTracker(InsightLimits limits) {
+        queues = new WaitQueues(limits.waits());
+        holds = new OpenHolds(limits.holds(), registry);
         open = new OpenWaits(queues, keys, coverage);
     }
 
@@ -83,7 +83,7 @@ public final class LockTracker {
         }
         changes.events().forEach(this::happened);
         if (!changes.events().isEmpty()) {
-            lag.came(lastEventNanos, nowNanos);
+            lag.eventArrived(lastEventNanos, nowNanos);
         } else if (changes.replaceAll() && events > 0) {
             lag.stateRead(nowNanos);
         }
@@ -151,20 +151,20 @@ public final class LockTracker {
             missed += changes.missedEvents();
             coverage.add(new Gap(Math.min(lastEventNanos, to), to, changes.missedEvents()));
         }
-        queues.all().forEach(Wait::doubt);
+        queues.all().forEach(Wait::markUncertain);
     }
 
     /**
      * Sets whether the server is currently responding. While it is not, the tracker cannot know which holds and waits
      * have ended.
      */
-    public void link(boolean isHeard, long nowNanos) {
-        lag.link(isHeard, nowNanos);
-        coverage.link(isHeard, nowNanos);
+    public void setConnected(boolean isHeard, long nowNanos) {
+        lag.setConnected(isHeard, nowNanos);
+        coverage.setConnected(isHeard, nowNanos);
     }
 
     /** Sets how many of the server's keys are missing from the state. The history of a large lock table omits keys. */
-    public void leaveOutKeys(int count) {
+    public void setKeysLeftOut(int count) {
         keysLeftOut = count;
     }
 
@@ -172,7 +172,7 @@ public final class LockTracker {
      * Sets the test for tokens that this console has force-released. On the wire, a forced release looks like any
      * other.
      */
-    public void knowForcedReleases(LongPredicate isOwn) {
+    public void setForcedReleaseTest(LongPredicate isOwn) {
         isOwnForcedRelease = isOwn;
     }
 
@@ -189,9 +189,9 @@ public final class LockTracker {
         termSinceNanos = sinceNanos;
         if (!isFirst) {
             open.unseen(nowNanos)
-                    .forEach(waiters -> listeners.forEach(listener ->
-                            listener.unseenWaitsEnded(waiters, Math.max(sinceNanos, waiters.sinceNanos()))));
-            coverage.add(new Gap(Math.min(coverage.heardNanos(nowNanos), sinceNanos), nowNanos, 0));
+                    .forEach(group -> listeners.forEach(
+                            listener -> listener.unseenWaitsEnded(group, Math.max(sinceNanos, group.sinceNanos()))));
+            coverage.add(new Gap(Math.min(coverage.lastContactNanos(nowNanos), sinceNanos), nowNanos, 0));
         }
         // End the old waits at the start of the term: their clients have been in the new queues since then, even if the
         // observer learns of the term later.
@@ -206,7 +206,7 @@ public final class LockTracker {
     public void restarted(boolean keepsLocks, long nowNanos) {
         Collection<ReportedKey> forgotten = keepsLocks ? List.of() : keys.all().values();
         listeners.forEach(listener -> listener.restarted(forgotten, keepsLocks, nowNanos));
-        skipUnheardTime(keepsLocks, nowNanos);
+        skipUnobservedTime(keepsLocks, nowNanos);
         if (!keepsLocks) {
             // Older server versions restart their tokens at 1.
             expired.clear();
@@ -218,8 +218,8 @@ public final class LockTracker {
      * Records that no events will ever arrive for the time since the server last responded. All waits end at the start
      * of that gap, and so do all holds unless {@code holdsGoOn} is set.
      */
-    public void skipUnheardTime(boolean holdsGoOn, long nowNanos) {
-        long heardNanos = coverage.heardNanos(nowNanos);
+    public void skipUnobservedTime(boolean holdsGoOn, long nowNanos) {
+        long heardNanos = coverage.lastContactNanos(nowNanos);
         if (heardNanos < nowNanos) {
             coverage.add(new Gap(heardNanos, nowNanos, 0));
             coverage.include(nowNanos);
@@ -248,28 +248,28 @@ public final class LockTracker {
         coverage.include(event.atNanos());
         events++;
         lastEventNanos = event.atNanos();
-        listeners.forEach(listener -> listener.happened(event));
+        listeners.forEach(listener -> listener.onEvent(event));
         switch (event.kind()) {
             case QUEUED -> queued(event);
             case GRANTED -> granted(event);
             case ObservedEvent.Kind kind
             when kind == ObservedEvent.Kind.TIMED_OUT && event.row() == MatrixRow.A4 ->
-                waitEnded(event, queues.find(event), Bar.Ending.TIMED_OUT);
+                waitEnded(event, queues.find(event), LockSpan.SpanOutcome.TIMED_OUT);
             case TIMED_OUT, BUSY -> {
                 Client client = acquiring(event);
                 listeners.forEach(listener -> listener.refused(event, client));
             }
             case RELEASED -> released(event);
-            case EXPIRED -> expired.add(holdEnded(event, _ -> Bar.Ending.EXPIRED));
-            case GRANT_RETURNED -> holdEnded(event, _ -> Bar.Ending.RETURNED);
-            case WAITER_DROPPED -> waitEnded(event, queues.find(event), Bar.Ending.DROPPED);
+            case EXPIRED -> expired.add(holdEnded(event, _ -> LockSpan.SpanOutcome.EXPIRED));
+            case GRANT_RETURNED -> holdEnded(event, _ -> LockSpan.SpanOutcome.RETURNED);
+            case WAITER_DROPPED -> waitEnded(event, queues.find(event), LockSpan.SpanOutcome.DROPPED);
             case NOT_CURRENT -> expired.refused(event).ifPresent(this::releasedLate);
             case ACQUIRE_REQUESTED, RELEASE_REQUESTED -> {}
         }
     }
 
     private Client acquiring(ReportedEvent event) {
-        Client client = clients.of(event);
+        Client client = registry.of(event);
         client.noteAcquire(event.atNanos());
         return client;
     }
@@ -278,7 +278,7 @@ public final class LockTracker {
         Wait wait = new Wait(event, acquiring(event));
         // A node also sends the events of its earlier terms, whose queues may have been discarded without an event.
         if (event.atNanos() < termSinceNanos) {
-            wait.doubt();
+            wait.markUncertain();
             hasWaitsOfEarlierTerms = true;
         }
         queues.add(wait);
@@ -289,48 +289,56 @@ public final class LockTracker {
         boolean isFromQueue = event.row() == MatrixRow.A4;
         Wait wait = isFromQueue ? queues.find(event) : null;
         listeners.forEach(listener -> listener.granting(event, wait));
-        Hold hold = new Hold(event, isFromQueue ? waitEnded(event, wait, Bar.Ending.GRANTED) : acquiring(event));
+        Hold hold =
+                new Hold(event, isFromQueue ? waitEnded(event, wait, LockSpan.SpanOutcome.GRANTED) : acquiring(event));
         hold.client().noteGrant(event.cause() == MatrixRow.R1 && hold.client().equals(lastReleaser));
         expired.granted(event);
         Hold unended = holds.put(hold);
         if (unended != null) {
-            tellEndUnseen(unended, event.atNanos());
+            notifyEndUnseen(unended, event.atNanos());
         }
         listeners.forEach(listener -> listener.granted(hold));
     }
 
-    private Client waitEnded(ReportedEvent event, @Nullable Wait wait, Bar.Ending outcome) {
+    private Client waitEnded(ReportedEvent event, @Nullable Wait wait, LockSpan.SpanOutcome outcome) {
         long waited = exact(event.waitedMillis(), wait == null ? 0 : event.atNanos() - wait.sinceNanos());
-        Ended ended;
+        EndedSpan ended;
         if (wait == null) {
-            ended = new Ended(
-                    Bar.until(event, Bar.Kind.WAIT, waited, outcome), clients.of(event), event, event, waited, 0);
+            ended = new EndedSpan(
+                    LockSpan.until(event, LockSpan.Kind.WAIT, waited, outcome),
+                    registry.of(event),
+                    event,
+                    event,
+                    waited,
+                    0);
         } else {
             queues.remove(wait);
-            Bar bar = Bar.from(wait.queued(), event.atNanos(), outcome, event.fencingToken());
-            ended = new Ended(bar, wait.client(), wait.queued(), event, waited, 0);
+            LockSpan span = LockSpan.from(wait.queued(), event.atNanos(), outcome, event.fencingToken());
+            ended = new EndedSpan(span, wait.client(), wait.queued(), event, waited, 0);
         }
         listeners.forEach(listener -> listener.waitEnded(ended));
         return ended.client();
     }
 
     private void released(ReportedEvent event) {
-        Ended hold = holdEnded(event, client -> {
+        EndedSpan hold = holdEnded(event, client -> {
             if (isOwnForcedRelease.test(event.fencingToken())) {
-                return Bar.Ending.FORCED;
+                return LockSpan.SpanOutcome.FORCED;
             }
-            return isFromOtherHost(event, client) ? Bar.Ending.RELEASED_ELSEWHERE : Bar.Ending.RELEASED;
+            return isFromOtherHost(event, client)
+                    ? LockSpan.SpanOutcome.RELEASED_ELSEWHERE
+                    : LockSpan.SpanOutcome.RELEASED;
         });
         lastReleaser = null;
-        if (hold.bar().outcome() == Bar.Ending.RELEASED) {
-            clients.noteRelease(event, hold.client());
+        if (hold.span().outcome() == LockSpan.SpanOutcome.RELEASED) {
+            registry.noteRelease(event, hold.client());
             lastReleaser = hold.client().current();
             if (hold.leaseNanos() > 0 && hold.lastedNanos() > hold.leaseNanos()) {
                 releasedLate(new LateRelease(
                         event.keys().getFirst(),
                         event.fencingToken(),
                         hold.client(),
-                        hold.bar().fromNanos(),
+                        hold.span().fromNanos(),
                         hold.leaseNanos(),
                         event.atNanos(),
                         event.atNanos(),
@@ -355,24 +363,24 @@ public final class LockTracker {
                 && !holder.host().equals(Subject.hostOf(release.address()).host());
     }
 
-    private Ended holdEnded(ReportedEvent event, Function<Client, Bar.Ending> outcome) {
+    private EndedSpan holdEnded(ReportedEvent event, Function<Client, LockSpan.SpanOutcome> outcome) {
         Hold hold = holds.remove(event.fencingToken());
         ObservedHolder former = formerHolders.remove(event.fencingToken());
         long held = exact(
                 event.heldMillis(),
                 hold == null ? 0 : event.atNanos() - hold.grant().atNanos());
-        Ended ended;
+        EndedSpan ended;
         if (hold == null) {
             ObservedHolder shown = keys.token(event.keys().getFirst()) == event.fencingToken()
                     ? keys.holder(event.keys().getFirst())
                     : former;
-            Client client = shown == null ? clients.of("", 0, event.owner()) : holds.clientOf(shown);
-            Bar bar = Bar.until(event, Bar.Kind.HOLD, held, outcome.apply(client));
-            ended = new Ended(
-                    bar, client, event, event, held, shown == null ? 0 : shown.leaseMillis() * NANOS_PER_MILLI);
+            Client client = shown == null ? registry.of("", 0, event.owner()) : holds.clientOf(shown);
+            LockSpan span = LockSpan.until(event, LockSpan.Kind.HOLD, held, outcome.apply(client));
+            ended = new EndedSpan(
+                    span, client, event, event, held, shown == null ? 0 : shown.leaseMillis() * NANOS_PER_MILLI);
         } else {
-            Bar bar = Bar.from(hold.grant(), event.atNanos(), outcome.apply(hold.client()), 0);
-            ended = new Ended(
+            LockSpan bar = LockSpan.from(hold.grant(), event.atNanos(), outcome.apply(hold.client()), 0);
+            ended = new EndedSpan(
                     bar, hold.client(), hold.grant(), event, held, hold.grant().leaseSeconds() * SECOND);
         }
         listeners.forEach(listener -> listener.holdEnded(ended));
@@ -384,18 +392,18 @@ public final class LockTracker {
      * within that millisecond.
      */
     private static long exact(long millis, long seenNanos) {
-        long least = millis * NANOS_PER_MILLI;
-        return Math.clamp(seenNanos, least, least + NANOS_PER_MILLI - 1);
+        long min = millis * NANOS_PER_MILLI;
+        return Math.clamp(seenNanos, min, min + NANOS_PER_MILLI - 1);
     }
 
     /**
      * Ends the waits and holds that are over according to the state, if their end events were missed rather than merely
      * delayed.
      */
-    public void tidy(long nowNanos) {
+    public void endStaleEntries(long nowNanos) {
         // Limit how often this runs: it visits all holds, and a replay may cover an hour in one second.
         if (nowNanos < tidiedNanos + Math.max(SECOND, holds.all().size() * NANOS_PER_MILLI / 4)
-                || lag.isUnsure(nowNanos)) {
+                || lag.mayStillArrive(nowNanos)) {
             return;
         }
         tidiedNanos = nowNanos;
@@ -434,25 +442,35 @@ public final class LockTracker {
 
     private void endUnseen(Wait wait, long atNanos) {
         queues.remove(wait);
-        Ended ended = new Ended(
-                Bar.from(wait.queued(), atNanos, Bar.Ending.NOT_SEEN, 0), wait.client(), wait.queued(), null, 0, 0);
+        EndedSpan ended = new EndedSpan(
+                LockSpan.from(wait.queued(), atNanos, LockSpan.SpanOutcome.NOT_SEEN, 0),
+                wait.client(),
+                wait.queued(),
+                null,
+                0,
+                0);
         listeners.forEach(listener -> listener.waitEnded(ended));
     }
 
     private void endUnseen(Hold hold, long atNanos) {
         holds.remove(hold.grant().fencingToken());
-        tellEndUnseen(hold, atNanos);
+        notifyEndUnseen(hold, atNanos);
     }
 
-    private void tellEndUnseen(Hold hold, long atNanos) {
-        Ended ended = new Ended(
-                Bar.from(hold.grant(), atNanos, Bar.Ending.NOT_SEEN, 0), hold.client(), hold.grant(), null, 0, 0);
+    private void notifyEndUnseen(Hold hold, long atNanos) {
+        EndedSpan ended = new EndedSpan(
+                LockSpan.from(hold.grant(), atNanos, LockSpan.SpanOutcome.NOT_SEEN, 0),
+                hold.client(),
+                hold.grant(),
+                null,
+                0,
+                0);
         listeners.forEach(listener -> listener.holdEnded(ended));
     }
 
     /** Returns whether both the state and the events are up to date, so that they may be combined. */
     public boolean isCurrent(long nowNanos) {
-        return !lag.isApart(nowNanos);
+        return !lag.isLagging(nowNanos);
     }
 
     /** Returns the keys as last observed. */
@@ -461,7 +479,7 @@ public final class LockTracker {
     }
 
     /** Returns the waits that are known from events. */
-    public Queues queues() {
+    public WaitQueues queues() {
         return queues;
     }
 
@@ -471,7 +489,7 @@ public final class LockTracker {
     }
 
     /** Returns the holds that are known from events. */
-    public Holds holds() {
+    public OpenHolds holds() {
         return holds;
     }
 

@@ -10,31 +10,31 @@ import java.util.Collection;
 import java.util.List;
 
 /** A view of the waits in progress: those known from events, and those known only from the state of the keys. */
-public record OpenWaits(Queues queues, KeyMirror keys, Coverage coverage) {
+public record OpenWaits(WaitQueues queues, KeyMirror keys, Coverage coverage) {
     /** How much the state and the events may differ about the time of the same occurrence. */
     private static final long TOLERANCE_NANOS = 100_000_000L;
 
     /** Returns all waits in progress. A wait for a key set appears once for each of its keys. */
-    public List<Waiters> byKey(long nowNanos) {
-        List<Waiters> all = new ArrayList<>(unseen(nowNanos));
+    public List<WaiterGroup> byKey(long nowNanos) {
+        List<WaiterGroup> all = new ArrayList<>(unseen(nowNanos));
         for (Wait wait : queues.all()) {
-            wait.queued().keys().forEach(key -> all.add(new Waiters(key, 1, wait.sinceNanos())));
+            wait.queued().keys().forEach(key -> all.add(new WaiterGroup(key, 1, wait.sinceNanos())));
         }
         return all;
     }
 
-    public List<Waiters> of(Subject subject, long nowNanos) {
-        List<Waiters> all = new ArrayList<>(unseen(subject, nowNanos));
+    public List<WaiterGroup> of(Subject subject, long nowNanos) {
+        List<WaiterGroup> all = new ArrayList<>(unseen(subject, nowNanos));
         for (Wait wait : queues.of(subject)) {
             Key key = subject instanceof Subject.OfKey(Key wanted)
                     ? wanted
                     : wait.queued().keys().getFirst();
-            all.add(new Waiters(key, 1, wait.sinceNanos()));
+            all.add(new WaiterGroup(key, 1, wait.sinceNanos()));
         }
         return all;
     }
 
-    public List<Waiters> unseen(long nowNanos) {
+    public List<WaiterGroup> unseen(long nowNanos) {
         return keys.contended().keySet().stream()
                 .flatMap(key -> unseen(new Subject.OfKey(key), nowNanos).stream())
                 .toList();
@@ -44,7 +44,7 @@ public record OpenWaits(Queues queues, KeyMirror keys, Coverage coverage) {
      * Returns the waiters of a key that appear only in its state; the list is empty for other subjects. The state gives
      * the start of the oldest wait. The other waiters are assumed to have waited since events began to be seen.
      */
-    public List<Waiters> unseen(Subject subject, long nowNanos) {
+    public List<WaiterGroup> unseen(Subject subject, long nowNanos) {
         ReportedKey state =
                 subject instanceof Subject.OfKey(Key key) ? keys.contended().get(key) : null;
         Collection<Wait> seen = queues.of(subject);
@@ -55,10 +55,10 @@ public record OpenWaits(Queues queues, KeyMirror keys, Coverage coverage) {
         long oldest = state.oldestWaiterSinceNanos();
         if (!seen.isEmpty() && seen.iterator().next().sinceNanos() - oldest < TOLERANCE_NANOS) {
             // The oldest waiter was seen, so the unseen ones came later. Usually the state is just ahead of the events.
-            return List.of(new Waiters(state.key(), count, Math.max(oldest, state.changedNanos())));
+            return List.of(new WaiterGroup(state.key(), count, Math.max(oldest, state.changedNanos())));
         }
-        Waiters first = new Waiters(state.key(), 1, oldest);
+        WaiterGroup first = new WaiterGroup(state.key(), 1, oldest);
         long since = Math.max(oldest, coverage.unbrokenSinceNanos(nowNanos));
-        return count == 1 ? List.of(first) : List.of(first, new Waiters(state.key(), count - 1, since));
+        return count == 1 ? List.of(first) : List.of(first, new WaiterGroup(state.key(), count - 1, since));
     }
 }

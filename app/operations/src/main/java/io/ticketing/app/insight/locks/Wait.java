@@ -73,7 +73,7 @@ public final class Wait {
     }
 
     /** Marks the wait as uncertain: events were missed, so it may have ended. */
-    void doubt() {
+    void markUncertain() {
         certain = false;
     }
 

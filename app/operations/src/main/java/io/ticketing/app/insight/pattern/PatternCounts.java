@@ -86,19 +86,19 @@ final class PatternCounts {
      * Returns the typical hold time. If most keys are left to expire, that is their lease. One or two expiries are not
      * enough for this conclusion, because they may be crashes.
      */
-    Optional<UsualHold> usualHold() {
+    Optional<TypicalHold> typicalHold() {
         return isLeftToExpire() && expiries >= ENOUGH_RELEASES
-                ? Optional.of(new UsualHold(longestLeaseNanos, longestLeaseNanos))
-                : UsualHold.of(holdMicros);
+                ? Optional.of(new TypicalHold(longestLeaseNanos, longestLeaseNanos))
+                : TypicalHold.of(holdMicros);
     }
 
     private boolean isLeftToExpire() {
         return expiries - refusedReleases > 3 * holdMicros.count();
     }
 
-    PatternFigures figures(KeyPattern pattern, int held, int clients, double seconds) {
+    PatternSummary summary(KeyPattern pattern, int held, int clients, double seconds) {
         LeaseFit fit = fit();
-        return new PatternFigures(
+        return new PatternSummary(
                 pattern,
                 held,
                 clients,

@@ -13,18 +13,18 @@ public final class Coverage {
 
     private final ArrayDeque<Gap> gaps = new ArrayDeque<>();
     private long fromNanos = Long.MAX_VALUE;
-    private long heardNanos = Long.MIN_VALUE;
-    private boolean isHeard = true;
+    private long lastContactNanos = Long.MIN_VALUE;
+    private boolean isConnected = true;
 
     /** Extends the observed period to include a time that the server has reported on. */
     public void include(long nanos) {
         fromNanos = Math.min(fromNanos, nanos);
-        heardNanos = Math.max(heardNanos, nanos);
+        lastContactNanos = Math.max(lastContactNanos, nanos);
     }
 
-    public void link(boolean isHeardNow, long nowNanos) {
-        isHeard = isHeardNow;
-        heardNanos = isHeard ? nowNanos : heardNanos;
+    public void setConnected(boolean isHeardNow, long nowNanos) {
+        isConnected = isHeardNow;
+        lastContactNanos = isConnected ? nowNanos : lastContactNanos;
     }
 
     public void add(Gap gap) {
@@ -44,13 +44,13 @@ public final class Coverage {
     }
 
     /** Returns when the server last responded, or the current time if it never has. */
-    public long heardNanos(long nowNanos) {
-        return Math.clamp(heardNanos, fromNanos(nowNanos), nowNanos);
+    public long lastContactNanos(long nowNanos) {
+        return Math.clamp(lastContactNanos, fromNanos(nowNanos), nowNanos);
     }
 
     /** Returns the end of the observed period. */
     public long toNanos(long nowNanos) {
-        return isHeard ? nowNanos : heardNanos(nowNanos);
+        return isConnected ? nowNanos : lastContactNanos(nowNanos);
     }
 
     /** Returns the time since which no event has been missed. */
@@ -70,16 +70,16 @@ public final class Coverage {
     /**
      * Divides the sum of each slot by the observed nanoseconds of that slot. A slot that is mostly a gap becomes NaN.
      *
-     * @param leastNanos the smallest divisor, so that a burst at the very start of observation does not produce a huge
+     * @param minNanos the smallest divisor, so that a burst at the very start of observation does not produce a huge
      *     rate
      */
-    public Series averages(long beginNanos, long slotNanos, long[] sums, long leastNanos, long nowNanos) {
+    public Series averages(long beginNanos, long slotNanos, long[] sums, long minNanos, long nowNanos) {
         List<Double> values = new ArrayList<>(sums.length);
         for (int slot = 0; slot < sums.length; slot++) {
             long from = Math.max(beginNanos + slot * slotNanos, fromNanos(nowNanos));
             long to = Math.min(beginNanos + (slot + 1) * slotNanos, toNanos(nowNanos));
             boolean isKnown = to > from && 2 * missedNanos(from, to) < to - from;
-            values.add(isKnown ? sums[slot] / (double) Math.max(leastNanos, to - from) : Double.NaN);
+            values.add(isKnown ? sums[slot] / (double) Math.max(minNanos, to - from) : Double.NaN);
         }
         return new Series(beginNanos, slotNanos, List.copyOf(values));
     }

@@ -1,7 +1,7 @@
 package io.ticketing.app.insight.series;
 
 import io.ticketing.app.drawing.LineChart;
-import io.ticketing.app.export.Instants;
+import io.ticketing.app.export.ClockMapping;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -39,7 +39,7 @@ public record Series(long fromNanos, long slotNanos, List<Double> values) {
     }
 
     /** Converts the series to chart samples. Each value is placed at the end of its slot, but no later than now. */
-    public List<LineChart.Sample> samples(Instants now) {
+    public List<LineChart.Sample> samples(ClockMapping now) {
         return IntStream.range(0, values.size())
                 .mapToObj(slot -> new LineChart.Sample(
                         now.wallMillisAt(Math.min(now.nowNanos(), nanosAt(slot + 1))), values.get(slot)))

@@ -12,19 +12,19 @@ final class ServerClock {
      * The smallest difference that counts as a clock jump. The offset between the clocks is measured over the network,
      * and can be wrong by seconds on an overloaded machine.
      */
-    static final long SET_MILLIS = 60_000;
+    static final long MIN_JUMP_MILLIS = 60_000;
 
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
-    private Optional<ClockSet> lastSet = Optional.empty();
+    private Optional<WallClockJump> lastJump = Optional.empty();
     private boolean isKnown;
     private long nanos;
     private long wallMillis;
 
-    void see(ReportedEvent event) {
+    void accept(ReportedEvent event) {
         long byMillis = event.wallMillis() - wallAt(event.atNanos());
-        if (isKnown && Math.abs(byMillis) >= SET_MILLIS) {
-            lastSet = Optional.of(new ClockSet(event.atNanos(), byMillis));
+        if (isKnown && Math.abs(byMillis) >= MIN_JUMP_MILLIS) {
+            lastJump = Optional.of(new WallClockJump(event.atNanos(), byMillis));
         }
         isKnown = true;
         nanos = event.atNanos();
@@ -39,13 +39,13 @@ final class ServerClock {
         return wallMillis == 0 ? 0 : wallMillis + (atNanos - nanos) / NANOS_PER_MILLI;
     }
 
-    Optional<ClockSet> lastSet() {
-        return lastSet;
+    Optional<WallClockJump> lastJump() {
+        return lastJump;
     }
 
     /** Resets jump detection, because later events carry the clock of another machine. */
-    void change() {
+    void reset() {
         isKnown = false;
-        lastSet = Optional.empty();
+        lastJump = Optional.empty();
     }
 }

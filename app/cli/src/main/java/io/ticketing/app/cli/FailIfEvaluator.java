@@ -1,0 +1,93 @@
+package io.ticketing.app.cli;
+
+import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.threshold.Alarm;
+import io.ticketing.app.threshold.ClockReading;
+import io.ticketing.app.threshold.Threshold;
+import io.ticketing.app.threshold.ThresholdMonitor;
+import io.ticketing.app.words.Formats;
+import java.util.List;
+import java.util.Optional;
+
+/** Decides when {@code ticketing watch --fail-if} exits, and with which code. The caller passes in the time. */
+final class FailIfEvaluator {
+    private static final long UNOBSERVED_TIMEOUT_NANOS = 10_000_000_000L;
+
+    private final ThresholdMonitor monitor;
+    private final AlarmPrinter out;
+    private final Printer err;
+    private final LinkNotices notices;
+    private final boolean watchesNodes;
+    private final WatchTimer timer;
+    private long seenNanos;
+    private int started;
+
+    /**
+     * Starts to watch the thresholds.
+     *
+     * @param seconds how long to watch, or 0 to exit at the first alarm
+     */
+    FailIfEvaluator(
+            List<Threshold> thresholds,
+            ThresholdMonitor monitor,
+            AlarmPrinter out,
+            Printer err,
+            ClockReading now,
+            long seconds) {
+        this.monitor = monitor;
+        this.out = out;
+        this.err = err;
+        this.notices = new LinkNotices(err);
+        this.watchesNodes = thresholds.contains(new Threshold.NodeDown());
+        this.timer = new WatchTimer(seconds, now.nanos());
+        this.seenNanos = now.nanos();
+        monitor.watch(thresholds, now);
+    }
+
+    /** Evaluates the thresholds once and prints new alarms. Returns the exit code if the command should exit now. */
+    Optional<ExitCode> step(ConsoleState state, ClockReading now) {
+        List<Alarm> news = monitor.evaluate(now);
+        news.forEach(out::print);
+        started += (int) news.stream().filter(Alarm::isActive).count();
+        seenNanos = state.link().isLive() ? now.nanos() : seenNanos;
+        notices.report(state.nodes());
+        if (LinkProblem.isFinal(state.nodes()) || isUnseen(state, now)) {
+            return Optional.of(unseen(state));
+        }
+        boolean firstIsEnough = !timer.isLimited() && started > 0;
+        boolean timeIsOver = timer.isOver(state.nodes(), now.nanos());
+        return firstIsEnough || timeIsOver || out.isClosed() ? Optional.of(over(state)) : Optional.empty();
+    }
+
+    /**
+     * Returns whether the server has been unobservable for too long. With the threshold node-down it never has, because
+     * an unreachable server then raises an alarm.
+     */
+    private boolean isUnseen(ConsoleState state, ClockReading now) {
+        long unseenNanos = now.nanos() - seenNanos;
+        return !watchesNodes
+                && unseenNanos
+                        >= (state.link().isReading() ? WatchTimer.SNAPSHOT_TIMEOUT_NANOS : UNOBSERVED_TIMEOUT_NANOS);
+    }
+
+    private ExitCode unseen(ConsoleState state) {
+        err.line("ticketing: The server cannot be observed: "
+                + LinkProblem.of(state.nodes()).orElse("It has not sent its keys yet.")
+                + " A threshold may have been exceeded in the meantime.");
+        return ended(ExitCode.NO_CONNECTION);
+    }
+
+    private ExitCode over(ConsoleState state) {
+        boolean judged = state.link().isLive() || started > 0;
+        return judged ? ended(ExitCode.OK) : unseen(state);
+    }
+
+    private ExitCode ended(ExitCode withoutAlarm) {
+        long missed = monitor.snapshot().missedEvents();
+        if (missed > 0) {
+            err.line("ticketing: warning: " + Formats.counted(missed, "event")
+                    + " not seen. The thresholds do not count missed events.");
+        }
+        return started > 0 ? ExitCode.ALARM : withoutAlarm;
+    }
+}

@@ -1,0 +1,88 @@
+package io.ticketing.app.cli;
+
+import io.ticketing.app.settings.Profile;
+import io.ticketing.app.settings.Profiles;
+import io.ticketing.app.settings.SettingsFile;
+import io.ticketing.app.state.Target;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.tls.ClientTls;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Looks up the console's saved settings for a server that a command names by its address. */
+final class SavedServerLookup {
+    private SavedServerLookup() {}
+
+    /**
+     * Returns the typed addresses with the saved TLS settings, wire and safeguards, if the console has saved this
+     * server.
+     *
+     * @param typed the server as the options describe it; its TLS options override the saved ones
+     * @param named all client addresses that were given; {@code typed} may contain only some of them
+     */
+    static Target withSavedSettings(Target typed, List<HostPort> named) {
+        return profilesIfReadable()
+                .settingsFor(named)
+                .flatMap(Profile::target)
+                .map(saved -> like(saved, typed))
+                .orElse(typed);
+    }
+
+    /**
+     * Returns the saved servers, or none if the settings file is unreadable. That is safe for commands that only
+     * observe a server.
+     */
+    static Profiles profilesIfReadable() {
+        Optional<SettingsFile> settings = SettingsFile.ofCurrentUser();
+        try {
+            return settings.isPresent() ? settings.get().profiles() : Profiles.NONE;
+        } catch (IOException _) {
+            return Profiles.NONE;
+        }
+    }
+
+    /** Returns false if the settings file is unreadable, and so might hide a read-only or production mark. */
+    static boolean areMarksKnown() {
+        Optional<SettingsFile> settings = SettingsFile.ofCurrentUser();
+        try {
+            if (settings.isPresent()) {
+                var _ = settings.get().profiles();
+            }
+            return true;
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    /**
+     * Throws if the settings file is unreadable, and so might hide a read-only or production mark. Call it before
+     * sending a request.
+     */
+    static void requireReadableMarks(Function<String, RuntimeException> wrong) {
+        SettingsFile.ofCurrentUser().ifPresent(settings -> profiles(settings, wrong));
+    }
+
+    /**
+     * Returns the saved servers.
+     *
+     * @param wrong creates the exception to throw if the settings file is unreadable
+     */
+    static Profiles profiles(SettingsFile settings, Function<String, RuntimeException> wrong) {
+        try {
+            return settings.profiles();
+        } catch (IOException unreadable) {
+            throw wrong.apply("The saved servers and their marks cannot be read from " + settings.path() + ". "
+                    + unreadable.getMessage()
+                    + " Nothing was sent. Correct the file, move it away, or use the version that wrote it.");
+        }
+    }
+
+    private static Target like(Target saved, Target typed) {
+        return typed.observedAs(saved)
+                .with(typed.tls() instanceof ClientTls.Off ? saved.tls() : typed.tls())
+                .with(saved.wire())
+                .with(saved.safeguards());
+    }
+}

@@ -1,0 +1,107 @@
+package io.ticketing.app.console;
+
+import io.ticketing.app.fx.Frame;
+import io.ticketing.app.fx.FxBridge;
+import io.ticketing.app.fx.SteppedBridge;
+import io.ticketing.app.fx.Ticker;
+import io.ticketing.app.history.HistoryReplay;
+import io.ticketing.app.replay.Replay;
+import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.Target;
+import io.ticketing.app.ui.recordings.ComparisonViewModel;
+import io.ticketing.app.ui.recordings.HistoryViewModel;
+import io.ticketing.app.ui.shell.ConsoleWindow;
+import io.ticketing.protocol.Key;
+import java.util.Objects;
+import java.util.Optional;
+import javafx.event.EventHandler;
+import javafx.event.WeakEventHandler;
+import javafx.scene.Scene;
+import javafx.stage.Stage;
+import javafx.stage.WindowEvent;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Shows a moment of the server's history in the main window. The live scene keeps running while it is hidden, so its
+ * alarms are still reported and it is up to date when the user returns to it. Use this class only on the JavaFX thread.
+ */
+public final class HistoryDisplay implements HistoryViewModel.Display {
+    private final Stage stage;
+    private final ReplayWindowFactory windows;
+    private final HistoryViewModel model = new HistoryViewModel(this, FxBridge::later);
+    /**
+     * This field keeps the handler alive. The stage holds it only weakly, because the stage may outlive this console.
+     */
+    private final EventHandler<WindowEvent> onHiding = _ -> model.returnToNow();
+
+    private @Nullable Scene present;
+    private Runnable closeHistory = () -> {};
+
+    public HistoryDisplay(Stage stage, ReplayWindowFactory windows) {
+        this.stage = stage;
+        this.windows = windows;
+        stage.addEventHandler(WindowEvent.WINDOW_HIDING, new WeakEventHandler<>(onHiding));
+    }
+
+    public HistoryViewModel model() {
+        return model;
+    }
+
+    @Override
+    public void showHistory(HistoryReplay history, Target target, Optional<Key> key) {
+        Replay replay = history.replay();
+        ComparisonViewModel comparison = windows.comparisonOf(replay);
+        ConsoleWindow window = windows.window(replay, comparison, Optional.of(model));
+        window.accept(Frame.unchanged(ConsoleState.EMPTY).withTarget(target));
+        window.copyViewAndSelection(shown());
+        key.ifPresent(window::show);
+        Ticker ticker = new Ticker(replay::nowNanos);
+        ticker.onTick(window::tick);
+        ticker.start();
+        closeHistory.run();
+        closeHistory = () -> {
+            ticker.stop();
+            comparison.close();
+            history.close();
+        };
+        present = Objects.requireNonNullElse(present, stage.getScene());
+        shown().closeDialogs();
+        put(new Scene(window, stage.getScene().getWidth(), stage.getScene().getHeight()));
+        window.shownIn(stage);
+        replay.start(new SteppedBridge(replay.store(), frame -> window.accept(frame.withTarget(target)))::show);
+    }
+
+    @Override
+    public void showLive(Optional<Key> key) {
+        if (present != null) {
+            closeHistory.run();
+            closeHistory = () -> {};
+            put(present);
+            present = null;
+            shown().shownAgain();
+        }
+        key.ifPresent(wanted -> shown().show(wanted));
+    }
+
+    @Override
+    public void showNotice(String notice) {
+        shown().showNotice(notice);
+    }
+
+    private ConsoleWindow shown() {
+        return (ConsoleWindow) stage.getScene().getRoot();
+    }
+
+    /**
+     * Replaces the scene and keeps the window's size. A stage without an explicit size would otherwise take the new
+     * scene's last size.
+     */
+    private void put(Scene scene) {
+        if (scene.getWidth() != stage.getScene().getWidth()
+                || scene.getHeight() != stage.getScene().getHeight()) {
+            stage.setWidth(stage.getWidth());
+            stage.setHeight(stage.getHeight());
+        }
+        stage.setScene(scene);
+    }
+}

@@ -1,0 +1,95 @@
+package io.ticketing.app.console;
+
+import io.ticketing.app.archive.Archive;
+import io.ticketing.app.audit.AuditFile;
+import io.ticketing.app.drill.Drills;
+import io.ticketing.app.fx.FxBridge;
+import io.ticketing.app.fx.SteppedBridge;
+import io.ticketing.app.intent.Intent;
+import io.ticketing.app.names.ReverseDnsCache;
+import io.ticketing.app.names.ServerNames;
+import io.ticketing.app.replay.Replay;
+import io.ticketing.app.settings.SettingsStore;
+import io.ticketing.app.state.Action;
+import io.ticketing.app.ui.connect.ConnectViewModel;
+import io.ticketing.app.ui.drill.DrillViewModel;
+import io.ticketing.app.ui.kit.WindowClocks;
+import io.ticketing.app.ui.recordings.ComparisonViewModel;
+import io.ticketing.app.ui.recordings.HistoryViewModel;
+import io.ticketing.app.ui.recordings.ReplayViewModel;
+import io.ticketing.app.ui.shell.ConsoleServices;
+import io.ticketing.app.ui.shell.ConsoleWindow;
+import io.ticketing.app.ui.shell.WindowMode;
+import io.ticketing.file.UserFolders;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+import javafx.stage.Stage;
+
+/**
+ * Opens each recording in its own console window, backed by a store that the recording feeds.
+ *
+ * @param worker sorts and filters the displayed data
+ * @param reader reads files, one task at a time
+ * @param nanoTime the real clock, as opposed to the recording's clock
+ */
+public record ReplayWindowFactory(
+        SettingsStore settings,
+        Executor worker,
+        Executor reader,
+        LongSupplier nanoTime,
+        Drills drills,
+        AuditFile audit,
+        Archive archive,
+        ConnectViewModel servers) {
+    /**
+     * Opens a window for the replay, and closes the replay when that window is closed. Call it on the JavaFX thread.
+     */
+    public void open(Replay replay) {
+        ComparisonViewModel comparison = comparisonOf(replay);
+        ConsoleWindow window = window(replay, comparison, Optional.empty());
+        Stage stage = new Stage();
+        ConsoleStage.setUp(stage, String.valueOf(replay.metadata().file().getFileName()), window, replay::nowNanos);
+        stage.setOnHidden(_ -> {
+            comparison.close();
+            replay.close();
+        });
+        stage.show();
+        window.shownIn(stage);
+        replay.start(new SteppedBridge(replay.store(), window::accept)::show);
+    }
+
+    ComparisonViewModel comparisonOf(Replay replay) {
+        return new ComparisonViewModel(replay.metadata().file(), reader, FxBridge::later);
+    }
+
+    ConsoleWindow window(Replay replay, ComparisonViewModel comparison, Optional<HistoryViewModel> history) {
+        return new ConsoleWindow(new ConsoleServices(
+                settings,
+                servers,
+                new ServerNames(ReverseDnsCache.ofSystem()),
+                UserFolders.ofThisProcess().forSaving(),
+                intent -> execute(intent, replay),
+                new WindowClocks(replay::nowNanos, nanoTime),
+                worker,
+                FxBridge::later,
+                () -> 0,
+                new DrillViewModel(drills, Optional.empty(), worker, FxBridge::later),
+                replay.insights(),
+                replay.alarms(),
+                audit,
+                archive,
+                new WindowMode.ReplayMode(new ReplayViewModel(replay, replay.metadata(), comparison), history)));
+    }
+
+    /** Executes only the intents that change the display. A replay has no server to send requests to. */
+    private static void execute(Intent intent, Replay replay) {
+        if (intent instanceof Intent.AcknowledgeDivergences) {
+            replay.dispatch(new Action.DivergencesAcknowledged());
+        } else if (intent instanceof Intent.ShowReplica(var node)) {
+            replay.dispatch(new Action.ReplicaChosen(node));
+        } else if (intent instanceof Intent.WatchQueues(var keys)) {
+            replay.watchQueues(keys);
+        }
+    }
+}

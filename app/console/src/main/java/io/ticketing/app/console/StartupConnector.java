@@ -1,0 +1,76 @@
+package io.ticketing.app.console;
+
+import io.ticketing.app.intent.Intent;
+import io.ticketing.app.settings.ConnectForm;
+import io.ticketing.app.settings.LinkTarget;
+import io.ticketing.app.settings.Profile;
+import io.ticketing.app.settings.ProfileLink;
+import io.ticketing.app.settings.Profiles;
+import io.ticketing.app.state.Target;
+import io.ticketing.app.state.Tokens;
+import io.ticketing.app.ui.connect.ConnectViewModel;
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.Problem;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * Connects to the server that the console's startup parameters name.
+ *
+ * @param profiles the saved servers
+ * @param tokens the tokens for a server that is given by its address
+ * @param onProblem receives the problem if the server cannot be found
+ * @param onLinkFollowed is called when a link is followed, so that it can show the link's key and time
+ */
+record StartupConnector(
+        Profiles profiles,
+        ConnectViewModel servers,
+        Consumer<Intent> intents,
+        Tokens tokens,
+        Consumer<Problem> onProblem,
+        BiConsumer<Target, ProfileLink> onLinkFollowed) {
+    /** Connects if the given named parameters of {@link ConsoleApp} specify a server. */
+    void connect(Map<String, String> asked) {
+        if (asked.containsKey("profile")) {
+            openProfile(asked.get("profile"));
+        } else if (asked.containsKey("link")) {
+            openLink(asked.get("link"));
+        } else if (asked.containsKey("sandbox")) {
+            intents.accept(new Intent.StartSandbox("load".equals(asked.get("sandbox"))));
+        } else if (asked.containsKey("client")) {
+            openAddresses(new ConnectForm(asked.get("client"), asked.getOrDefault("observer", ""), ""));
+        }
+    }
+
+    /** Connects by address. An observer address given as a parameter overrides the saved one. */
+    private void openAddresses(ConnectForm typed) {
+        typed.target().ifPresent(named -> {
+            Target target = profiles.resolve(named);
+            servers.connect(typed.observer().isEmpty() ? target : target.observedAs(named), tokens);
+        });
+    }
+
+    private void openProfile(String name) {
+        profiles.named(name)
+                .flatMap(Profile::target)
+                .ifPresentOrElse(
+                        target -> servers.connect(target, Tokens.NONE),
+                        () -> onProblem.accept(AppProblem.of("first.unsaved", name)));
+    }
+
+    /** Follows a link. Links are untrusted, so no token is sent to a server that is not already saved. */
+    private void openLink(String text) {
+        switch (ProfileLink.parse(text)) {
+            case ProfileLink.Parsed.Bad bad -> onProblem.accept(bad.problem());
+            case ProfileLink.Parsed.Link(ProfileLink link) ->
+                LinkTarget.of(link, profiles)
+                        .ifPresentOrElse(
+                                target -> {
+                                    onLinkFollowed.accept(target, link);
+                                    servers.connect(target, Tokens.NONE);
+                                },
+                                () -> onProblem.accept(AppProblem.of("link.nowhere", link.address())));
+        }
+    }
+}

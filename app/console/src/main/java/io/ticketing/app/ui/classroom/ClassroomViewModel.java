@@ -1,0 +1,84 @@
+package io.ticketing.app.ui.classroom;
+
+import io.ticketing.app.sandbox.ClassroomServer;
+import io.ticketing.app.state.SerialExecutor;
+import io.ticketing.app.teaching.ClassRoster;
+import io.ticketing.app.teaching.StageState;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.HostPort;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Starts and stops the class server on a worker thread. At most one server runs at a time. Use this class only on the
+ * JavaFX thread.
+ */
+final class ClassroomViewModel {
+    private final Executor worker = new SerialExecutor("class-server");
+    private final Executor fx;
+    private final LongSupplier nanoTime;
+    private final Supplier<List<String>> networkHosts;
+    /** Only the worker thread writes this field. */
+    private volatile Optional<ClassroomServer> server = Optional.empty();
+
+    private volatile Optional<Problem> problem = Optional.empty();
+
+    ClassroomViewModel(Executor fx, LongSupplier nanoTime, Supplier<List<String>> networkHosts) {
+        this.fx = fx;
+        this.nanoTime = nanoTime;
+        this.networkHosts = networkHosts;
+    }
+
+    /**
+     * Looks up the addresses at which other machines may reach this one, and passes them to {@code found} on the JavaFX
+     * thread.
+     */
+    void findHosts(Consumer<List<String>> found) {
+        worker.execute(() -> {
+            List<String> hosts = networkHosts.get();
+            fx.execute(() -> found.accept(hosts));
+        });
+    }
+
+    /** Starts a server, replacing any that is running. */
+    void start(String host) {
+        stop();
+        worker.execute(() -> {
+            try {
+                server = Optional.of(ClassroomServer.start(host, nanoTime.getAsLong()));
+            } catch (IOException cannot) {
+                problem = Optional.of(Problem.from(cannot));
+            }
+        });
+    }
+
+    void stop() {
+        worker.execute(() -> {
+            server.ifPresent(ClassroomServer::close);
+            server = Optional.empty();
+            problem = Optional.empty();
+        });
+    }
+
+    /** Returns the server's address, or empty if no server is running. */
+    Optional<HostPort> address() {
+        return server.map(ClassroomServer::address);
+    }
+
+    /** Returns why the latest start failed, if it did. */
+    Optional<Problem> problem() {
+        return problem;
+    }
+
+    StageState stage() {
+        long now = nanoTime.getAsLong();
+        return server.map(ClassroomServer::roster)
+                .orElseGet(() -> new ClassRoster(now))
+                .stage(now);
+    }
+}

@@ -1,0 +1,35 @@
+package io.ticketing.app.ui.drill;
+
+import io.ticketing.app.drill.DrillReportFormatter;
+import io.ticketing.app.drill.Fault;
+import io.ticketing.app.state.NodeState;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * The faults that this console deliberately causes in the displayed cluster. The observer port does not reveal all of
+ * them: a leader that is cut off from its clients just looks idle. This record is immutable.
+ *
+ * @param isDrillRunning whether a drill is running, in any phase
+ * @param bySlot the active faults of each node of the local cluster; empty for any other server
+ */
+public record InjectedFaults(boolean isDrillRunning, List<Set<Fault>> bySlot) {
+    public static final InjectedFaults NONE = new InjectedFaults(false, List.of());
+
+    /** Returns whether a drill is running or a fault is active. */
+    public boolean any() {
+        return isDrillRunning || bySlot.stream().anyMatch(faults -> !faults.isEmpty());
+    }
+
+    /** Returns the button label and the node of each fault, such as "Cut from clients (n0)". */
+    public List<String> named() {
+        return IntStream.range(0, bySlot.size())
+                .boxed()
+                .flatMap(slot -> bySlot.get(slot).stream()
+                        .sorted()
+                        .map(fault ->
+                                DrillReportFormatter.LOCALIZED.action(fault) + " (" + NodeState.nameOf(slot) + ")"))
+                .toList();
+    }
+}

@@ -1,0 +1,19 @@
+package io.ticketing.app.ui.forcerelease;
+
+import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.ui.keys.LiveKeys;
+
+/** A force-release dialog that keeps the state of its locks up to date while it is open. */
+interface LiveReleaseDialog {
+    ReleaseConfirmation question();
+
+    void show();
+
+    /** Takes the console's newest state. It is called for every frame and must be cheap. */
+    void update(ConsoleState state);
+
+    /**
+     * Examines all keys on the worker thread. Returns a task that shows the result and must run on the JavaFX thread.
+     */
+    Runnable examineKeys(LiveKeys keys);
+}

@@ -1,0 +1,164 @@
+package io.ticketing.app.ui.forcerelease;
+
+import io.ticketing.app.release.ForceReleaseRequest;
+import io.ticketing.app.release.SeenLock;
+import io.ticketing.app.state.Target;
+import io.ticketing.app.ui.kit.Dialogs;
+import io.ticketing.app.ui.kit.Ems;
+import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.words.Texts;
+import java.util.List;
+import java.util.function.Consumer;
+import javafx.beans.binding.Bindings;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.event.ActionEvent;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.ButtonBar;
+import javafx.scene.control.ButtonType;
+import javafx.scene.control.Dialog;
+import javafx.scene.control.DialogPane;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+import javafx.stage.Window;
+import org.jspecify.annotations.Nullable;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
+
+/**
+ * The part that all force-release dialogs share: the warning, the reason field, the confirmation that production
+ * servers require, and the buttons. Cancel is the default button, so Enter releases nothing unless the release button
+ * itself has the focus.
+ */
+final class ReleaseConfirmation {
+    private final Texts texts = Texts.forPackageOf(ReleaseConfirmation.class);
+    private final Dialog<ButtonType> dialog = new Dialog<>();
+    private final ButtonType cancelType = new ButtonType(texts.text("cancel"), ButtonBar.ButtonData.CANCEL_CLOSE);
+    private final Button release;
+    private final Button cancel;
+    private final TextField reason = new TextField();
+    private final TextField confirmation = new TextField();
+    private final VBox form = new VBox(10);
+    private final BooleanProperty isPossible = new SimpleBooleanProperty();
+    private final List<SeenLock> locks;
+    private final boolean production;
+
+    /**
+     * Creates the dialog.
+     *
+     * @param confirmed receives the order when the release button is pressed; the dialog stays open
+     */
+    ReleaseConfirmation(
+            List<SeenLock> locks, Target server, @Nullable Window owner, Consumer<ForceReleaseRequest> confirmed) {
+        this.locks = locks;
+        this.production = server.safeguards().production();
+        Dialogs.setOwner(dialog, owner);
+        dialog.setTitle(texts.text("title"));
+        pane().setId("force-release-dialog");
+        release = addButton("force-release", new ButtonType(texts.text("release"), ButtonBar.ButtonData.OTHER), () -> {
+            isPossible.set(false);
+            confirmed.accept(order());
+        });
+        release.setGraphic(Icons.of(MaterialDesignL.LOCK_OPEN_ALERT_OUTLINE));
+        release.getStyleClass().addAll("danger-button", "armed");
+        release.disableProperty()
+                .bind(Bindings.createBooleanBinding(
+                        () -> !isPossible.get() || (production && !order().isConfirmed()),
+                        isPossible,
+                        confirmation.textProperty()));
+        cancel = addButton("force-cancel", cancelType, this::close);
+        dialog.setOnShown(_ -> cancel.requestFocus());
+        buildForm();
+    }
+
+    /** Returns the server's name, followed by its address if the two differ. */
+    static String nameOf(Target server) {
+        String address = server.client().toString();
+        return server.name().equals(address) ? address : server.name() + " (" + address + ")";
+    }
+
+    /** Adds a button that runs the action and does not close the dialog by itself. */
+    Button addButton(String id, ButtonType type, Runnable action) {
+        pane().getButtonTypes().add(type);
+        Button button = (Button) pane().lookupButton(type);
+        button.setId(id);
+        // Size the button by its own text. The button bar would measure it before the styles have enlarged it.
+        ButtonBar.setButtonUniformSize(button, false);
+        button.setMinWidth(Region.USE_PREF_SIZE);
+        button.managedProperty().bind(button.visibleProperty());
+        button.addEventFilter(ActionEvent.ACTION, event -> {
+            event.consume();
+            action.run();
+        });
+        return button;
+    }
+
+    private void buildForm() {
+        Label warning = Labels.paragraph(texts.text("warning"), "warning-line");
+        warning.setGraphic(Icons.of(MaterialDesignA.ALERT, "waiting-icon"));
+        reason.setId("force-reason");
+        reason.setPromptText(texts.text("reason.prompt"));
+        form.getChildren().addAll(warning, Labels.forControl(texts.text("reason"), reason), reason);
+        if (production) {
+            String expected = ForceReleaseRequest.confirmationOf(locks);
+            Label ask = Labels.paragraph(texts.text(locks.size() == 1 ? "production" : "production.several", expected));
+            ask.setLabelFor(confirmation);
+            confirmation.setId("force-typed-key");
+            form.getChildren().addAll(ask, confirmation);
+        }
+    }
+
+    private ForceReleaseRequest order() {
+        return new ForceReleaseRequest(
+                locks, reason.getText().strip(), confirmation.getText().strip());
+    }
+
+    private DialogPane pane() {
+        return dialog.getDialogPane();
+    }
+
+    /**
+     * Opens the dialog with the given parts above the form, without blocking. The width is in pixels at the default
+     * text size.
+     */
+    void show(double width, Node... parts) {
+        VBox content = new VBox(10, parts);
+        content.getChildren().add(form);
+        Ems.prefWidth(content, width);
+        pane().setContent(content);
+        // Set this last, because the pane chooses its default button again whenever a button is added.
+        cancel.setDefaultButton(true);
+        dialog.show();
+    }
+
+    void setPossible(boolean possible) {
+        isPossible.set(possible);
+    }
+
+    /** Hides the form and the release button, and turns Cancel into Close. */
+    void stopAsking() {
+        form.setVisible(false);
+        form.setManaged(false);
+        release.setVisible(false);
+        cancel.setText(texts.text("close"));
+        cancel.requestFocus();
+    }
+
+    /** Resizes the dialog after its texts have changed. */
+    void fit() {
+        Dialogs.fit(pane());
+    }
+
+    boolean isShowing() {
+        return dialog.isShowing();
+    }
+
+    void close() {
+        dialog.setResult(cancelType);
+        dialog.close();
+    }
+}

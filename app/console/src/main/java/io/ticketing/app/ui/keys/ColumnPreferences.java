@@ -1,0 +1,15 @@
+package io.ticketing.app.ui.keys;
+
+import io.ticketing.app.settings.Layout;
+
+/** Stores the visibility and the width of each column by its id. Implementations persist them between starts. */
+public interface ColumnPreferences {
+    /** Returns the saved state of a column. Its width is in pixels at 100% text size. */
+    Layout.Column of(String id);
+
+    /** Records that the operator showed or hid a column. */
+    void setVisible(String id, boolean visible);
+
+    /** Records that the operator resized a column to the given width in pixels. */
+    void setWidth(String id, double width);
+}

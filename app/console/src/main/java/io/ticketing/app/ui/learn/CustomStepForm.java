@@ -1,0 +1,91 @@
+package io.ticketing.app.ui.learn;
+
+import io.ticketing.app.scenario.Step;
+import io.ticketing.app.scenario.TokenChoice;
+import io.ticketing.app.ui.requests.AcquireForm;
+import io.ticketing.app.ui.requests.ReleaseForm;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import io.ticketing.protocol.KeyText;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The immutable content of the form in which a learner types a request. Its methods validate and parse the text.
+ *
+ * @param token the token for a release or a write; if it is blank, the actor's latest token is used
+ */
+record CustomStepForm(
+        String actor, Request request, String key, String waitSeconds, String leaseSeconds, String token) {
+    private static final Step.Note NO_NOTE = new Step.Note(1, "", "");
+
+    enum Request {
+        ACQUIRE,
+        RELEASE,
+        WRITE
+    }
+
+    boolean isKeyValid() {
+        return Key.problemOf(KeyText.ofField(key)).isEmpty();
+    }
+
+    boolean isWaitValid() {
+        return typed().parsedWaitSeconds().isPresent();
+    }
+
+    boolean isLeaseValid() {
+        return typed().parsedLeaseSeconds().isPresent();
+    }
+
+    boolean isTokenValid() {
+        return token.isBlank() || new ReleaseForm(key, token).fencingToken().isPresent();
+    }
+
+    private AcquireForm typed() {
+        return new AcquireForm(key, waitSeconds, leaseSeconds, "");
+    }
+
+    /** Returns the step, or empty if a field is invalid. */
+    Optional<Step> step() {
+        return switch (request) {
+            case ACQUIRE -> isKeyValid() && isWaitValid() && isLeaseValid() ? Optional.of(acquire()) : Optional.empty();
+            case RELEASE -> isKeyValid() && isTokenValid() ? Optional.of(release()) : Optional.empty();
+            case WRITE ->
+                isTokenValid()
+                        ? Optional.of(new Step.Write(NO_NOTE, actor, "ledger", tokenChoice(), true, true))
+                        : Optional.empty();
+        };
+    }
+
+    private Step acquire() {
+        return new Step.Acquire(
+                NO_NOTE,
+                actor,
+                KeySet.of(Key.of(KeyText.ofField(key))),
+                OptionalLong.empty(),
+                typed().parsedWaitSeconds().orElseThrow(),
+                typed().parsedLeaseSeconds().orElseThrow(),
+                Optional.empty(),
+                List.of());
+    }
+
+    private TokenChoice tokenChoice() {
+        OptionalLong typed = new ReleaseForm(key, token).fencingToken();
+        return typed.isPresent() ? new TokenChoice.Literal(typed.getAsLong()) : new TokenChoice.Latest();
+    }
+
+    private Step release() {
+        return new Step.Release(NO_NOTE, actor, KeySet.of(Key.of(KeyText.ofField(key))), tokenChoice(), List.of());
+    }
+
+    /** Returns a step that advances the time. */
+    static Step pass(long seconds) {
+        return new Step.Pass(NO_NOTE, 1_000 * seconds, false, Optional.empty(), List.of());
+    }
+
+    /** Returns a step that closes the actor's connection. */
+    Step disconnect() {
+        return new Step.Disconnect(NO_NOTE, actor, List.of());
+    }
+}

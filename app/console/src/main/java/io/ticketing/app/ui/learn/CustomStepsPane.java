@@ -1,0 +1,135 @@
+package io.ticketing.app.ui.learn;
+
+import io.ticketing.app.scenario.Scenario;
+import io.ticketing.app.scenario.Step;
+import io.ticketing.app.teaching.StoryStage;
+import io.ticketing.app.ui.kit.Buttons;
+import io.ticketing.app.ui.kit.FieldValidator;
+import io.ticketing.app.ui.kit.Inputs;
+import io.ticketing.app.ui.kit.Labels;
+import io.ticketing.app.ui.kit.Panes;
+import io.ticketing.app.ui.learn.CustomStepForm.Request;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.Label;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.HBox;
+
+/** Lets a learner try out any request on a private lock table. */
+final class CustomStepsPane extends StoryPane {
+    private final FieldValidator validator = new FieldValidator();
+    private final ComboBox<String> actor = new ComboBox<>();
+    private final ObjectProperty<Request> request = new SimpleObjectProperty<>(Request.ACQUIRE);
+    private final TextField key = new TextField(StoryStage.FIRST_KEY.text());
+    private final TextField waitSeconds = new TextField("0");
+    private final TextField leaseSeconds = new TextField("30");
+    private final TextField token = new TextField();
+    private final Button ask = new Button(texts.text("own.ask"));
+    private final Button disconnect = new Button(texts.text("own.disconnect"));
+    private final HBox times = Panes.row(6);
+
+    CustomStepsPane(BooleanSupplier isStill) {
+        super(Scenario.open(), isStill);
+        actor.setId("own-actor");
+        actor.setAccessibleText(texts.text("own.actor"));
+        actor.getItems().setAll(model.scenario().actors());
+        actor.setValue(actor.getItems().getFirst());
+        ask.setId("own-ask");
+        ask.setOnAction(_ -> typed().step().ifPresent(this::take));
+        disconnect.setId("own-disconnect");
+        disconnect.setOnAction(_ -> take(typed().disconnect()));
+
+        request.addListener(_ -> updateEnabled());
+        FlowPane form = new FlowPane(12, 4, whoAndWhat(), values(), timeGoesBy());
+        form.getStyleClass().add("scenario-head");
+        setTop(form);
+        layOut(details());
+    }
+
+    private Node whoAndWhat() {
+        ComboBox<Request> requests =
+                Inputs.list("own-request", List.of(Request.values()), Request.ACQUIRE, one -> texts.text("own." + one));
+        requests.setAccessibleText(texts.text("part.request"));
+        request.bind(requests.valueProperty());
+        Node keys = field("own.key", key, 7, CustomStepForm::isKeyValid);
+        showWhile(request.isNotEqualTo(Request.WRITE), keys);
+        return Panes.row(6, actor, requests, keys);
+    }
+
+    private Node values() {
+        Node waits = field("own.wait", waitSeconds, 3, CustomStepForm::isWaitValid);
+        Node leases = field("own.lease", leaseSeconds, 3, CustomStepForm::isLeaseValid);
+        Node tokens = field("own.token", token, 4, CustomStepForm::isTokenValid);
+        token.setPromptText(texts.text("own.token.latest"));
+        List.of(waits, leases).forEach(node -> showWhile(request.isEqualTo(Request.ACQUIRE), node));
+        showWhile(request.isNotEqualTo(Request.ACQUIRE), tokens);
+        return Panes.row(6, waits, leases, tokens, ask);
+    }
+
+    private static void showWhile(ObservableValue<Boolean> wanted, Node node) {
+        node.visibleProperty().bind(wanted);
+        node.managedProperty().bind(node.visibleProperty());
+    }
+
+    private Node field(String name, TextField field, int columns, Predicate<CustomStepForm> isRight) {
+        field.setId(name.replace('.', '-'));
+        field.setPrefColumnCount(columns);
+        field.setOnAction(_ -> ask.fire());
+        field.textProperty().addListener(_ -> updateEnabled());
+        validator.check(
+                field, () -> isRight.test(typed()) ? Optional.empty() : Optional.of(texts.text(name + ".problem")));
+        return Panes.row(4, Labels.forControl(texts.text(name), field), field);
+    }
+
+    private Node timeGoesBy() {
+        times.getChildren().add(new Label(texts.text("own.time")));
+        LongStream.of(1, 5, 30).forEach(seconds -> {
+            Button pass = Buttons.of(
+                    "own-pass-" + seconds,
+                    texts.text("own.pass", Long.toString(seconds)),
+                    () -> take(CustomStepForm.pass(seconds)));
+            times.getChildren().add(pass);
+        });
+        times.getChildren().add(disconnect);
+        return times;
+    }
+
+    private CustomStepForm typed() {
+        return new CustomStepForm(
+                actor.getValue(),
+                request.get(),
+                key.getText(),
+                waitSeconds.getText(),
+                leaseSeconds.getText(),
+                token.getText());
+    }
+
+    private void take(Step step) {
+        act(() -> model.add(step));
+    }
+
+    /**
+     * Enables or disables the controls. While a guess is due, the learner can neither advance the time nor send another
+     * request.
+     */
+    private void updateEnabled() {
+        ask.setDisable(!model.takesSteps() || typed().step().isEmpty());
+        times.setDisable(!model.takesSteps());
+    }
+
+    @Override
+    void refresh() {
+        super.refresh();
+        updateEnabled();
+    }
+}

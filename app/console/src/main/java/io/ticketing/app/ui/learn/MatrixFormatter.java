@@ -1,0 +1,147 @@
+package io.ticketing.app.ui.learn;
+
+import io.ticketing.app.scenario.Scenario;
+import io.ticketing.app.scenario.ScenarioKey;
+import io.ticketing.app.scenario.SentRequest;
+import io.ticketing.app.scenario.Step;
+import io.ticketing.app.scenario.StepEffect;
+import io.ticketing.app.scenario.StepOutcome;
+import io.ticketing.app.scenario.StepReport;
+import io.ticketing.app.scenario.WriteResult;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
+import io.ticketing.protocol.KeySet;
+import io.ticketing.protocol.KeyText;
+import io.ticketing.protocol.MatrixRow;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Formats the requests, states, replies and steps that the Learn view shows. */
+final class MatrixFormatter {
+    private final Texts texts = Texts.forPackageOf(MatrixFormatter.class);
+
+    String keys(KeySet keys) {
+        return keys.keys().stream().map(KeyText::escaped).collect(Collectors.joining(" + "));
+    }
+
+    String rowTitle(MatrixRow row) {
+        return texts.text("row." + row + ".state");
+    }
+
+    String request(SentRequest asked) {
+        return switch (asked) {
+            case SentRequest.Acquire acquire ->
+                texts.text(
+                        "request.acquire",
+                        keys(acquire.keys()),
+                        Formats.unsigned(acquire.owner()),
+                        String.valueOf(acquire.waitSeconds()),
+                        String.valueOf(acquire.leaseSeconds()));
+            case SentRequest.Release release ->
+                texts.text("request.release", keys(release.keys()), Formats.unsigned(release.fencingToken()));
+        };
+    }
+
+    /** Returns the text for an effect without a request, such as the end of a lease. */
+    String noRequest() {
+        return texts.text("request.none");
+    }
+
+    String reply(StepEffect effect) {
+        return texts.text(
+                "reply." + effect.outcome(), Formats.unsigned(effect.fencingToken()), Formats.unsigned(effect.owner()));
+    }
+
+    /** Formats the state of each key on its own line. */
+    String state(List<ScenarioKey> pictures) {
+        return pictures.isEmpty()
+                ? texts.text("state.none")
+                : pictures.stream().map(this::state).collect(Collectors.joining("\n"));
+    }
+
+    private String state(ScenarioKey key) {
+        String name = KeyText.escaped(key.key());
+        String waiters = key.waiters().isEmpty()
+                ? texts.text("state.nowaiters")
+                : texts.text("state.waiters", String.join(", ", key.waiters()));
+        if (!key.hasHolder()) {
+            return texts.text("state.reserved", name, waiters);
+        }
+        String token = Formats.unsigned(key.fencingToken());
+        return key.expired()
+                ? texts.text("state.expired", name, key.holder(), token, waiters)
+                : texts.text("state.held", name, key.holder(), token, Formats.seconds(key.leaseLeftNanos()), waiters);
+    }
+
+    /** Describes what a step does, without its result. */
+    String step(Step step) {
+        return switch (step) {
+            case Step.Acquire acquire ->
+                texts.text(
+                        acquire.waitSeconds() == 0 ? "step.acquire" : "step.acquire.wait",
+                        acquire.actor(),
+                        keys(acquire.keys()),
+                        String.valueOf(acquire.leaseSeconds()),
+                        String.valueOf(acquire.waitSeconds()));
+            case Step.Release release -> texts.text("step.release", release.actor(), keys(release.keys()));
+            case Step.Pass pass ->
+                texts.text(pass.lateTimers() ? "step.pass.late" : "step.pass", Long.toString(pass.millis() / 1_000));
+            case Step.Await await -> texts.text("step.await", await.actor());
+            case Step.Disconnect disconnect -> texts.text("step.disconnect", disconnect.actor());
+            case Step.Write write -> texts.text("step.write", write.actor(), write.resource());
+            case Step.Check check -> texts.text("step.check", KeyText.escaped(check.key()));
+        };
+    }
+
+    /** Returns the question to ask before a step. If the scenario has none, the question describes the step. */
+    String question(Step step) {
+        return step.note().ask().isEmpty()
+                ? texts.text("question", step(step))
+                : ScenarioTexts.translate(step.note().ask());
+    }
+
+    /**
+     * Returns the explanation to show after a step. If the scenario has none, or the step had an unexpected result, it
+     * describes the actual result.
+     */
+    String answer(StepReport report) {
+        String say = report.step().note().say();
+        if (!say.isEmpty() && report.mismatch().isEmpty()) {
+            return ScenarioTexts.translate(say);
+        }
+        List<String> parts = new ArrayList<>(List.of(step(report.step())));
+        report.effects().forEach(effect -> parts.add(outcome(effect)));
+        Optional.ofNullable(report.written()).map(this::written).ifPresent(parts::add);
+        report.mismatch().map(Texts::localized).ifPresent(parts::add);
+        return String.join(" → ", parts);
+    }
+
+    String summary(Scenario scenario) {
+        return scenario.summary().isEmpty()
+                ? texts.text("scenario.over")
+                : texts.text("summary", ScenarioTexts.translate(scenario.summary()));
+    }
+
+    String written(WriteResult write) {
+        String fenced = write.isAccepted() ? "write.accepted" : "write.rejected";
+        return texts.text(
+                write.step().fencing() ? fenced : "write.unchecked",
+                write.step().resource(),
+                Formats.unsigned(write.token()),
+                Formats.unsigned(write.highest()));
+    }
+
+    /** Formats one effect of a step in one line. */
+    String outcome(StepEffect effect) {
+        String row = effect.row() == null ? "" : effect.row().name();
+        return texts.text("outcome." + effect.outcome(), row, effect.actor(), token(effect));
+    }
+
+    private static String token(StepEffect effect) {
+        return effect.outcome() == StepOutcome.GRANTED || effect.outcome() == StepOutcome.EXPIRED
+                ? Formats.unsigned(effect.fencingToken())
+                : "";
+    }
+}

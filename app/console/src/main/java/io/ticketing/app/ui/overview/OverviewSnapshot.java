@@ -1,0 +1,114 @@
+package io.ticketing.app.ui.overview;
+
+import io.ticketing.app.diagnosis.Diagnosis;
+import io.ticketing.app.diagnosis.DiagnosisScope;
+import io.ticketing.app.diagnosis.Finding;
+import io.ticketing.app.diagnosis.FindingFormatter;
+import io.ticketing.app.diagnosis.FindingKind;
+import io.ticketing.app.diagnosis.NextStep;
+import io.ticketing.app.export.ClockMapping;
+import io.ticketing.app.insight.InsightSnapshot;
+import io.ticketing.app.names.NameLookup;
+import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.threshold.Alarm;
+import io.ticketing.app.threshold.AlarmsSnapshot;
+import io.ticketing.app.ui.drill.InjectedFaults;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Everything that the overview shows for one moment. It is immutable, except for the names.
+ *
+ * @param diagnosis the findings, together with the alarms that no finding explains
+ * @param faults the faults that this console deliberately causes in the server
+ */
+public record OverviewSnapshot(
+        ConsoleState state,
+        InsightSnapshot insight,
+        AlarmsSnapshot alarms,
+        Diagnosis diagnosis,
+        InjectedFaults faults,
+        ClockMapping now,
+        NameLookup lookup) {
+    private static final long UNAMBIGUOUS_NANOS = TimeUnit.HOURS.toNanos(12);
+
+    /** Formats a local monotonic time as a clock time, and includes the date if it is long ago. */
+    public String time(long nanos) {
+        long millis = now.wallMillisAt(nanos);
+        return now.nowNanos() - nanos < UNAMBIGUOUS_NANOS
+                ? Formats.clockTime(millis)
+                : Formats.dateTime(Instant.ofEpochMilli(millis));
+    }
+
+    /** Returns the active alarms, followed by the ended ones. */
+    public List<Alarm> allAlarms() {
+        return Stream.concat(alarms.current().stream(), alarms.ended().stream()).toList();
+    }
+
+    /**
+     * Returns the active findings. Those confirmed by current data come before those based only on the last
+     * observation.
+     */
+    public List<Finding> activeFindings() {
+        return diagnosis.active().stream()
+                .sorted(Comparator.comparing(this::isLastSeen))
+                .toList();
+    }
+
+    /** Returns the active findings, followed by the ended ones. */
+    public List<Finding> allFindings() {
+        return Stream.concat(activeFindings().stream(), diagnosis.ended().stream())
+                .toList();
+    }
+
+    /** Returns a formatter for findings at this moment. */
+    public FindingFormatter formatter() {
+        return new FindingFormatter(lookup, now);
+    }
+
+    /**
+     * Returns whether the keys are being observed. It checks the link too, because the diagnosis learns of a lost
+     * connection slightly later than the state does.
+     */
+    boolean seesKeys() {
+        return diagnosis.scope().observationState() == DiagnosisScope.ObservationState.LIVE
+                && state.link().isLive();
+    }
+
+    /**
+     * Returns whether a finding was active when the keys were last observed, so that it is unknown whether it still is.
+     */
+    boolean isLastSeen(Finding finding) {
+        boolean isAboutNodes = finding.nextStep() instanceof NextStep.ShowNodes
+                || finding.nextStep() instanceof NextStep.CheckConnection;
+        return finding.isActive() && !isAboutNodes && !seesKeys();
+    }
+
+    /** Formats when a finding started, with a note if it has ended or is based only on the last observation. */
+    public String when(Finding finding) {
+        Texts texts = Texts.forPackageOf(OverviewSnapshot.class);
+        String when = formatter().period(finding);
+        if (!finding.isActive()) {
+            return texts.text("when.over", when);
+        }
+        return isLastSeen(finding)
+                ? texts.text("when.seen", when, time(diagnosis.scope().toNanos()))
+                : when;
+    }
+
+    /**
+     * Returns the finding's advice, or an empty string if the finding has ended and the advice would be to release a
+     * grant.
+     */
+    public String advice(Finding finding) {
+        boolean advisesRelease = Set.of(FindingKind.HANGING_HOLDER, FindingKind.DEAD_HOLDER, FindingKind.ORPHANED_GRANT)
+                .contains(finding.kind());
+        return !finding.isActive() && advisesRelease ? "" : formatter().advice(finding);
+    }
+}

@@ -1,0 +1,133 @@
+package io.ticketing.app.ui.recordings;
+
+import io.ticketing.app.settings.ProfileLink;
+import io.ticketing.app.time.TimeText;
+import io.ticketing.app.ui.kit.Buttons;
+import io.ticketing.app.ui.kit.Clipboards;
+import io.ticketing.app.ui.kit.Icons;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
+import io.ticketing.protocol.Key;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import javafx.geometry.Pos;
+import javafx.scene.control.Button;
+import javafx.scene.control.ButtonBar;
+import javafx.scene.control.ButtonType;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.TextInputDialog;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
+import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
+
+/**
+ * The history controls in the top bar: a menu that goes back in time, and a button that copies a link to what is shown.
+ */
+public final class HistoryControls extends HBox {
+    private static final List<Integer> MINUTES = List.of(1, 5, 15, 60);
+
+    private final Texts texts = Texts.forPackageOf(HistoryControls.class);
+    private final HistoryViewModel model;
+    private final MenuButton menu = new MenuButton("", Icons.of(MaterialDesignH.HISTORY));
+
+    /**
+     * Creates the controls, which are hidden while no server is selected.
+     *
+     * @param shown the time that the window shows
+     * @param selected supplies the key that is selected in the window
+     */
+    public HistoryControls(HistoryViewModel model, InstantSource shown, Supplier<Optional<Key>> selected) {
+        super(6);
+        this.model = model;
+        menu.setId("go-back");
+        menu.setOnShowing(_ -> offer());
+        Button link =
+                Buttons.icon("copy-link", texts.text("past.link"), MaterialDesignL.LINK_VARIANT, () -> model.live()
+                        .target()
+                        .ifPresent(target -> {
+                            Clipboards.copy(ProfileLink.write(target, selected.get(), shown.instant()));
+                            model.showLinkCopied();
+                        }));
+        setAlignment(Pos.CENTER_LEFT);
+        setMinWidth(Region.USE_PREF_SIZE);
+        getChildren().addAll(menu, link);
+        managedProperty().bind(visibleProperty());
+        tick();
+    }
+
+    /** Updates the controls, which show whether history is being loaded. */
+    public void tick() {
+        setVisible(model.live().target().isPresent());
+        menu.setText(texts.text(model.isLoading() ? "past.loading" : "past.back"));
+    }
+
+    private void offer() {
+        menu.getItems().clear();
+        model.reach().ifPresentOrElse(this::offer, () -> add("none", texts.text("past.unavailable"), () -> {})
+                .setDisable(true));
+    }
+
+    private void offer(Duration reach) {
+        for (int minutes : MINUTES) {
+            add(
+                            Integer.toString(minutes),
+                            texts.text("past.minutes", minutes),
+                            () -> goTo(Instant.now().minus(Duration.ofMinutes(minutes))))
+                    .setDisable(reach.toMinutes() < minutes);
+        }
+        Instant oldest = Instant.now().minus(reach);
+        add("oldest", texts.text("past.oldest", Formats.dayAndTime(oldest.toEpochMilli())), () -> goTo(oldest));
+        add("time", texts.text("past.other"), this::askForTime);
+    }
+
+    private MenuItem add(String id, String text, Runnable action) {
+        MenuItem item = new MenuItem(text);
+        item.setId("go-back-" + id);
+        item.setOnAction(_ -> action.run());
+        menu.getItems().add(item);
+        return item;
+    }
+
+    private void askForTime() {
+        TextInputDialog dialog = new TextInputDialog();
+        ButtonType go = new ButtonType(texts.text("past.back"), ButtonBar.ButtonData.OK_DONE);
+        dialog.initOwner(getScene().getWindow());
+        dialog.setTitle(texts.text("past.back"));
+        dialog.setHeaderText(null);
+        dialog.setGraphic(null);
+        dialog.setContentText(texts.text("past.when"));
+        dialog.getEditor().setAccessibleText(texts.text("past.when"));
+        dialog.getDialogPane()
+                .getButtonTypes()
+                .setAll(go, new ButtonType(texts.text("past.cancel"), ButtonBar.ButtonData.CANCEL_CLOSE));
+        dialog.getDialogPane()
+                .lookupButton(go)
+                .disableProperty()
+                .bind(dialog.getEditor().textProperty().map(typed -> moment(typed)
+                        .isEmpty()));
+        dialog.setOnHidden(_ -> Optional.ofNullable(dialog.getResult())
+                .flatMap(HistoryControls::moment)
+                .ifPresent(this::goTo));
+        dialog.show();
+    }
+
+    private static Optional<Instant> moment(String typed) {
+        long nowMillis = System.currentTimeMillis();
+        return new TimeText(ZoneId.systemDefault(), nowMillis)
+                .read(typed).stream()
+                        .filter(millis -> millis <= nowMillis)
+                        .mapToObj(Instant::ofEpochMilli)
+                        .findAny();
+    }
+
+    private void goTo(Instant moment) {
+        model.goTo(moment, Optional.empty());
+    }
+}

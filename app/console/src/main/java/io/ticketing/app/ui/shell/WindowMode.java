@@ -1,0 +1,32 @@
+package io.ticketing.app.ui.shell;
+
+import io.ticketing.app.ui.recordings.HistoryViewModel;
+import io.ticketing.app.ui.recordings.RecordingsViewModel;
+import io.ticketing.app.ui.recordings.ReplayViewModel;
+import java.time.InstantSource;
+import java.util.Optional;
+
+/** Determines whether a window shows live data or a recording, and gives it the matching models. */
+public sealed interface WindowMode {
+    /** The window shows live data. It can record that data and open recordings. */
+    record LiveMode(RecordingsViewModel model, Optional<HistoryViewModel> history) implements WindowMode {}
+
+    /** The window shows a recording. If {@code mode} is present, the recording is the connected server's history. */
+    record ReplayMode(ReplayViewModel model, Optional<HistoryViewModel> history) implements WindowMode {}
+
+    /** Returns the model for navigating the server's history, or empty for a recording from a file. */
+    Optional<HistoryViewModel> history();
+
+    /** Returns the wall clock of the displayed time. */
+    default InstantSource wall() {
+        return switch (this) {
+            case LiveMode _ -> InstantSource.system();
+            case ReplayMode mode -> mode.model()::shownInstant;
+        };
+    }
+
+    /** Returns whether the window shows a recording or history, where no actions are possible. */
+    default boolean isReplay() {
+        return this instanceof ReplayMode;
+    }
+}

@@ -1,0 +1,65 @@
+package io.ticketing.app.ui.status;
+
+import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.Link;
+import io.ticketing.app.state.Target;
+import io.ticketing.app.words.Formats;
+import io.ticketing.app.words.Texts;
+import io.ticketing.client.ConnectionState;
+
+/** Formats the status of the observer link and of the client connection. */
+public final class LinkFormatter {
+    private final Texts texts = Texts.forPackageOf(LinkFormatter.class);
+
+    /** Describes the server that the console shows. */
+    public String server(ConsoleState state) {
+        return state.target()
+                .map(target -> server(target, state))
+                .orElseGet(() -> texts.text(state.isStarting() ? "starting" : "none"));
+    }
+
+    private String server(Target target, ConsoleState state) {
+        String name = state.sandbox() ? texts.text("sandbox", target.clientText()) : target.name();
+        int nodes = state.nodes().all().size();
+        if (!state.nodes().isCluster()) {
+            return texts.text("target", name, texts.text("single"));
+        }
+        return state.nodes()
+                .leader()
+                .map(leader -> texts.text("target.led", name, nodes, leader.name(), Formats.unsigned(leader.term())))
+                .orElseGet(() -> texts.text("target.leaderless", name, nodes));
+    }
+
+    /** Describes the status of the observer link. */
+    public String link(ConsoleState state, long nowNanos) {
+        return switch (state.link()) {
+            case Link.None _ -> texts.text("none");
+            case Link.Connecting connecting -> texts.text("link.connecting", connecting.attempt());
+            case Link.Live _ -> texts.text("link.live");
+            case Link.Silent silent -> texts.text("link.silent", Formats.seconds(nowNanos - silent.lastFrameNanos()));
+            case Link.Lost lost when lost.isHistoryGap() -> Texts.localized(lost.reason());
+            case Link.Lost lost ->
+                texts.text("link.lost", lost.reason(), Formats.seconds(lost.nextTryNanos() - nowNanos));
+            case Link.Refused refused -> texts.text("link.refused", refused.problem());
+            case Link.Reading reading -> texts.text("link.reading", reading.leader());
+            case Link.NoLeader none ->
+                texts.text(
+                        "link.leaderless",
+                        state.nodes().missingLeader().orElseThrow().problem(),
+                        Formats.seconds(nowNanos - none.sinceNanos()));
+        };
+    }
+
+    /** Describes the status of the client connection. */
+    public String client(ConnectionState connection) {
+        return switch (connection) {
+            case ConnectionState.Connected connected ->
+                texts.text("client.connected", connected.wire().label());
+            case ConnectionState.Waiting waiting -> texts.text("client.waiting", waiting.problem());
+            case ConnectionState.Connecting _ -> texts.text("client.connecting");
+            case ConnectionState.Rejected rejected ->
+                texts.text("client.rejected", rejected.refusal().problem());
+            case ConnectionState.Closed _ -> texts.text("client.closed");
+        };
+    }
+}

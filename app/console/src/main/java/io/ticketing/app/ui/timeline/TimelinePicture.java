@@ -1,0 +1,60 @@
+package io.ticketing.app.ui.timeline;
+
+import io.ticketing.app.drawing.Drawing;
+import io.ticketing.app.export.ClockMapping;
+import io.ticketing.app.insight.InsightSource;
+import io.ticketing.app.insight.client.Subject;
+import io.ticketing.app.names.NameLookup;
+import io.ticketing.app.ui.kit.Charts;
+import io.ticketing.app.words.Texts;
+import io.ticketing.protocol.Key;
+import java.util.Optional;
+
+/** Renders a timeline as a picture for export. */
+public final class TimelinePicture {
+    private static final int MAX_POLLS = 200;
+    private static final long POLL_INTERVAL_MILLIS = 50;
+
+    private TimelinePicture() {}
+
+    /**
+     * Renders a key's timeline up to {@code now}, regardless of what the view shows. It waits for the insights, so do
+     * not call it on the JavaFX thread. Returns empty if they do not answer within ten seconds.
+     */
+    public static Optional<Drawing> of(
+            InsightSource source, Key key, long spanNanos, ClockMapping now, NameLookup lookup)
+            throws InterruptedException {
+        Optional<Subject> before = source.newest().query().focus();
+        TimelineViewModel model = new TimelineViewModel(source, () -> now);
+        model.show(new Subject.OfKey(key));
+        try {
+            for (int look = 0; look < MAX_POLLS; look++) {
+                model.tick(now.nowNanos());
+                if (model.isReady()) {
+                    model.zoom(spanNanos / (double) model.span().lengthNanos(), 1);
+                    return Optional.of(
+                            of(model, new TimelineFormatter(Texts.forPackageOf(TimelinePicture.class), lookup)));
+                }
+                Thread.sleep(POLL_INTERVAL_MILLIS);
+            }
+            return Optional.empty();
+        } finally {
+            // The insights track only one subject, so restore the one that the view was showing.
+            before.ifPresent(subject ->
+                    source.query(query -> query.focus().equals(model.subject()) ? query.withFocus(subject) : query));
+        }
+    }
+
+    static Drawing of(TimelineViewModel model, TimelineFormatter formatter) {
+        Texts texts = Texts.forPackageOf(TimelinePicture.class);
+        Span span = model.span();
+        TimelineRenderer fresh = new TimelineRenderer(model, formatter);
+        return Charts.over(
+                texts.text("title.of", model.subject().map(formatter::name).orElse("")),
+                model.wallAt(span.beginNanos()),
+                model.wallAt(span.endNanos()),
+                Charts.WIDTH,
+                fresh.fullHeight(Charts.EM),
+                fresh::draw);
+    }
+}

@@ -1,0 +1,50 @@
+package io.ticketing.app.ui.blocking;
+
+import static io.ticketing.app.Observed.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.ScriptedLocks;
+import io.ticketing.app.drawing.DrawingBuilder;
+import io.ticketing.app.drawing.DrawingElement;
+import io.ticketing.app.export.ClockMapping;
+import io.ticketing.app.insight.InsightFixture;
+import io.ticketing.app.insight.InsightQuery;
+import io.ticketing.app.names.NameTable;
+import io.ticketing.protocol.Key;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class HeatMapRendererTest {
+    private static final long START = 7_200 * SECOND;
+
+    private final ScriptedLocks locks = new ScriptedLocks(START);
+
+    @Test
+    void theStrongestCellStandsForItsKeyAtTheMomentWhenMostWaited() {
+        locks.hold(1, "a")
+                .hold(1, "b")
+                .queue(2, "a")
+                .after(100)
+                .queue(3, "b")
+                .queue(4, "b")
+                .after(5)
+                .timeOut("b")
+                .after(61);
+        HeatMapRenderer renderer = new HeatMapRenderer(
+                new InsightFixture().of(locks, InsightQuery.DEFAULT).heatMap(),
+                NameTable.EMPTY,
+                new ClockMapping(START, 0));
+        DrawingBuilder builder = new DrawingBuilder(900, 200, 12);
+        renderer.draw(builder);
+
+        assertThat(builder.build().elements().stream()
+                        .flatMap(element -> element instanceof DrawingElement.Box box && box.opacity() == 1
+                                ? renderer.at(builder, box.x() + 3, box.y() + 3).stream()
+                                : Stream.empty()))
+                .singleElement()
+                .satisfies(index -> {
+                    assertThat(renderer.keyAt(index)).contains(Key.of("b"));
+                    assertThat(renderer.momentOf(index)).hasValue(START + 102 * SECOND + SECOND / 2);
+                });
+    }
+}

@@ -1,0 +1,41 @@
+package io.ticketing.app.ui.shell;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.ticketing.app.support.SupportBundle;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SupportBundleActionTest {
+    private final List<String> said = new ArrayList<>();
+    private final SupportBundleAction action =
+            new SupportBundleAction(SupportBundle.ofThisProgram(), Runnable::run, Runnable::run, said::add);
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void theBundleTakesThePlaceOfTheFileThatWasChosen() throws IOException {
+        Path file = Files.writeString(folder.resolve("help.zip"), "an older one");
+        action.writeTo(file);
+
+        try (ZipFile zip = new ZipFile(file.toFile())) {
+            assertThat(zip.getEntry("about.txt")).isNotNull();
+        }
+        assertThat(said).singleElement().asString().contains(file.toString(), "without tokens");
+    }
+
+    @Test
+    void aPlaceThatCannotBeWrittenIsSaid() {
+        Path nowhere = folder.resolve("no-such-folder").resolve("help.zip");
+        action.writeTo(nowhere);
+
+        assertThat(said).singleElement().asString().contains(nowhere + " cannot be written");
+    }
+}

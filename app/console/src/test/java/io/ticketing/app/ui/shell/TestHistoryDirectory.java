@@ -1,0 +1,47 @@
+package io.ticketing.app.ui.shell;
+
+import static org.awaitility.Awaitility.await;
+
+import io.ticketing.app.sandbox.Servers;
+import io.ticketing.server.TicketingServer;
+import io.ticketing.server.config.ConfigOutcome;
+import io.ticketing.server.config.ServerConfig;
+import io.ticketing.server.config.ServerConfigReader;
+import io.ticketing.server.config.ServerFlags;
+import io.ticketing.server.config.ServerSettings;
+import io.ticketing.server.loop.Clocks;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The history directory of a test's server. It lets the test wait until history has been written. */
+record TestHistoryDirectory(Path path) {
+    TicketingServer serve(Clocks clocks) {
+        return serve(clocks, ServerFlags.NONE);
+    }
+
+    TicketingServer serve(Clocks clocks, ServerFlags further) {
+        ServerFlags flags = further.with(ServerSettings.LISTEN, "0.3=127.0.0.1:0")
+                .with(ServerSettings.OBSERVER, "127.0.0.1:0")
+                .with(ServerSettings.HISTORY, path.toString());
+        ServerConfig config =
+                ((ConfigOutcome.Valid) ServerConfigReader.read(Optional.empty(), Map.of(), flags)).config();
+        return Servers.start(config, clocks);
+    }
+
+    /** Runs a step that advances the server's clock, and waits until the history has grown. */
+    void awaitWrittenAfter(Runnable step) {
+        long before = bytes();
+        step.run();
+        await().pollInterval(Duration.ofMillis(10)).until(() -> bytes() > before);
+    }
+
+    private long bytes() {
+        return Stream.ofNullable(path.toFile().listFiles())
+                .flatMap(Stream::of)
+                .mapToLong(file -> file.length())
+                .sum();
+    }
+}

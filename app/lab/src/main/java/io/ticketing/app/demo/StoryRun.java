@@ -1,0 +1,116 @@
+package io.ticketing.app.demo;
+
+import io.ticketing.app.sandbox.EmbeddedSandbox;
+import io.ticketing.app.state.Target;
+import io.ticketing.protocol.HostPort;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One run of a story, with its server, its clients and their threads. Closing it stops the clients but not the server.
+ */
+final class StoryRun implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(StoryRun.class);
+
+    private final EmbeddedSandbox sandbox;
+    private final HostPort server;
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final List<AutoCloseable> parts = new CopyOnWriteArrayList<>();
+    private final Random random = new Random(20_261_226L);
+    private Target target;
+
+    /** An action that a story runs on one of its threads. */
+    interface Step {
+        void run() throws IOException, InterruptedException;
+    }
+
+    StoryRun(EmbeddedSandbox sandbox, Target target) {
+        this.sandbox = sandbox;
+        this.server = target.client();
+        this.target = target;
+    }
+
+    EmbeddedSandbox sandbox() {
+        return sandbox;
+    }
+
+    /** Returns the client address of the server, or of a cluster's first node. */
+    HostPort server() {
+        return server;
+    }
+
+    /** Returns the target that the console should connect to. */
+    Target target() {
+        return target;
+    }
+
+    /**
+     * Routes the console's observer connection through a tunnel that the story can close. Call it before the story's
+     * script returns.
+     */
+    Relay tunnel() throws IOException {
+        Relay tunnel = closeLater(new Relay(target.observer(), server.host()));
+        target = new Target(target.name(), server, tunnel.address());
+        return tunnel;
+    }
+
+    /** Registers a resource to be closed together with this run, and returns it. */
+    <T extends AutoCloseable> T closeLater(T part) {
+        parts.add(part);
+        return part;
+    }
+
+    /** Creates a client whose source address is {@code 127.0.team.(10 + number)}. */
+    Worker worker(int team, int number) throws IOException {
+        return closeLater(new Worker(server, "127.0." + team + "." + (10 + number)));
+    }
+
+    /** Returns a random number between the two bounds, both inclusive. */
+    int between(int min, int max) {
+        return random.nextInt(min, max + 1);
+    }
+
+    /** Runs the step on its own thread after this delay. */
+    void after(int seconds, Step step) {
+        threads.execute(() -> {
+            try {
+                Thread.sleep(Duration.ofSeconds(seconds));
+                step.run();
+            } catch (InterruptedException ended) {
+                Thread.currentThread().interrupt();
+            } catch (IOException cannot) {
+                LOG.warn("A part of the demo's story cannot be played.", cannot);
+            }
+        });
+    }
+
+    /** Repeats the step from {@code fromSecond} on, with random pauses that average {@code pauseMillis}. */
+    void repeat(int fromSecond, int pauseMillis, Step step) {
+        after(fromSecond, () -> {
+            while (true) {
+                Thread.sleep(between(pauseMillis / 2, pauseMillis * 3 / 2));
+                step.run();
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+        threads.close();
+        for (AutoCloseable part : parts) {
+            try {
+                part.close();
+            } catch (Exception onTheWayOut) {
+                LOG.warn("A part of the demo's story could not be closed.", onTheWayOut);
+            }
+        }
+    }
+}

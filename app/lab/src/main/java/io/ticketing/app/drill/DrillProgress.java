@@ -1,0 +1,11 @@
+package io.ticketing.app.drill;
+
+import java.util.Optional;
+
+/**
+ * The progress of a drill.
+ *
+ * @param grants the number of grants since the load began
+ * @param injection the fault, once it has begun
+ */
+public record DrillProgress(DrillPhase phase, long grants, Optional<Injection> injection) {}

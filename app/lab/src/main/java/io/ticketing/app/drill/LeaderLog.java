@@ -1,0 +1,61 @@
+package io.ticketing.app.drill;
+
+import io.ticketing.app.localcluster.LeaderWatch;
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.ProblemException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** Records which nodes were the leader during a drill, and which versions the nodes ran. This class is thread-safe. */
+final class LeaderLog implements LeaderWatch.Listener {
+    private static final long LEADER_TIMEOUT_SECONDS = 90;
+
+    private final List<LeaderSighting> leaders = new ArrayList<>();
+    private final Map<Integer, String> releases = new HashMap<>();
+
+    @Override
+    public synchronized void onVersion(int slot, String release) {
+        releases.put(slot, release);
+    }
+
+    /** Returns the nodes' versions, separated by commas. There is more than one during a rolling upgrade. */
+    synchronized String release() {
+        return releases.values().stream().distinct().sorted().collect(Collectors.joining(", "));
+    }
+
+    @Override
+    public synchronized void onLeader(int slot, long term, long atNanos) {
+        leaders.add(new LeaderSighting(slot, term, atNanos));
+        notifyAll();
+    }
+
+    /**
+     * Waits until a node reports that it leads.
+     *
+     * @throws IOException with a message for the user, if no node does so in time
+     */
+    synchronized void awaitLeader() throws IOException, InterruptedException {
+        long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(LEADER_TIMEOUT_SECONDS);
+        while (leaders.isEmpty()) {
+            long leftMillis = TimeUnit.NANOSECONDS.toMillis(endNanos - System.nanoTime());
+            if (leftMillis <= 0) {
+                throw new ProblemException(AppProblem.of("drill.leaderless", LEADER_TIMEOUT_SECONDS));
+            }
+            wait(leftMillis);
+        }
+    }
+
+    /** Returns the slot of the most recent leader. Call {@link #awaitLeader} first. */
+    synchronized int leader() {
+        return leaders.getLast().slot();
+    }
+
+    synchronized List<LeaderSighting> changes() {
+        return List.copyOf(leaders);
+    }
+}

@@ -1,4 +1,0 @@
-package io.ticketing.app.drill;
-
-/** The first report of a node that it is the leader in this term. */
-public record LeaderSeen(int slot, long term, long atNanos) {}

@@ -1,0 +1,4 @@
+package io.ticketing.app.drill;
+
+/** The first report of a node that it is the leader in this term. */
+public record LeaderSighting(int slot, long term, long atNanos) {}

@@ -1,0 +1,84 @@
+package io.ticketing.app.localcluster;
+
+import io.ticketing.server.config.ServerSettings;
+import io.ticketing.server.config.Setting;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Builds the command that runs this program in a child process, with the same JVM, JVM flags and class path. */
+final class NodeProcessLauncher {
+    /** The main class is given by name, because its module depends on this one. */
+    private static final String MAIN_CLASS = "io.ticketing.app.boot.Main";
+
+    private static final List<String> NEEDED_FLAGS =
+            List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
+
+    /**
+     * The JVM flags that a child must not inherit: debugger and agent ports, the writing of a cache, and the console's
+     * delayed JIT compilation.
+     */
+    private static final List<String> UNINHERITED_FLAGS = List.of(
+            "-agentlib:",
+            "-agentpath:",
+            "-javaagent:",
+            "-Xrunjdwp",
+            "-Dcom.sun.management.jmxremote",
+            "-Djpackage.",
+            "-XX:-AOTReplayTraining",
+            "-XX:CompileThresholdScaling=",
+            "-XX:AOTCacheOutput=",
+            "-XX:+AutoCreateSharedArchive");
+
+    /** The environment variables that would give the child a different server configuration than intended. */
+    static final Set<String> NOT_INHERITED = Stream.of(
+                    ServerSettings.SELF,
+                    ServerSettings.PEERS,
+                    ServerSettings.HEARTBEAT,
+                    ServerSettings.ELECTION_TIMEOUT,
+                    ServerSettings.BIND,
+                    ServerSettings.PORT,
+                    ServerSettings.RAFT_LISTEN,
+                    ServerSettings.RAFT_VIA,
+                    ServerSettings.DATA_DIRECTORY,
+                    ServerSettings.HISTORY,
+                    ServerSettings.METRICS)
+            .map(Setting::variable)
+            .collect(Collectors.toUnmodifiableSet());
+
+    private NodeProcessLauncher() {}
+
+    static ProcessBuilder with(List<String> arguments) {
+        List<String> command = new ArrayList<>();
+        command.add(java());
+        command.addAll(flags(ManagementFactory.getRuntimeMXBean().getInputArguments()));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), MAIN_CLASS));
+        command.addAll(arguments);
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment().keySet().removeAll(NOT_INHERITED);
+        return builder;
+    }
+
+    /**
+     * Locates the JVM through {@code java.home}, because the running executable may be a packaged launcher that accepts
+     * no JVM flags.
+     */
+    private static String java() {
+        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    }
+
+    /** Returns the JVM flags for a child, given those of its parent. */
+    static List<String> flags(List<String> ofParent) {
+        return Stream.concat(NEEDED_FLAGS.stream(), ofParent.stream().filter(NodeProcessLauncher::isInheritable))
+                .distinct()
+                .toList();
+    }
+
+    private static boolean isInheritable(String flag) {
+        return UNINHERITED_FLAGS.stream().noneMatch(flag::startsWith);
+    }
+}

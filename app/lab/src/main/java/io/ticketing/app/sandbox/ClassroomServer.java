@@ -1,0 +1,95 @@
+package io.ticketing.app.sandbox;
+
+import io.ticketing.app.teaching.ClassRoster;
+import io.ticketing.observer.ObserverClient;
+import io.ticketing.observer.ObserverOptions;
+import io.ticketing.observer.ObserverSubscription;
+import io.ticketing.problem.ProblemException;
+import io.ticketing.protocol.ClientToken;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.StartOutcome;
+import io.ticketing.server.TicketingServer;
+import io.ticketing.server.config.Listener;
+import io.ticketing.server.config.LockLimits;
+import io.ticketing.server.config.ServerConfig;
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * An embedded server for a classroom, with wire 0.3 and without a client token or TLS. It shares no locks with the
+ * sandbox, and its observer port is always on loopback. This class is thread-safe; starting and closing block.
+ */
+public final class ClassroomServer implements AutoCloseable {
+    /**
+     * The limits are small because strangers may reach the server. A queue is never longer than the part of it that
+     * observers receive.
+     */
+    private static final LockLimits LIMITS = new LockLimits(200, 1_000, 1_000, 1_000, 16);
+
+    private final TicketingServer server;
+    private final ClassRoster roster;
+    private final ObserverClient observer;
+
+    private ClassroomServer(TicketingServer server, long nowNanos) {
+        this.server = server;
+        this.roster = new ClassRoster(nowNanos);
+        this.observer = ObserverClient.start(
+                ObserverOptions.to(server.observerAddress().orElseThrow(), "class"),
+                ObserverSubscription.EVERYTHING.withQueuesOf(Set.of(ClassRoster.KEY)),
+                roster::onSignal);
+    }
+
+    /**
+     * Starts the server on a free port of this local address.
+     *
+     * @throws IOException if the server cannot start
+     */
+    public static ClassroomServer start(String host, long nowNanos) throws IOException {
+        List<Listener> listeners = List.of(new Listener(WireVersion.V0_3, new HostPort(host, 0)));
+        ServerConfig config =
+                new ServerConfig(listeners, Optional.of(HostPort.DEFAULT.withPort(0)), LIMITS, ClientToken.NONE);
+        return switch (TicketingServer.start(config)) {
+            case StartOutcome.Started(TicketingServer started) -> new ClassroomServer(started, nowNanos);
+            case StartOutcome.Failed(String problem, boolean _) ->
+                throw new ProblemException(StartFailure.on(host, problem));
+        };
+    }
+
+    /** Returns this machine's IPv4 addresses other than loopback, private ones first. It sends no network traffic. */
+    public static List<String> networkHosts() {
+        try {
+            return NetworkInterface.networkInterfaces()
+                    .flatMap(NetworkInterface::inetAddresses)
+                    .filter(address -> address instanceof Inet4Address && !address.isLoopbackAddress())
+                    .sorted(Comparator.comparing(address -> !address.isSiteLocalAddress()))
+                    .map(InetAddress::getHostAddress)
+                    .toList();
+        } catch (SocketException noInterfaces) {
+            return List.of();
+        }
+    }
+
+    /** Returns the address that learners connect to. */
+    public HostPort address() {
+        return server.addresses().getFirst().address();
+    }
+
+    /** Returns the learners who have joined. */
+    public ClassRoster roster() {
+        return roster;
+    }
+
+    @Override
+    public void close() {
+        observer.close();
+        server.close();
+    }
+}

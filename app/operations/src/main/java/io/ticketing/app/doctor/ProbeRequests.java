@@ -1,0 +1,117 @@
+package io.ticketing.app.doctor;
+
+import io.ticketing.client.ClientOptions;
+import io.ticketing.client.Refusal;
+import io.ticketing.client.ReleaseOutcome;
+import io.ticketing.client.ReleaseRequest;
+import io.ticketing.client.TicketingClient;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Sends test requests that change nothing. Each is a release of a key that no client holds, to which a server replies N
+ * (not the current token).
+ */
+final class ProbeRequests {
+    private static final int TRIES = 5;
+    private static final double NANOS_PER_MILLI = 1e6;
+
+    private final TicketingClient client;
+    private final Duration timeout;
+
+    ProbeRequests(TicketingClient client, Duration timeout) {
+        this.client = client;
+        this.timeout = timeout;
+    }
+
+    /** Returns the client options with the request's tokens, TLS settings and timeout. */
+    static ClientOptions options(DoctorRequest request, ClientOptions base) {
+        return new ClientOptions(
+                base.addresses(),
+                request.clientToken(),
+                request.identity(),
+                request.tls(),
+                base.wire(),
+                base.retry(),
+                request.timeout(),
+                request.timeout(),
+                request.timeout(),
+                request.timeout(),
+                base.maxInFlight(),
+                base.onConnection());
+    }
+
+    /**
+     * The outcome of the last test request, and the latency of those that were answered.
+     *
+     * @param nanos the round-trip times of the answered requests
+     */
+    record Answer(ReleaseOutcome outcome, LongSummaryStatistics nanos) {
+        Optional<Refusal> refusal() {
+            return outcome instanceof ReleaseOutcome.Refused(Refusal refusal) ? Optional.of(refusal) : Optional.empty();
+        }
+
+        void note(String step, DoctorResultBuilder diagnosis) {
+            switch (outcome) {
+                case ReleaseOutcome.NotCurrent _, ReleaseOutcome.Released _, ReleaseOutcome.OtherKeySet _ ->
+                    diagnosis.passed(step, latency());
+                case ReleaseOutcome.Moved moved ->
+                    diagnosis.passed(step, "redirected to the leader at  " + moved.leader());
+                case ReleaseOutcome.Refused(Refusal refusal) -> diagnosis.failed(step, refusal.sentence(), "");
+                case ReleaseOutcome.Unknown unknown ->
+                    diagnosis.failed(
+                            step, unknown.what(), "Check the server's log, and whether the server is overloaded.");
+            }
+        }
+
+        private String latency() {
+            return String.format(
+                    Locale.ROOT,
+                    "answered in %.1f to %.1f ms (%d requests)",
+                    nanos.getMin() / NANOS_PER_MILLI,
+                    nanos.getMax() / NANOS_PER_MILLI,
+                    nanos.getCount());
+        }
+    }
+
+    /** Sends several requests one after another, and stops at the first unexpected outcome. */
+    Answer send() throws InterruptedException {
+        LongSummaryStatistics nanos = new LongSummaryStatistics();
+        ReleaseOutcome outcome = new ReleaseOutcome.Unknown("No request was sent.");
+        for (int i = 0; i < TRIES; i++) {
+            long start = System.nanoTime();
+            outcome = sendOnce();
+            if (!(outcome instanceof ReleaseOutcome.NotCurrent)) {
+                break;
+            }
+            nanos.accept(System.nanoTime() - start);
+        }
+        return new Answer(outcome, nanos);
+    }
+
+    private ReleaseOutcome sendOnce() throws InterruptedException {
+        return release(client, newKey(), timeout);
+    }
+
+    /** Returns a random key that no client holds. */
+    static Key newKey() {
+        return Key.of("ticketing-doctor:" + UUID.randomUUID());
+    }
+
+    static ReleaseOutcome release(TicketingClient client, Key key, Duration timeout) throws InterruptedException {
+        try {
+            return client.release(new ReleaseRequest(KeySet.of(key), 1))
+                    .get(2 * timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException | ExecutionException silent) {
+            return new ReleaseOutcome.Unknown("The server did not reply to a test request in time.");
+        }
+    }
+}

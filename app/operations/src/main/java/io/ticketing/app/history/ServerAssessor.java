@@ -1,0 +1,232 @@
+package io.ticketing.app.history;
+
+import io.ticketing.app.diagnosis.Diagnosis;
+import io.ticketing.app.diagnosis.DiagnosisScope;
+import io.ticketing.app.diagnosis.FindingKind;
+import io.ticketing.app.history.JoinedSteps.Step;
+import io.ticketing.app.insight.InsightQuery;
+import io.ticketing.app.intent.ObserveOnlyConnections;
+import io.ticketing.app.replay.Assessment;
+import io.ticketing.app.replay.ReplayInsights;
+import io.ticketing.app.state.ConsoleState;
+import io.ticketing.app.state.Link;
+import io.ticketing.app.state.NodeState;
+import io.ticketing.app.state.Store;
+import io.ticketing.app.state.Target;
+import io.ticketing.app.threshold.Threshold;
+import io.ticketing.problem.Problem;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Observes a server just long enough for a command to report what a console would show after loading the history. This
+ * class is not thread-safe, and does its work on the caller's thread.
+ */
+public final class ServerAssessor implements AutoCloseable {
+    private static final long POLL_MILLIS = 20;
+    private static final int MAX_PENDING = 10_000;
+
+    /**
+     * How long to wait for the diagnosis to settle. It is longer than the diagnosis needs to report a missing node or
+     * leader, and longer than a late burst of events can delay the diagnosis.
+     */
+    private static final long SETTLE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(8);
+
+    /** Long enough for the first connection attempt to succeed or fail. */
+    private static final long CONNECT_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+    /** Long enough to receive a table of a million keys. */
+    private static final long TABLE_NANOS = TimeUnit.SECONDS.toNanos(135);
+
+    private static final Set<FindingKind> OF_MISSING_NODES =
+            Set.of(FindingKind.UNREACHABLE, FindingKind.NO_LEADER, FindingKind.NODE_DOWN);
+
+    private final BlockingQueue<Step> pending = new ArrayBlockingQueue<>(MAX_PENDING);
+    private final Store store = new Store(System::nanoTime);
+    private final long beganNanos = System.nanoTime();
+    private final ObserveOnlyConnections connections;
+    private final Supplier<ReplayInsights> fresh;
+    private volatile boolean isClosed;
+
+    private ReplayInsights insights;
+    private @Nullable HistoryJoin join;
+    private HistoryOutcome history = new HistoryOutcome.NotReached();
+    private ConsoleState state = ConsoleState.EMPTY;
+    private long nowNanos = beganNanos;
+
+    /** The outcome of loading the server's history. */
+    public sealed interface HistoryOutcome {
+        /** The history was not requested, because the server or the leader could not be reached. */
+        record NotReached() implements HistoryOutcome {}
+
+        /** The server keeps no history. */
+        record NotKept() implements HistoryOutcome {}
+
+        /** The history could not be downloaded or read. */
+        record Failed(Problem problem) implements HistoryOutcome {}
+
+        /** The history was read and is part of the assessment. */
+        record Read() implements HistoryOutcome {}
+    }
+
+    /** Starts observing the target. */
+    public ServerAssessor(
+            Target target,
+            ObserveOnlyConnections.SessionOpener network,
+            InsightQuery query,
+            List<Threshold> thresholds) {
+        fresh = () -> ReplayInsights.ofPresent(query, thresholds);
+        insights = fresh.get();
+        var _ = store.listen((next, changes) -> put(new Step(next, changes, System.nanoTime())));
+        connections = new ObserveOnlyConnections(store, target, network);
+    }
+
+    /**
+     * Queues a step, and blocks while the queue is full. This applies backpressure while the caller reads the history.
+     */
+    private void put(Step step) {
+        try {
+            boolean isTaken = false;
+            while (!isTaken && !isClosed) {
+                isTaken = pending.offer(step, POLL_MILLIS, TimeUnit.MILLISECONDS);
+            }
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /**
+     * Reads the history and assesses the server's current state. It takes a few seconds longer if a node does not
+     * answer. Call it only once.
+     */
+    public Assessment assess() throws InterruptedException {
+        ReplayInsights joined = fresh.get();
+        HistoryJoin waiting = new HistoryJoin(joined);
+        join = waiting;
+        while (!waiting.isReady(state, nowNanos) && (state.link().isLive() || !hasGivenUp())) {
+            advance();
+        }
+        if (waiting.isReady(state, nowNanos)) {
+            history = readHistory(waiting);
+            if (history instanceof HistoryOutcome.Read) {
+                insights = joined;
+            } else {
+                join = null;
+            }
+            long endNanos = System.nanoTime() + SETTLE_TIMEOUT_NANOS;
+            do {
+                advance();
+            } while (nowNanos - endNanos < 0 && !isSettled(waiting.firstLiveNanos()));
+        }
+        return insights.assess(nowNanos);
+    }
+
+    private HistoryOutcome readHistory(HistoryJoin waiting) throws InterruptedException {
+        if (state.nodes().all().stream().noneMatch(NodeState::offersHistory)) {
+            return new HistoryOutcome.NotKept();
+        }
+        try {
+            var _ = waiting.read(state);
+            waiting.catchUp();
+            return new HistoryOutcome.Read();
+        } catch (IOException | UncheckedIOException failed) {
+            return new HistoryOutcome.Failed(Problem.from(failed));
+        }
+    }
+
+    /** Waits until every node has answered or failed, after which the history can be requested. */
+    public void awaitNodes() throws InterruptedException {
+        while (!hasGivenUp() && !(state.nodes().all().stream().anyMatch(NodeState::isLive) && haveAllNodesAnswered())) {
+            advance();
+        }
+    }
+
+    private boolean haveAllNodesAnswered() {
+        return nowNanos - beganNanos >= SETTLE_TIMEOUT_NANOS
+                || state.nodes().all().stream().noneMatch(node -> node.link() instanceof Link.Connecting);
+    }
+
+    private boolean hasGivenUp() {
+        long waitedNanos = nowNanos - beganNanos;
+        if (state.link().isReading()) {
+            return waitedNanos >= TABLE_NANOS;
+        }
+        boolean isFirstAttempt = state.link().equals(new Link.Connecting(1));
+        return waitedNanos >= CONNECT_NANOS || (!isFirstAttempt && explainsMissingNodes(insights.diagnosis(nowNanos)));
+    }
+
+    /**
+     * Returns whether the diagnosis is complete. The checks must have run once on the live keys, because the history of
+     * a large table does not contain all keys.
+     */
+    private boolean isSettled(long seamNanos) {
+        Diagnosis now = insights.diagnosis(nowNanos);
+        boolean seesKeys = now.scope().observationState() == DiagnosisScope.ObservationState.LIVE
+                && now.scope().toNanos() - seamNanos >= 0;
+        return state.link().isLive()
+                ? seesKeys && (missingNodes() == 0 || explainsMissingNodes(now))
+                : explainsMissingNodes(now);
+    }
+
+    private long missingNodes() {
+        return state.nodes().all().stream().filter(node -> !node.isLive()).count();
+    }
+
+    private boolean explainsMissingNodes(Diagnosis now) {
+        long findings = now.active().stream()
+                .filter(finding -> OF_MISSING_NODES.contains(finding.kind()))
+                .count();
+        return findings >= (state.link().isLive() ? Math.max(1, missingNodes()) : 1);
+    }
+
+    /** Processes the queued steps, or waits briefly and advances the time if there are none. */
+    private void advance() throws InterruptedException {
+        List<Step> steps = new ArrayList<>();
+        Step first = pending.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+        if (first == null) {
+            nowNanos = System.nanoTime();
+            return;
+        }
+        steps.add(first);
+        pending.drainTo(steps);
+        steps.forEach(this::take);
+    }
+
+    private void take(Step step) {
+        state = step.state();
+        nowNanos = Math.max(nowNanos, step.atNanos());
+        if (join != null) {
+            join.keep(new Step(state, step.changes(), nowNanos));
+        }
+        if (join != null && history instanceof HistoryOutcome.Read) {
+            join.catchUp();
+        } else {
+            insights.accept(state, step.changes(), nowNanos);
+        }
+    }
+
+    /** Returns the state after the last processed step. */
+    public ConsoleState state() {
+        return state;
+    }
+
+    /** Returns whether and how {@link #assess} loaded the history. */
+    public HistoryOutcome history() {
+        return history;
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        connections.close();
+        store.close();
+    }
+}

@@ -1,0 +1,99 @@
+package io.ticketing.app.insight.client;
+
+import io.ticketing.app.state.BoundedMap;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.protocol.WireVersion;
+import java.util.Map;
+
+/**
+ * Identifies the client that sent a request. Requests belong to the same client if they use the same connection, or if
+ * they come from the same host with owners of the same <em>series</em>.
+ *
+ * <p>A series is the set of owners that share their upper 32 bits. The published clients open two connections and use a
+ * new owner for each acquire: a random number whose lower half is changed by a counter (see {@code docs/wire.md}).
+ * Forked workers share the random number, so requests from different hosts are never joined by their series.
+ *
+ * <p>The {@value #MAX_REMEMBERED} most recently used connections and series are remembered. This class is not
+ * thread-safe.
+ */
+public final class ClientRegistry {
+    private static final int MAX_REMEMBERED = 30_000;
+
+    private final Map<String, Connection> byAddress = new BoundedMap<>(MAX_REMEMBERED, true);
+    private final Map<SeriesOnHost, Client> bySeriesOnHost = new BoundedMap<>(MAX_REMEMBERED, true);
+    private final Map<Subject.OfOwner, Client> bySeries = new BoundedMap<>(MAX_REMEMBERED, true);
+    private final Map<Subject.OfOwner, Client> withoutAddress = new BoundedMap<>(MAX_REMEMBERED, true);
+    private int lastNumber;
+
+    /**
+     * A client's connection. The server's connection number distinguishes it from an earlier connection that used the
+     * same port.
+     */
+    private record Connection(long number, Client client) {}
+
+    private record SeriesOnHost(String host, Subject.OfOwner series) {}
+
+    /** Returns the client that an acquire event, or an event for its outcome, belongs to. */
+    public Client of(ReportedEvent acquire) {
+        return of(acquire.address(), acquire.connection(), acquire.owner());
+    }
+
+    /**
+     * Returns the client with this address, connection and owner, and creates it if it is not known yet.
+     *
+     * @param address the {@code host:port}, or an empty string if the server does not know it
+     * @param connection the server's connection number, or 0 if the connection is closed
+     */
+    public Client of(String address, long connection, long owner) {
+        Subject.OfOwner series = new Subject.OfOwner(owner);
+        if (address.isEmpty()) {
+            Client known = bySeries.get(series);
+            return known != null && !known.sharesOwnersWithOtherHosts()
+                    ? known.current()
+                    : withoutAddress.computeIfAbsent(series, _ -> new Client(++lastNumber, "", owner));
+        }
+        Connection known = byAddress.get(address);
+        if (known != null && (connection == 0 || connection == known.number())) {
+            return known.client().current();
+        }
+        Client client = series.isSeries() ? ofSeries(address, owner) : new Client(++lastNumber, address, owner);
+        client.connectedFrom(address, owner);
+        byAddress.put(address, new Connection(connection, client));
+        return client;
+    }
+
+    private Client ofSeries(String address, long owner) {
+        Subject.OfOwner series = new Subject.OfOwner(owner);
+        Client client = bySeriesOnHost
+                .computeIfAbsent(
+                        new SeriesOnHost(Subject.hostOf(address).host(), series),
+                        _ -> new Client(++lastNumber, address, owner))
+                .current();
+        Client other = bySeries.put(series, client);
+        if (other != null && !other.host().equals(client.host())) {
+            other.noteSharedOwners();
+            client.noteSharedOwners();
+        }
+        return client;
+    }
+
+    /**
+     * Records that a key was released from its holder's host. Wire 0.4 has no owners, so such a release is the only
+     * evidence that two connections belong to one program, and the two clients are merged. A connection that has never
+     * had a grant may be an operator's and is not merged.
+     */
+    public void noteRelease(ReportedEvent release, Client holder) {
+        Connection known = byAddress.get(release.address());
+        if (known == null || known.number() != release.connection()) {
+            return;
+        }
+        Client sender = known.client().current();
+        sender.noteRelease();
+        if (release.wire() == WireVersion.V0_4
+                && !sender.equals(holder)
+                && sender.grants() > 0
+                && !holder.isDisconnected()) {
+            sender.mergeInto(holder);
+        }
+    }
+}

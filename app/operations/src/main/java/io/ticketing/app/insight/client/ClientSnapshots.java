@@ -1,0 +1,36 @@
+package io.ticketing.app.insight.client;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Creates the immutable descriptions of the clients in one snapshot. Each client is described by the first request that
+ * is passed to {@link #of} for it.
+ */
+public final class ClientSnapshots {
+    private final Map<Client, Set<Long>> owners = new HashMap<>();
+    private final Map<Client, ClientSnapshot> named = new HashMap<>();
+
+    /** Counts an owner of this client. Count all owners before the first call of {@link #of}. */
+    public void count(Client client, long owner) {
+        owners.computeIfAbsent(client, _ -> new HashSet<>()).add(owner);
+    }
+
+    /** Returns the client's description, which is the same for all its requests. */
+    public ClientSnapshot of(Client client, long owner, long connection, String address) {
+        return named.computeIfAbsent(client, _ -> {
+            // A new leader has no address for an inherited holder, or may guess the address of a forked process on
+            // another host.
+            String own = Subject.hostOf(address).host().equals(client.host()) ? address : client.address();
+            return new ClientSnapshot(
+                    client.number(),
+                    own,
+                    connection,
+                    owner,
+                    owners.getOrDefault(client, Set.of()).size(),
+                    client.subject(owner, connection, own));
+        });
+    }
+}

@@ -1,0 +1,57 @@
+package io.ticketing.app.insight.client;
+
+import io.ticketing.app.names.NameLookup;
+import io.ticketing.app.names.NameTable;
+import io.ticketing.app.words.Formats;
+import io.ticketing.protocol.Key;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Formats and parses the display names of subjects. */
+public final class SubjectNames {
+    private static final Pattern SERIES = Pattern.compile("#([0-9a-f]{8})…?");
+
+    private SubjectNames() {}
+
+    /** Returns the subject's name in a form that is safe to display. */
+    public static String name(Subject subject) {
+        return name(subject, NameTable.EMPTY);
+    }
+
+    /** Returns the subject's display name, including the service or host name that {@code lookup} has for it. */
+    public static String name(Subject subject, NameLookup lookup) {
+        return switch (subject) {
+            case Subject.OfKey(Key key) -> lookup.key(key);
+            case Subject.OfOwner owner -> owner.isSeries() ? series(owner) : Formats.unsigned(owner.owner());
+            case Subject.OfConnection(long number, String address) ->
+                Formats.unsigned(number) + "  " + lookup.client(address);
+            case Subject.OfAddress(String host) -> lookup.client(host);
+        };
+    }
+
+    /** Formats the upper 32 bits that all owners of a series share, in hexadecimal. */
+    private static String series(Subject.OfOwner owner) {
+        return "#" + HexFormat.of().toHexDigits((int) (owner.owner() >>> Integer.SIZE)) + "…";
+    }
+
+    /** Formats the full owner, followed by the name of the series under which its statistics are counted. */
+    public static String exactOwner(long owner) {
+        Subject.OfOwner client = new Subject.OfOwner(owner);
+        return Formats.unsigned(owner) + (client.isSeries() ? "  " + series(client) : "");
+    }
+
+    /** Parses the name of an owner series or an unsigned owner number. Returns empty if the text is neither. */
+    public static Optional<Subject> owner(String text) {
+        Matcher series = SERIES.matcher(text);
+        try {
+            long number = series.matches()
+                    ? Long.parseLong(series.group(1), 16) << Integer.SIZE
+                    : Long.parseUnsignedLong(text);
+            return Optional.of(new Subject.OfOwner(number));
+        } catch (NumberFormatException _) {
+            return Optional.empty();
+        }
+    }
+}

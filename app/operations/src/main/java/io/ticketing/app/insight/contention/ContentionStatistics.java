@@ -1,0 +1,52 @@
+package io.ticketing.app.insight.contention;
+
+import io.ticketing.app.insight.client.Subject;
+import java.util.List;
+
+/**
+ * The contention statistics of one subject over one window. Durations are in nanoseconds, and percentiles are within a
+ * sixteenth of the true value. Instances are immutable.
+ *
+ * @param waiting the current number of waiters; taken from the state for a key, and from the events for other subjects
+ * @param longestSinceNanos when the oldest waiter began to wait, from the local monotonic clock; meaningless if there
+ *     are no waiters
+ * @param waits the number of waits that ended, whether by a grant, a timeout or a lost connection
+ * @param waitP50 the median of those waits; this and the other percentiles are 0 if there are no samples
+ * @param waitP99 the 99th percentile of those waits
+ * @param holds the number of holds that ended
+ * @param holdP50 the median of those holds
+ * @param holdP99 the 99th percentile of those holds
+ * @param timeouts the number of T (timeout) replies
+ * @param busy the number of B (busy) replies
+ * @param expiries the number of holds that ended without a release
+ * @param handovers the number of grants that went to a waiter
+ * @param seconds the length of the period that was counted
+ * @param trend the peak number of waiters in each slot of the window, oldest first; slots before the first observed
+ *     event are omitted
+ */
+public record ContentionStatistics(
+        Subject subject,
+        int waiting,
+        long longestSinceNanos,
+        long waits,
+        long waitP50,
+        long waitP99,
+        long holds,
+        long holdP50,
+        long holdP99,
+        long timeouts,
+        long busy,
+        long expiries,
+        long handovers,
+        double seconds,
+        List<Integer> trend) {
+    /** Returns whether the subject has waiters or had any wait, refusal, expiry or handover in the window. */
+    public boolean isContended() {
+        return waiting + waits + timeouts + busy + expiries + handovers > 0;
+    }
+
+    /** Converts a count for this window to a rate per second. */
+    public double perSecond(long count) {
+        return count / seconds;
+    }
+}

@@ -1,0 +1,154 @@
+package io.ticketing.app.insight.locks;
+
+import io.ticketing.app.insight.client.Subject;
+import io.ticketing.observer.ObservedEvent;
+import io.ticketing.observer.ObservedHolder;
+import io.ticketing.observer.ReportedEvent;
+import io.ticketing.observer.ReportedKey;
+import io.ticketing.protocol.Key;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * A hold or a wait from its start to its end, shown as one bar in a timeline. Times are from the local monotonic clock.
+ * Instances are immutable.
+ *
+ * @param sequence distinguishes it from others of the same kind
+ * @param owner the owner of the request, unsigned
+ * @param fencingToken the unsigned token of a hold; for a wait, the token that it was granted, or 0 if it was not
+ *     granted
+ * @param previousToken the previous holder's token if the hold began with a handover, and otherwise 0
+ * @param beginSeen true if the start was observed, false if it was inferred
+ * @param toNanos the end, or the time of the snapshot if it is still in progress
+ * @param lateReleaseNanos when the holder of an expired hold sent its release, if that release was seen
+ */
+public record LockSpan(
+        Kind kind,
+        long sequence,
+        List<Key> keys,
+        long owner,
+        long connection,
+        String address,
+        long fencingToken,
+        long previousToken,
+        boolean beginSeen,
+        long fromNanos,
+        long toNanos,
+        SpanOutcome outcome,
+        OptionalLong lateReleaseNanos) {
+    public enum Kind {
+        HOLD,
+        WAIT
+    }
+
+    /** The way in which a hold or wait ended. */
+    public enum SpanOutcome {
+        LASTS,
+        RELEASED,
+        /** This console force-released the key. */
+        FORCED,
+        /**
+         * The key was released from a different host than its holder's, either by an operator or by a client that was
+         * given the token.
+         */
+        RELEASED_ELSEWHERE,
+        EXPIRED,
+        RETURNED,
+        GRANTED,
+        TIMED_OUT,
+        DROPPED,
+        /** The hold or wait is over, but the event that ended it was not seen. */
+        NOT_SEEN
+    }
+
+    /**
+     * Creates a hold or wait from the event that began it.
+     *
+     * @param begin the event that granted or queued the request
+     * @param fencingToken the token that a wait was granted, or 0
+     */
+    public static LockSpan from(ReportedEvent begin, long toNanos, SpanOutcome outcome, long fencingToken) {
+        boolean isHold = begin.kind() == ObservedEvent.Kind.GRANTED;
+        return new LockSpan(
+                isHold ? Kind.HOLD : Kind.WAIT,
+                isHold ? begin.fencingToken() : begin.sequence(),
+                begin.keys(),
+                begin.owner(),
+                begin.connection(),
+                begin.address(),
+                isHold ? begin.fencingToken() : fencingToken,
+                begin.cause() == null ? 0 : begin.previousToken(),
+                true,
+                begin.atNanos(),
+                toNanos,
+                outcome,
+                OptionalLong.empty());
+    }
+
+    /**
+     * Creates a hold or wait whose start was not seen, from the event that ended it and the duration that the event
+     * reports.
+     */
+    static LockSpan until(ReportedEvent end, Kind kind, long lastedNanos, SpanOutcome outcome) {
+        return new LockSpan(
+                kind,
+                end.sequence(),
+                end.keys(),
+                end.owner(),
+                end.connection(),
+                end.address(),
+                end.fencingToken(),
+                0,
+                false,
+                end.atNanos() - lastedNanos,
+                end.atNanos(),
+                outcome,
+                OptionalLong.empty());
+    }
+
+    /** Creates a hold that is still in progress and is known only from the state of its key. */
+    public static LockSpan of(ReportedKey state, ObservedHolder holder, long nowNanos) {
+        return new LockSpan(
+                Kind.HOLD,
+                holder.fencingToken(),
+                state.grantedKeys().keys(),
+                holder.owner(),
+                holder.connection(),
+                holder.address(),
+                holder.fencingToken(),
+                0,
+                false,
+                holder.grantedNanos(),
+                nowNanos,
+                SpanOutcome.LASTS,
+                OptionalLong.empty());
+    }
+
+    /** Returns a copy of this expired hold with the time at which its holder sent the release. */
+    public LockSpan releasedLateAt(long nanos) {
+        return new LockSpan(
+                kind,
+                sequence,
+                keys,
+                owner,
+                connection,
+                address,
+                fencingToken,
+                previousToken,
+                beginSeen,
+                fromNanos,
+                toNanos,
+                outcome,
+                OptionalLong.of(nanos));
+    }
+
+    /** Returns whether this hold or wait belongs to the subject. */
+    public boolean belongsTo(Subject subject) {
+        return switch (subject) {
+            case Subject.OfKey(Key key) -> keys.contains(key);
+            case Subject.OfOwner wanted -> wanted.equals(new Subject.OfOwner(owner));
+            case Subject.OfConnection(long number, String _) -> connection == number;
+            case Subject.OfAddress wanted -> wanted.equals(Subject.hostOf(address));
+        };
+    }
+}

@@ -1,0 +1,35 @@
+package io.ticketing.app.insight.timeline;
+
+import io.ticketing.app.insight.client.Subject;
+import io.ticketing.app.insight.locks.LockSpan;
+import io.ticketing.app.insight.locks.WaiterGroup;
+import io.ticketing.app.insight.series.Gap;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The timeline of one subject. Instances are immutable.
+ *
+ * @param subject the subject; empty until one is selected
+ * @param spans the holds and waits in order of their end, followed by those still in progress
+ * @param unseen the waiters of the key that have no bar because their request was not seen
+ * @param gaps the periods whose events were missed, in order; they apply to every subject
+ * @param leftOut how many older holds and waits of all subjects were evicted
+ * @param fromNanos the time since which all holds and waits are known, from the local monotonic clock
+ * @param toNanos the time of the snapshot, from the local monotonic clock
+ * @param wallMillis the server's wall time at {@code toNanos}; 0 before the first event
+ * @param clockJump the latest jump of the server's wall clock
+ */
+public record TimelineSnapshot(
+        Optional<Subject> subject,
+        List<LockSpan> spans,
+        List<WaiterGroup> unseen,
+        List<Gap> gaps,
+        long leftOut,
+        long fromNanos,
+        long toNanos,
+        long wallMillis,
+        Optional<WallClockJump> clockJump) {
+    public static final TimelineSnapshot NONE =
+            new TimelineSnapshot(Optional.empty(), List.of(), List.of(), List.of(), 0, 0, 0, 0, Optional.empty());
+}

@@ -1,0 +1,51 @@
+package io.ticketing.app.intent;
+
+import io.ticketing.app.release.ForceReleaser;
+import io.ticketing.app.state.Safeguards;
+import io.ticketing.app.state.Target;
+import io.ticketing.app.words.AppProblem;
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.HostPort;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Decides whether a request may be sent. It is checked at the point where requests are sent, so that no button,
+ * shortcut or menu can bypass it.
+ *
+ * @param readOnly whether the whole console is read-only
+ * @param savedSafeguards returns the safeguards that are saved for the servers at the given client addresses; it may be called
+ *     on any thread
+ */
+public record RequestGuard(boolean readOnly, Function<List<HostPort>, Safeguards> savedSafeguards) {
+    /** Creates a permission for a console without saved servers. */
+    public RequestGuard(boolean readOnly) {
+        this(readOnly, _ -> Safeguards.NONE);
+    }
+
+    /** Returns the target with the safeguards added that any profile has saved for these nodes. */
+    Target withSavedSafeguards(List<HostPort> nodes, Target target) {
+        return target.with(target.safeguards().and(savedSafeguards.apply(nodes)));
+    }
+
+    /** Marks the target as read-only if the whole console is read-only, so that all views show the restriction. */
+    Target withSafeguards(Target target) {
+        return readOnly ? target.with(new Safeguards(target.safeguards().production(), true)) : target;
+    }
+
+    /** Returns the reason why no request may be sent to this target, or empty if requests are allowed. */
+    Optional<Problem> refusalReason(Target target) {
+        if (readOnly) {
+            return Optional.of(AppProblem.of("readonly.console"));
+        }
+        return ForceReleaser.checkReadOnly(target);
+    }
+
+    /** Returns a problem unless the target is the server that was shown when the operator made the request. */
+    Optional<Problem> refusalReason(Target target, Optional<Target> shown) {
+        return shown.filter(target::equals).isPresent()
+                ? Optional.empty()
+                : Optional.of(AppProblem.of("elsewhere", target.name()));
+    }
+}

@@ -1,0 +1,55 @@
+package io.ticketing.app.names;
+
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeyText;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Looks up the service or host name for keys and addresses. The methods are thread-safe and never block. Results may
+ * change over time, so views look them up again at each tick.
+ */
+public interface NameLookup {
+    /** Returns the service with the longest prefix that matches the key. */
+    Optional<Service> ofKey(String key);
+
+    /** Returns the service with the narrowest range that contains this {@code host:port} or host. */
+    Optional<Service> ofAddress(String address);
+
+    /**
+     * Returns the reverse DNS name of this {@code host:port} or host, if lookups are allowed and the name has already
+     * been resolved.
+     */
+    Optional<String> hostName(String address);
+
+    /** Returns the key prefixes that are assigned to a service. */
+    List<String> prefixes();
+
+    /** Returns whether no key or address can have a name. */
+    boolean isEmpty();
+
+    /** Returns the service name of this {@code host:port} or host, or else its reverse DNS name. */
+    default Optional<String> clientName(String address) {
+        return ofAddress(address).map(Service::name).or(() -> hostName(address));
+    }
+
+    /**
+     * Formats a client for display with its service or reverse DNS name, as in "billing (10.0.3.7:4000)". Without a
+     * name, returns only the address.
+     */
+    default String client(String address) {
+        String shown = KeyText.escaped(address);
+        return clientName(address).map(name -> name + " (" + shown + ")").orElse(shown);
+    }
+
+    /**
+     * Formats a key for display with its service, as in "payment:77 (billing)". Without a service, returns only the
+     * key.
+     */
+    default String key(Key key) {
+        String shown = KeyText.escaped(key);
+        return ofKey(key.text())
+                .map(service -> shown + " (" + service.name() + ")")
+                .orElse(shown);
+    }
+}

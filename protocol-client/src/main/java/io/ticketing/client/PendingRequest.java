@@ -1,0 +1,98 @@
+package io.ticketing.client;
+
+import io.ticketing.problem.Problem;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+
+/** A request that has no outcome yet. Only the first completion counts. Use it only on the client's event loop. */
+abstract sealed class PendingRequest permits PendingAcquire, PendingRelease {
+    final WireTap tap;
+
+    private boolean replyLost;
+    private @Nullable Future<?> timer;
+
+    PendingRequest(WireTap tap) {
+        this.tap = GuardedTap.of(tap);
+    }
+
+    /**
+     * Sets the request's timer and cancels the previous one, because a request may be retried thousands of times. The
+     * last timer is cancelled when the request completes.
+     */
+    void setTimer(Future<?> next) {
+        Future<?> before = timer;
+        timer = next;
+        if (before == null) {
+            var unused = future().whenComplete(
+                            (outcome, failure) -> Objects.requireNonNull(timer).cancel(false));
+        } else {
+            before.cancel(false);
+        }
+    }
+
+    /**
+     * Records that an attempt got no reply and may have been executed. From now on, any outcome but success is reported
+     * as unknown.
+     */
+    void markReplyLost(long nowNanos) {
+        replyLost = true;
+    }
+
+    /** Completes the request as refused, or as unknown if an earlier attempt may have been executed. */
+    void decline(Refusal refusal) {
+        if (replyLost) {
+            completeUnknown(Problem.of("lost.reply", refusal.problem()));
+        } else {
+            refuse(refusal);
+        }
+    }
+
+    boolean hasLostReply() {
+        return replyLost;
+    }
+
+    /**
+     * Completes a request whose leader is not among the client's addresses: as moved, or as unknown after a lost reply.
+     */
+    void decline(HostPort leader) {
+        if (replyLost) {
+            completeUnknown(Problem.of("lost.reply", Problem.of("leader.is", leader)));
+        } else {
+            completeMoved(leader);
+        }
+    }
+
+    /** Returns the instant at which the request stops waiting for a connection. */
+    abstract long deadlineNanos();
+
+    abstract KeySet keys();
+
+    /** Returns the first key, which is the only key on wire 0.3. */
+    Key key() {
+        return keys().first();
+    }
+
+    /** Sends the request, or returns a refusal if the session's wire does not allow it. */
+    abstract Optional<Refusal> sendOn(Session session, long nowNanos);
+
+    /** Returns whether there is time left to resend the request after a lost connection. */
+    abstract boolean canRetry(long nowNanos);
+
+    /** Returns how long from now the server may take to reply, without the grace period. */
+    abstract long replyWaitNanos(long nowNanos);
+
+    abstract void refuse(Refusal refusal);
+
+    abstract void completeMoved(HostPort leader);
+
+    /** Completes the request with an unknown outcome. */
+    abstract void completeUnknown(Problem what);
+
+    abstract CompletableFuture<?> future();
+}

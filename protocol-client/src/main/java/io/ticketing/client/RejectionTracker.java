@@ -1,0 +1,43 @@
+package io.ticketing.client;
+
+import io.ticketing.protocol.HostPort;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Tracks which nodes have rejected the client. A single node may have an expired certificate or a wrong token, so the
+ * rejection is final only when a majority of the nodes agree.
+ */
+final class RejectionTracker {
+    private final int majority;
+    private final Map<HostPort, Refusal> byNode = new LinkedHashMap<>();
+
+    RejectionTracker(List<HostPort> nodes) {
+        this.majority = Set.copyOf(nodes).size() / 2 + 1;
+    }
+
+    /**
+     * Records how a connection to this node ended. Returns the same ending, except that a rejection by a minority
+     * becomes {@link SessionEnd.PassedOver}.
+     */
+    SessionEnd record(HostPort node, SessionEnd end) {
+        if (!(end instanceof SessionEnd.Rejected)) {
+            byNode.remove(node);
+            return end;
+        }
+        byNode.put(node, end.refusal());
+        return byNode.size() < majority ? new SessionEnd.PassedOver(end.refusal()) : end;
+    }
+
+    /** Returns the refusal of one node that has rejected the client, if there is one. */
+    Optional<Refusal> any() {
+        return byNode.values().stream().findFirst();
+    }
+
+    void reset() {
+        byNode.clear();
+    }
+}

@@ -1,0 +1,48 @@
+package io.ticketing.server.history;
+
+import io.ticketing.server.config.ServerSettings;
+import io.ticketing.server.config.SettingValues;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * How much history a server keeps, and where.
+ *
+ * @param memoryBytes the memory for segments, or 0 to keep no history; it is half of {@code --history-memory}, and the
+ *     other half is for {@link #maxKeys}
+ * @param perSecond the maximum number of events, and also of changed keys, to keep per second
+ */
+public record HistoryLimits(long memoryBytes, Optional<Path> directory, long diskBytes, Duration age, int perSecond) {
+    private static final long MIB = 1024 * 1024;
+    /** The heap for one key: its row in the mirror, and its entry in the set of changed keys. */
+    private static final int BYTES_PER_KEY = 300;
+
+    /** Reads the limits from the server's settings. */
+    public static HistoryLimits of(SettingValues settings) {
+        return new HistoryLimits(
+                settings.get(ServerSettings.HISTORY_MEMORY) * MIB / 2,
+                settings.find(ServerSettings.HISTORY),
+                settings.get(ServerSettings.HISTORY_SIZE) * MIB,
+                settings.get(ServerSettings.HISTORY_AGE),
+                settings.get(ServerSettings.HISTORY_RATE));
+    }
+
+    /** Returns the maximum number of keys in the history's copy of the table, which it needs to detect changes. */
+    public int maxKeys() {
+        return Math.clamp(memoryBytes / BYTES_PER_KEY, 0, Integer.MAX_VALUE);
+    }
+
+    /**
+     * Returns the target size of a segment. It is a small fraction of every limit, because segments are deleted as a
+     * whole.
+     */
+    long segmentBytes() {
+        return Math.min(2 * MIB, Math.min(memoryBytes, diskBytes) / 8);
+    }
+
+    long segmentNanos() {
+        return Math.min(TimeUnit.MINUTES.toNanos(10), age.toNanos() / 8);
+    }
+}

@@ -1,0 +1,28 @@
+package io.ticketing.server.lock;
+
+/** An item with a deadline. It can be in one {@link DeadlineHeap} at a time. */
+abstract class DeadlineItem {
+    static final int IN_NO_HEAP = -1;
+
+    /** The item's index in its heap. Only the heap writes this field. */
+    int heapIndex = IN_NO_HEAP;
+
+    /** Returns the deadline on the table's clock. It must not change while the item is in a heap. */
+    abstract long endNanos();
+
+    /**
+     * Returns a constant, unsigned tie-breaker. Of two items with the same deadline, the one with the lower value comes
+     * first.
+     */
+    abstract long order();
+
+    /** Returns whether the item is in a heap. Its deadline applies only while it is. */
+    final boolean isPending() {
+        return heapIndex != IN_NO_HEAP;
+    }
+
+    /** Returns whether the item is in a heap and the time is at or after its deadline. */
+    final boolean hasEnded(long nowNanos) {
+        return isPending() && nowNanos >= endNanos();
+    }
+}

@@ -1,0 +1,239 @@
+package io.ticketing.server.loop;
+
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.lock.Command;
+import io.ticketing.server.lock.Effect;
+import io.ticketing.server.lock.LockState;
+import java.util.ArrayDeque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The base of the lock loop, for both a single server and a cluster. It processes commands in order of arrival, and
+ * delivers each effect to the watchers and each reply to its connection. Call its methods only on the loop thread,
+ * except for {@link #execute}, {@link #nowNanos} and methods that say otherwise.
+ */
+public abstract class AbstractLockLoop implements Executor {
+    private static final int RESERVE_BYTES = 4 << 20;
+
+    protected final LoopThread thread;
+    protected final ReplyRouter replies;
+    protected final LockWatchers watchers = new LockWatchers();
+    private final LongSupplier nanoTime;
+    private final ConnectionDirectory connections;
+    private final ArrayDeque<Command> arrived = new ArrayDeque<>();
+    private final CompletableFuture<String> broken = new CompletableFuture<>();
+
+    @SuppressWarnings("UnusedVariable") // The field only holds memory that can be freed later.
+    private volatile byte @Nullable [] reserve;
+
+    private boolean applying;
+
+    /** Creates a loop. {@code nanoTime} must be monotonic. */
+    @SuppressWarnings("this-escape") // The directory calls state() only when connections close.
+    protected AbstractLockLoop(LoopThread thread, LongSupplier nanoTime) {
+        this.thread = new WatchedThread(thread);
+        this.nanoTime = nanoTime;
+        this.connections = new ConnectionDirectory(number -> state().holdsAny(number));
+        this.replies = new ReplyRouter(connections);
+    }
+
+    /** Returns the holders and waiters, for reading on the loop thread. Changes go through {@link #apply}. */
+    public abstract LockState state();
+
+    /** Ends a batch of commands: flushes each connection that has pending replies once, and arms the timer. */
+    public abstract void flush();
+
+    /**
+     * Freezes the table. Existing grants stay, and current waiters and all later requests are told that they had no
+     * effect.
+     */
+    public abstract void stop();
+
+    /** Applies or declines the next command. It is never called reentrantly. */
+    protected abstract void applyNext(Command command);
+
+    /** Returns the reason to give for a request that is declined now. */
+    protected abstract NotServed notServedReason();
+
+    /**
+     * Runs a task on the loop thread, for example to read the state, and then flushes any replies. Any thread may call
+     * this.
+     */
+    @Override
+    public final void execute(Runnable task) {
+        thread.execute(() -> {
+            task.run();
+            flush();
+        });
+    }
+
+    /**
+     * Reserves some heap that is freed when memory runs out, so that the server can still report the error and stop.
+     * Any thread may call this.
+     */
+    public final void keepReserve() {
+        reserve = new byte[RESERVE_BYTES];
+    }
+
+    /**
+     * Reports that the loop thread ran out of memory. The table may be inconsistent, so the loop {@linkplain #stop
+     * stops}. Any thread may call this.
+     *
+     * @param error the error, or null if it was lost because the loop thread died
+     */
+    public final void ranOutOfMemory(@Nullable OutOfMemoryError error) {
+        dropReserve();
+        if (broken.complete(HeapEstimator.exhausted(error)) && error != null) {
+            execute(this::stop);
+        }
+    }
+
+    /** Frees the reserved heap. Any thread may call this. */
+    public final void dropReserve() {
+        reserve = null;
+    }
+
+    /** Returns whether the loop has run out of memory. After that, none of its decisions may be published. */
+    protected final boolean isBroken() {
+        return broken.isDone();
+    }
+
+    /**
+     * Returns a stage that completes with a message for the user if the loop runs out of memory. Any thread may call
+     * this.
+     */
+    public final CompletionStage<String> broken() {
+        return broken;
+    }
+
+    /**
+     * Fails the server when a task runs out of memory. Netty would only log the error and continue, and a new leader
+     * that failed to build its table would then keep every other node from leading.
+     */
+    private final class WatchedThread implements LoopThread {
+        private final LoopThread real;
+
+        WatchedThread(LoopThread real) {
+            this.real = real;
+        }
+
+        @Override
+        public void execute(Runnable task) {
+            real.execute(() -> run(task));
+        }
+
+        @Override
+        public Scheduled schedule(Runnable task, long delayNanos) {
+            return real.schedule(() -> run(task), delayNanos);
+        }
+
+        private void run(Runnable task) {
+            try {
+                task.run();
+            } catch (OutOfMemoryError exhausted) {
+                ranOutOfMemory(exhausted);
+            }
+        }
+    }
+
+    /** Registers a watcher for all later commands and effects. */
+    public final void watch(LockWatcher watcher) {
+        watchers.add(watcher);
+    }
+
+    public final ConnectionDirectory connections() {
+        return connections;
+    }
+
+    /** Returns the current time on the loop's monotonic clock. */
+    public final long nowNanos() {
+        return nanoTime.getAsLong();
+    }
+
+    /**
+     * Registers a connection that has completed its handshake. Its replies go to the sink until {@link #disconnect}.
+     */
+    public ConnectionInfo connect(HostPort remote, WireVersion wire, ReplySink sink) {
+        ConnectionInfo connection = connections.open(remote, wire, sink);
+        watchers.onConnectionOpened(connection, nowNanos());
+        return connection;
+    }
+
+    /** Drops the waiters of a closed connection and keeps its grants. A second call does nothing. */
+    public final void disconnect(ConnectionInfo connection) {
+        if (!connections.isOpen(connection.number())) {
+            return;
+        }
+        apply(new Command.Disconnect(connection.number()));
+        connections.close(connection);
+        watchers.onConnectionClosed(connection, nowNanos());
+    }
+
+    /**
+     * Applies the command and writes its replies, now or later; {@link #flush} sends them. A command that is submitted
+     * while another is being applied, such as the return of an undeliverable grant, is applied right after that one.
+     */
+    public final void apply(Command command) {
+        if (isBroken()) {
+            decline(command);
+            return;
+        }
+        arrived.add(command);
+        if (applying) {
+            return;
+        }
+        applying = true;
+        try {
+            for (Command next = arrived.poll(); next != null; next = arrived.poll()) {
+                applyNext(next);
+            }
+        } finally {
+            applying = false;
+        }
+    }
+
+    /**
+     * Answers B (row A5) without consulting the table, for example when the connection has too many unanswered
+     * requests.
+     */
+    public void refuse(Command.Acquire command, Effect.Limit limit) {
+        long now = nowNanos();
+        watchers.onCommand(command, now);
+        publish(new Effect.Busy(command.requester(), command.keys(), command.owner(), limit), now);
+    }
+
+    /**
+     * Passes the effect to the watchers and, if it is a reply, to its connection. A grant for a closed connection is
+     * returned.
+     */
+    protected final void publish(Effect effect, long atNanos) {
+        watchers.onEffect(effect, atNanos);
+        if (effect instanceof Effect.Reply reply && !replies.reply(reply)) {
+            switch (reply) {
+                case Effect.Granted unheard -> apply(Command.ReturnGrant.of(unheard));
+                case Effect.TimedOut _,
+                        Effect.Busy _,
+                        Effect.Released _,
+                        Effect.NotCurrent _,
+                        Effect.OtherKeySet _ -> {}
+            }
+        }
+    }
+
+    /**
+     * Tells a client that its request was not served. Internal commands are dropped; a grant that is therefore not
+     * returned ends with its lease.
+     */
+    protected final void decline(Command command) {
+        switch (command) {
+            case Command.Acquire acquire -> replies.notServed(acquire.requester(), true, notServedReason());
+            case Command.Release release -> replies.notServed(release.requester(), false, notServedReason());
+            case Command.Disconnect _, Command.ReturnGrant _, Command.Advance _, Command.Sweep _ -> {}
+        }
+    }
+}

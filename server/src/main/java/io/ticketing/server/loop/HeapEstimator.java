@@ -1,0 +1,86 @@
+package io.ticketing.server.loop;
+
+import io.ticketing.server.config.ServerConfig;
+import io.ticketing.server.config.ServerSettings;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Estimates whether the heap is large enough for a number of keys. See the section on memory in
+ * {@code docs/service.md}.
+ *
+ * @param bytes the maximum heap size
+ * @param historyBytes the maximum heap that the history uses
+ * @param hasLog whether the server stores its locks in a Raft log
+ */
+public record HeapEstimator(long bytes, long historyBytes, boolean hasLog) {
+    private static final String ADVICE =
+            "Increase the heap, for example with JAVA_TOOL_OPTIONS=-Xmx2g, or lower limits.keys.";
+
+    /** The heap per key, assuming short keys and no observers. */
+    private static final long BYTES_PER_KEY = 250;
+    /** A leader stores each key twice: in its lock table and in its replica. */
+    private static final long BYTES_PER_KEY_WITH_LOG = 400;
+    /** The heap per key in the copy of the table that observers share, including its index by holder. */
+    private static final long BYTES_PER_OBSERVED_KEY = 300;
+    /** The heap needed to remember that a key has been sent to one observer. */
+    private static final long BYTES_PER_SENT_KEY = 45;
+
+    private static final String OBSERVER_ADVICE =
+            "Its locks are not affected. Request fewer keys, for example with ticketing keys --contended or a longer"
+                    + " --prefix, or restart the server with a larger heap: JAVA_TOOL_OPTIONS=-Xmx2g.";
+
+    /**
+     * The message for observers if the heap runs out although {@link #shortageToShow} passed. That estimate assumes
+     * short keys.
+     */
+    public static final String EXHAUSTED_BY_SHOWING =
+            "The server ran out of memory while sending its keys to observers. " + OBSERVER_ADVICE;
+
+    /** Returns the message with which a server stops after running out of memory. */
+    static String exhausted(@Nullable OutOfMemoryError error) {
+        String which = error == null ? "" : " (" + error.getMessage() + ")";
+        return "The server has run out of memory" + which + " and must stop. " + ADVICE;
+    }
+
+    /** Returns the budget of this process for a server with this configuration. */
+    public static HeapEstimator of(ServerConfig config) {
+        return new HeapEstimator(
+                Runtime.getRuntime().maxMemory(),
+                (long) config.settings().get(ServerSettings.HISTORY_MEMORY) << 20,
+                config.log().isPresent());
+    }
+
+    /** Returns a warning for the user if the heap cannot hold as many keys as the limit allows. */
+    public Optional<String> shortageToHold(int allowedKeys) {
+        long needed = allowedKeys * bytesPerKey();
+        return bytes >= needed
+                ? Optional.empty()
+                : Optional.of("The heap has " + (bytes >> 20) + " MiB, but the limit of " + allowedKeys
+                        + " keys needs at least " + (needed >> 20)
+                        + " MiB. A server that runs out of memory stops. " + ADVICE);
+    }
+
+    /**
+     * Returns a message for the user if the heap is too small to hold the keys and also show them to observers.
+     *
+     * @param copiedKeys the number of keys that observers subscribe to
+     * @param sentKeys the number of keys sent to observers, summed over all observers
+     */
+    public Optional<String> shortageToShow(int keys, long copiedKeys, long sentKeys) {
+        // Cap the history's share, so that a heap that is too small for a full history can still show a few keys.
+        long needed = Math.min(historyBytes, bytes / 4)
+                + keys * bytesPerKey()
+                + copiedKeys * BYTES_PER_OBSERVED_KEY
+                + sentKeys * BYTES_PER_SENT_KEY;
+        String which = copiedKeys < keys ? "even " + copiedKeys + " of its " + keys : "its " + keys;
+        return bytes >= needed
+                ? Optional.empty()
+                : Optional.of("To show " + which + " keys the server would need " + Math.ceilDiv(needed, 1 << 20)
+                        + " MiB of heap, but it has " + (bytes >> 20) + " MiB. " + OBSERVER_ADVICE);
+    }
+
+    private long bytesPerKey() {
+        return hasLog ? BYTES_PER_KEY_WITH_LOG : BYTES_PER_KEY;
+    }
+}

@@ -1,0 +1,31 @@
+package io.ticketing.server.observer;
+
+import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.observer.proto.Role;
+import io.ticketing.protocol.Key;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The changes since the previous sample, which the observers' loop passes to the history's thread. This record is
+ * immutable.
+ *
+ * @param missed the number of events that were skipped before the first event
+ * @param changed the changed keys, or null if the rate limit postpones them to a later sample
+ * @param all all keys if a segment begins or this node has become the leader; otherwise null
+ */
+record HistorySample(
+        NodeFigures figures,
+        List<RingEntry> events,
+        long missed,
+        @Nullable List<KeySnapshot> changed,
+        List<Key> gone,
+        @Nullable List<KeySnapshot> all) {
+    /**
+     * Returns whether the node is a single server or the leader. Consoles show the keys of no other node, so the
+     * history does not keep those.
+     */
+    static boolean isLeaderOrSingle(NodeFigures figures) {
+        return figures.getRole() == Role.ROLE_SINGLE || figures.getRole() == Role.ROLE_LEADER;
+    }
+}

@@ -1,0 +1,153 @@
+package io.ticketing.server.observer;
+
+import io.ticketing.observer.proto.Clock;
+import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.protocol.Key;
+import io.ticketing.server.history.HistoryLimits;
+import io.ticketing.server.loop.AbstractLockLoop;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes a sample for the history twice a second. The history's rate limits each sample, so that the cost does not grow
+ * with the load. During a burst, events wait in the ring and changed keys wait in a set. The sampler has its own
+ * bounded feed and mirror. Use it only on the observers' loop.
+ */
+final class HistorySampler {
+    private static final Logger LOG = LoggerFactory.getLogger(HistorySampler.class);
+    private static final long SECOND = 1_000_000_000L;
+    private static final long EVERY_NANOS = SECOND / 2;
+
+    private final Mirror mirror = new Mirror(this::changed);
+    private final StateFeed feed;
+    private final EventRing ring;
+    private final HistoryWriter writer;
+    private final HistoryLimits limits;
+
+    /** The changed keys, each mapped to whether the history contains an older state of it. */
+    private Map<Key, Boolean> pending = new HashMap<>();
+
+    private @Nullable NodeFigures last;
+    private long nextEvent = 1;
+    private long dueNanos;
+    private long keysDueNanos;
+    private boolean isMirrorRecent;
+    private boolean hasWarned;
+
+    HistorySampler(AbstractLockLoop lockLoop, EventRing ring, HistoryWriter writer, HistoryLimits limits) {
+        this.feed = new StateFeed(lockLoop, limits.perSecond(), limits.maxKeys());
+        this.ring = ring;
+        this.writer = writer;
+        this.limits = limits;
+    }
+
+    /** Returns the feed, which must be used only on the lock loop. */
+    StateFeed feed() {
+        return feed;
+    }
+
+    Mirror mirror() {
+        return mirror;
+    }
+
+    boolean isDue(long nowNanos) {
+        return nowNanos >= dueNanos;
+    }
+
+    /**
+     * Applies a batch from the feed, and takes a sample if the batch is complete.
+     *
+     * @param figures the statistics at the time of the batch
+     * @param newestEvent the newest event at that time; later events are held back, because a reader would assume that
+     *     a wait has ended if the sample's keys do not show it
+     */
+    void accept(RowBatch batch, NodeFigures figures, long newestEvent) {
+        mirror.apply(batch);
+        isMirrorRecent =
+                batch.complete() && (!batch.isStale() || !batch.shards().isEmpty());
+        if (batch.keysInAll() > limits.maxKeys() && !hasWarned) {
+            hasWarned = true;
+            LOG.warn(
+                    "The server has more than {} keys, so the history now keeps only events, statistics and the keys that have waiters. Raise --history-memory to keep all keys.",
+                    limits.maxKeys());
+        }
+        if (batch.complete()) {
+            sample(figures, newestEvent);
+        }
+    }
+
+    /**
+     * Notes a changed key. A key that appears and disappears between two samples leaves only its events in the history.
+     */
+    private void changed(Key key, boolean wasThere) {
+        pending.putIfAbsent(key, wasThere);
+        if (mirror.find(key) == null) {
+            pending.remove(key, false);
+        }
+    }
+
+    private void sample(NodeFigures figures, long newestEvent) {
+        dueNanos = figures.getClock().getMonotonicNanos() + EVERY_NANOS;
+        if (!writer.isBehind()) {
+            writer.write(collect(figures, newestEvent, Math.ceilDiv(limits.perSecond(), 2)));
+        }
+    }
+
+    /** Writes all pending changes to the history, because the server is stopping. */
+    void finish(Clock clock) {
+        if (last != null) {
+            keysDueNanos = 0;
+            writer.write(collect(last.toBuilder().setClock(clock).build(), ring.published(), ObserverHub.RING_EVENTS));
+        }
+    }
+
+    private HistorySample collect(NodeFigures figures, long newestEvent, int maxEvents) {
+        long nowNanos = figures.getClock().getMonotonicNanos();
+        boolean decides = HistorySample.isLeaderOrSingle(figures);
+        boolean tookOver = decides && (last == null || !HistorySample.isLeaderOrSingle(last));
+        last = figures;
+        long firstWanted = nextEvent;
+        List<RingEntry> events = takeEvents(newestEvent, maxEvents);
+        long missed = nextEvent - firstWanted - events.size();
+        if ((nowNanos < keysDueNanos || !isMirrorRecent) && !tookOver) {
+            return new HistorySample(figures, events, missed, null, List.of(), null);
+        }
+        Set<Key> keys = decides ? pending.keySet() : Set.of();
+        pending = new HashMap<>();
+        keysDueNanos = nowNanos + keys.size() * SECOND / limits.perSecond();
+        Stream<KeySnapshot> all = decides ? mirror.rows() : Stream.empty();
+        return new HistorySample(
+                figures,
+                events,
+                missed,
+                keys.stream().map(mirror::find).filter(Objects::nonNull).toList(),
+                keys.stream().filter(key -> mirror.find(key) == null).toList(),
+                writer.takeFullStateRequest() || tookOver ? all.toList() : null);
+    }
+
+    private List<RingEntry> takeEvents(long newest, int max) {
+        if (nextEvent < ring.oldest()) {
+            // The ring has overrun the sampler, so the server is very busy. Keep only a few recent events, because more
+            // would cost CPU and add little.
+            nextEvent = Math.max(ring.oldest(), newest - max / 50);
+        }
+        List<RingEntry> events = new ArrayList<>();
+        while (nextEvent <= newest && events.size() < max) {
+            RingEntry entry = ring.read(nextEvent);
+            if (entry == null) {
+                break;
+            }
+            events.add(entry);
+            nextEvent++;
+        }
+        return events;
+    }
+}

@@ -1,0 +1,53 @@
+package io.ticketing.server.observer;
+
+import io.ticketing.observer.MessageEncoder;
+import io.ticketing.observer.proto.NodeFigures;
+import io.ticketing.observer.proto.RowCount;
+import io.ticketing.protocol.MatrixRow;
+import io.ticketing.server.lock.LockState;
+import io.ticketing.server.loop.AbstractLockLoop;
+import io.ticketing.server.loop.FrontEndCounters;
+import io.ticketing.server.loop.RowCounts;
+
+/** Collects a server's statistics. Read them only on the lock loop. */
+public record StatisticsSource(
+        AbstractLockLoop loop, FrontEndCounters frontEnds, RowCounts rows, NodeFacts node, long startedNanos) {
+    private static final long NANOS_PER_MILLI = 1_000_000L;
+
+    /** Creates the source for a server that starts now. */
+    public StatisticsSource(AbstractLockLoop loop, FrontEndCounters frontEnds, RowCounts rows, NodeFacts node) {
+        this(loop, frontEnds, rows, node, loop.nowNanos());
+    }
+
+    /** Returns a builder with the node's Raft state: role, term, leader, log indexes and checksum. */
+    public NodeFigures.Builder raftState() {
+        NodeFigures.Builder place = NodeFigures.newBuilder();
+        node.describe(place);
+        return place;
+    }
+
+    NodeFigures.Builder read() {
+        LockState state = loop.state();
+        NodeFigures.Builder figures = raftState()
+                .setKeys(state.keyCount())
+                .setHeld(state.grantedKeyCount() - state.lapsedCount())
+                .setExpired(state.lapsedCount())
+                .setWaiters(state.waiterCount())
+                .setConnections(frontEnds.openCount())
+                .setHighestToken(state.highestToken())
+                .setUptimeMillis((loop.nowNanos() - startedNanos) / NANOS_PER_MILLI)
+                .setHeapUsedBytes(heapUsedBytes())
+                .setProtocolErrors(frontEnds.protocolErrorCount())
+                .setConnectionsRefused(frontEnds.refusedCount());
+        for (MatrixRow row : MatrixRow.values()) {
+            figures.addRowCounts(
+                    RowCount.newBuilder().setRow(MessageEncoder.row(row)).setCount(rows.of(row)));
+        }
+        return figures;
+    }
+
+    private static long heapUsedBytes() {
+        Runtime runtime = Runtime.getRuntime();
+        return runtime.totalMemory() - runtime.freeMemory();
+    }
+}

@@ -1,0 +1,46 @@
+package io.ticketing.server.raft;
+
+import io.ticketing.server.raft.RaftStatus.Role;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.ratis.protocol.RaftPeer;
+
+/** The status of the nodes that answered one poll. Immutable. */
+record ClusterStatus(List<PeerStatus> nodes) {
+    static final ClusterStatus EMPTY = new ClusterStatus(List.of());
+
+    Optional<PeerStatus> node(int slot) {
+        return nodes.stream().filter(status -> status.slot() == slot).findFirst();
+    }
+
+    /** Returns the node that reports being leader, unless another node knows of a later term. */
+    Optional<PeerStatus> leader() {
+        return nodes.stream()
+                .filter(status ->
+                        status.role() == Role.LEADER && status.report().isVoter() && status.term() == highestTerm())
+                .findFirst();
+    }
+
+    long highestTerm() {
+        return nodes.stream().mapToLong(PeerStatus::term).max().orElse(0);
+    }
+
+    /** Returns the members by slot, according to the leader or else the most up-to-date node. */
+    Map<Integer, RaftPeer> members() {
+        return leader().or(() -> nodes.stream()
+                        .max(Comparator.comparingLong(PeerStatus::term).thenComparingLong(PeerStatus::lastIndex)))
+                .map(PeerStatus::members)
+                .orElse(Map.of());
+    }
+
+    /** Returns how many of the nodes in these slots answered and may vote. */
+    long votersAmong(Set<Integer> slots) {
+        return nodes.stream()
+                .filter(status ->
+                        slots.contains(status.slot()) && status.report().isVoter())
+                .count();
+    }
+}

@@ -1,0 +1,134 @@
+package io.ticketing.server.raft;
+
+import io.ticketing.protocol.HostPort;
+import io.ticketing.server.raft.rpc.NodeInfo;
+import io.ticketing.server.raft.rpc.PeerMap;
+import io.ticketing.tls.Causes;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.SocketException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+
+/** Requests the status of several nodes in parallel. This class is thread-safe. */
+final class ClusterStatusClient {
+    private static final int TIMEOUT_MILLIS = 3_000;
+
+    private final PeerMap peers;
+    private final RaftGroupId group;
+    private final LongSupplier nanoTime;
+
+    ClusterStatusClient(PeerMap peers, RaftGroupId group, LongSupplier nanoTime) {
+        this.peers = peers;
+        this.group = group;
+        this.nanoTime = nanoTime;
+    }
+
+    /** Polls the nodes and waits for all of them, for a few seconds at most. */
+    ClusterStatus poll(Collection<Integer> slots) {
+        return of(slots.stream().map(this::pollAsync).toList());
+    }
+
+    /** Polls the nodes and returns the answers that arrive within the given time. */
+    ClusterStatus pollWithin(Collection<Integer> slots, long millis) {
+        return of(slots.stream()
+                .map(slot -> pollAsync(slot).completeOnTimeout(Optional.empty(), millis, TimeUnit.MILLISECONDS))
+                .toList());
+    }
+
+    private CompletableFuture<Optional<PeerStatus>> pollAsync(int slot) {
+        return CompletableFuture.supplyAsync(() -> poll(slot), Thread::startVirtualThread);
+    }
+
+    private static ClusterStatus of(List<CompletableFuture<Optional<PeerStatus>>> answers) {
+        return new ClusterStatus(
+                answers.stream().flatMap(answer -> answer.join().stream()).toList());
+    }
+
+    /** Polls the nodes like {@link #poll}, and then polls any members that the answers reveal at other addresses. */
+    ClusterStatus discover(Collection<Integer> slots, Predicate<Integer> isWanted) {
+        Map<Integer, Optional<HostPort>> tried = new HashMap<>();
+        slots.stream().filter(isWanted).forEach(slot -> tried.put(slot, peers.addressOf(RaftPeers.idOf(slot))));
+        ClusterStatus first = poll(tried.keySet());
+        peers.add(first.members().values());
+        List<Integer> elsewhere = new ArrayList<>();
+        first.members().forEach((slot, member) -> {
+            Optional<HostPort> failed = tried.getOrDefault(slot, Optional.empty());
+            if (isWanted.test(slot) && first.node(slot).isEmpty()) {
+                failed.ifPresent(address -> peers.tryOtherThan(member.getId(), address));
+                if (!peers.addressOf(member.getId()).equals(failed)) {
+                    elsewhere.add(slot);
+                }
+            }
+        });
+        return new ClusterStatus(Stream.concat(first.nodes().stream(), poll(elsewhere).nodes().stream())
+                .toList());
+    }
+
+    /** Adds the status of the members in {@code status} whose slot or address differs from the known members. */
+    ClusterStatus withNewMembers(ClusterStatus status, Map<Integer, RaftPeer> known) {
+        List<PeerStatus> nodes = new ArrayList<>(status.nodes());
+        status.members().forEach((slot, member) -> {
+            RaftPeer before = known.get(slot);
+            if (before == null || !before.getAddress().equals(member.getAddress())) {
+                pollAt(member).ifPresent(nodes::add);
+            }
+        });
+        return new ClusterStatus(List.copyOf(nodes));
+    }
+
+    private Optional<PeerStatus> pollAt(RaftPeer member) {
+        try {
+            return Optional.of(PeerStatus.of(peers.infoAt(member, group, TIMEOUT_MILLIS), nanoTime.getAsLong()));
+        } catch (IOException noAnswer) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<PeerStatus> poll(int slot) {
+        Optional<HostPort> address = peers.addressOf(RaftPeers.idOf(slot));
+        Optional<PeerStatus> answer = pollAtAddressOf(slot).filter(status -> status.slot() == slot);
+        if (answer.isEmpty()) {
+            address.ifPresent(wrong -> peers.tryOtherThan(RaftPeers.idOf(slot), wrong));
+        }
+        return answer;
+    }
+
+    /**
+     * Returns whether the node's host refuses or closes the connection. A timeout does not count, because a silent node
+     * may still be running.
+     */
+    boolean isPortClosed(int slot) {
+        try {
+            var _ = peers.info(RaftPeers.idOf(slot), group, TIMEOUT_MILLIS);
+            return false;
+        } catch (IOException failure) {
+            // A proxy in front of the port accepts the connection and then closes it.
+            return Causes.find(SocketException.class, failure).isPresent()
+                    || Causes.find(EOFException.class, failure).isPresent();
+        }
+    }
+
+    /**
+     * Returns the status of whichever node of this cluster listens at the slot's address, even if it has another slot.
+     */
+    Optional<PeerStatus> pollAtAddressOf(int slot) {
+        try {
+            NodeInfo info = peers.info(RaftPeers.idOf(slot), group, TIMEOUT_MILLIS);
+            return Optional.of(PeerStatus.of(info, nanoTime.getAsLong()));
+        } catch (IOException noAnswer) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,253 @@
+package io.ticketing.server.raft;
+
+import io.ticketing.file.WholeFile;
+import io.ticketing.net.BlockingDialer;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.server.config.ClusterConfig;
+import io.ticketing.server.lock.InitialHolder;
+import io.ticketing.server.loop.Clocks;
+import io.ticketing.server.replica.GrantTimes;
+import io.ticketing.server.replica.Replica;
+import io.ticketing.server.replica.SnapshotCodec;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileOwnerAttributeView;
+import java.nio.file.attribute.UserPrincipal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+
+/**
+ * Starts a new generation of a cluster by rewriting the data of one stopped node, which becomes the only member. Nodes
+ * with data from an earlier generation can never take part in the new one.
+ *
+ * <p>An instance locks the data directory until it is closed, and changes no data before {@link #write}. It is not
+ * thread-safe. Times are from {@link System#nanoTime()}.
+ */
+public final class GenerationBootstrap implements AutoCloseable {
+    private static final String ROOT = "root";
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
+
+    private final ClusterConfig cluster;
+    private final DataDirectory directory;
+    private final Replica replica = new Replica();
+    /** The data directory, or its nearest ancestor that already existed. Its owner should own all new files. */
+    private final Path ownersFolder;
+
+    private List<Integer> unresponsiveSlots = List.of();
+    private long term;
+
+    private GenerationBootstrap(ClusterConfig cluster, Path ownersFolder) throws IOException {
+        this.cluster = cluster;
+        this.ownersFolder = ownersFolder;
+        this.directory = DataDirectory.open(cluster);
+    }
+
+    /**
+     * Prepares to bootstrap a cluster without any data.
+     *
+     * @throws IOException with a message for the user if the node is running, or if it or any reachable node has data
+     */
+    public static GenerationBootstrap founding(ClusterConfig cluster) throws IOException {
+        return open(cluster, false);
+    }
+
+    /**
+     * Prepares to recover a cluster from this node's data.
+     *
+     * @throws IOException with a message for the user if the node is running, its data is missing or damaged, or
+     *     another reachable node has data
+     */
+    public static GenerationBootstrap recovering(ClusterConfig cluster) throws IOException {
+        return open(cluster, true);
+    }
+
+    private static GenerationBootstrap open(ClusterConfig cluster, boolean fromOwnData) throws IOException {
+        List<Path> made = new ArrayList<>(DataDirectory.ownFilesIn(cluster.dataDirectory()));
+        Path there = cluster.dataDirectory().toAbsolutePath();
+        for (; Files.notExists(there) && there.getParent() != null; there = there.getParent()) {
+            made.add(there);
+        }
+        GenerationBootstrap generation = new GenerationBootstrap(cluster, there);
+        try {
+            generation.giveToOwner(made);
+            generation.read(fromOwnData);
+            generation.checkOthers();
+            return generation;
+        } catch (IOException | RuntimeException failure) {
+            generation.close();
+            throw failure;
+        }
+    }
+
+    private void read(boolean fromOwnData) throws IOException {
+        NodeFiles files = NodeFiles.of(cluster);
+        StorageValidator stored = new StorageValidator(files);
+        if (stored.hasData() != fromOwnData) {
+            throw new IOException(cluster.dataDirectory()
+                    + (fromOwnData
+                            ? " has no data to recover. Run this on a node that has data, or start an empty"
+                                    + " cluster with \"members found\"."
+                            : " already has data of a cluster. Start the node, or rebuild the cluster from"
+                                    + " this node's data with \"members recover\"."));
+        }
+        try {
+            term = stored.replay(replica, System.nanoTime());
+        } catch (CorruptDataException damaged) {
+            throw new IOException(damaged.getMessage() + ". Recover from another node, or from a backup.", damaged);
+        }
+        replica.mergeGrantTimes(grantAgesIn(files).read(), System.nanoTime());
+    }
+
+    private static GrantAgesFile grantAgesIn(NodeFiles files) {
+        return new GrantAgesFile(files.grantAges(), System::nanoTime, Uptime::now);
+    }
+
+    /**
+     * Fails if another node is running with data, because it could keep granting locks alongside the new generation.
+     */
+    private void checkOthers() throws IOException {
+        try (ClusterAdmin admin = ClusterAdmin.of(cluster)) {
+            ClusterStatus others = admin.pollStatus();
+            if (others.leader().isPresent()) {
+                throw new IOException("The cluster has a leader, at slot "
+                        + others.leader().get().slot()
+                        + ", and does not need a new generation. Start this node. If it has no data, it will"
+                        + " copy the data from the other nodes.");
+            }
+            List<Integer> running = others.nodes().stream()
+                    .filter(PeerStatus::hasData)
+                    .map(PeerStatus::slot)
+                    .toList();
+            if (!running.isEmpty()) {
+                throw new IOException("The nodes at slots " + running
+                        + " are running and have data. Stop them, and run \"members recover\" on the node"
+                        + " with the most recent data.");
+            }
+            unresponsiveSlots = IntStream.range(0, cluster.nodes().size())
+                    .filter(slot -> slot != cluster.slot() && others.node(slot).isEmpty())
+                    .filter(slot -> takesConnections(cluster.raftAddressToDial(slot)))
+                    .boxed()
+                    .toList();
+        }
+    }
+
+    private static boolean takesConnections(HostPort address) {
+        try {
+            List<InetAddress> addresses = List.of(InetAddress.getAllByName(address.host()));
+            return BlockingDialer.connect(addresses, address.port(), CONNECT_TIMEOUT, (one, millis) -> {
+                try (Socket socket = new Socket()) {
+                    socket.connect(one, millis);
+                    return true;
+                }
+            });
+        } catch (IOException nobody) {
+            return false;
+        }
+    }
+
+    /**
+     * Returns the slots whose address accepts connections but did not answer. That may be a paused node, a node with
+     * other TLS settings, or just a proxy. The new generation would permanently exclude such a node.
+     */
+    public List<Integer> unresponsiveSlots() {
+        return unresponsiveSlots;
+    }
+
+    /** Returns the state recovered from this node's data, which is empty when bootstrapping. */
+    public Replica.Copy recoveredState() {
+        return replica.copy();
+    }
+
+    /**
+     * Returns the term of this node's last entry. The most up-to-date node has the highest term and then the highest
+     * index.
+     */
+    public long lastTerm() {
+        return term;
+    }
+
+    /**
+     * Writes the new generation. If this is interrupted, the old data remains complete, either in place or in a backup
+     * directory.
+     *
+     * @param holders the initial holders, no two of which have the same key
+     * @param aboveToken an unsigned token; new tokens are above it, above the holders' tokens and above all that this
+     *     node knows
+     * @return the directory to which the old data was moved, if there was any
+     */
+    public Optional<Path> write(List<InitialHolder> holders, long aboveToken) throws IOException {
+        long highestToken = Stream.concat(
+                        holders.stream().map(InitialHolder::fencingToken),
+                        Stream.of(aboveToken, replica.highestToken()))
+                .max(Long::compareUnsigned)
+                .orElseThrow();
+        Path current = NodeFiles.of(cluster).directory();
+        NodeFiles staged = new NodeFiles(Files.createTempDirectory(cluster.dataDirectory(), "new-history-"));
+        fill(staged, Replica.Copy.of(replica.progress().appliedIndex() + 1, highestToken, holders));
+        Files.createDirectories(RaftSettings.directoryOf(cluster));
+        Optional<Path> kept = Optional.empty();
+        if (Files.exists(current)) {
+            Path aside = Files.createTempDirectory(cluster.dataDirectory(), "given-up-");
+            Files.move(current, aside.resolve(current.getFileName()));
+            kept = Optional.of(aside);
+        }
+        Files.move(staged.directory(), current);
+        WholeFile.flushDirectory(RaftSettings.directoryOf(cluster));
+        try (Stream<Path> all = Files.walk(cluster.dataDirectory().toRealPath())) {
+            giveToOwner(all.toList());
+        }
+        return kept;
+    }
+
+    private void fill(NodeFiles files, Replica.Copy state) throws IOException {
+        long firstTerm = Generations.firstTermAfter(term, Clocks.system().since2026());
+        long index = state.progress().appliedIndex();
+        Path snapshot = Files.createDirectory(files.snapshots())
+                .resolve(SimpleStateMachineStorage.getSnapshotFileName(firstTerm, index));
+        WholeFile.write(snapshot, out -> SnapshotCodec.write(state, out));
+        RaftMetadataFiles metadata = new RaftMetadataFiles(Files.createDirectory(files.log()));
+        metadata.writeTerm(firstTerm);
+        RaftPeer self = RaftPeers.peer(cluster.slot(), cluster.self().raft());
+        metadata.writeMembers(LogEntryProto.newBuilder()
+                .setTerm(firstTerm)
+                .setIndex(index)
+                .setConfigurationEntry(RaftConfigurationProto.newBuilder().addPeers(self.getRaftPeerProto()))
+                .build());
+        grantAgesIn(files).write(GrantTimes.of(state.holders(), System.nanoTime()));
+    }
+
+    /**
+     * Gives the files to the directory's owner. Operators often run this command as root, while the node runs as its
+     * own user.
+     */
+    private void giveToOwner(List<Path> files) throws IOException {
+        if (!ROOT.equals(System.getProperty("user.name"))) {
+            return;
+        }
+        UserPrincipal owner = Files.getOwner(ownersFolder);
+        if (owner.getName().equals(ROOT)) {
+            return;
+        }
+        for (Path file : files) {
+            Files.getFileAttributeView(file, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+                    .setOwner(owner);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        directory.close();
+    }
+}

@@ -1,0 +1,183 @@
+package io.ticketing.server.raft;
+
+import io.ticketing.server.config.ClusterConfig;
+import io.ticketing.server.replica.GrantTimes;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs a node's periodic jobs, which monitor Ratis, the disk and the other nodes. It has three threads, because the
+ * disk and the other nodes can each block one. A job that throws stops the node. This class is thread-safe.
+ */
+final class NodeMonitor implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeMonitor.class);
+
+    /**
+     * The polling interval. Polling is needed because Ratis never reports that there is no leader, and reports only
+     * once that this node is the leader.
+     */
+    private static final long POLL_MILLIS = 50;
+
+    private static final long DISK_MILLIS = 1_000;
+    private static final long HEALTH_MILLIS = 250;
+    private static final long STUCK_MILLIS = 10_000;
+    private static final long SILENCE_MILLIS = 3_000;
+    private static final long TRANSFER_RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final int THREADS = 3;
+
+    private final int slot;
+    private final boolean isSingleServer;
+    private final int configuredNodes;
+    private final long electionMillis;
+    private final StatusReader status;
+    private final RaftNodeComponents components;
+    private final IntConsumer handOverTo;
+    private final Watchdog watchdog;
+    private final HealthProblemLog log = new HealthProblemLog();
+    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(
+            THREADS,
+            Thread.ofPlatform().daemon().name("ticketing-raft-supervision-", 0).factory());
+    private long nextTransferNanos;
+
+    NodeMonitor(ClusterConfig cluster, StatusReader status, RaftNodeComponents components, IntConsumer handOverTo) {
+        this.slot = cluster.slot();
+        this.isSingleServer = cluster.isSingleServer();
+        this.configuredNodes = cluster.nodes().size();
+        this.electionMillis = cluster.timing().electionTimeoutMaxMillis();
+        this.status = status;
+        this.components = components;
+        this.handOverTo = handOverTo;
+        this.watchdog = new Watchdog(Math.max(STUCK_MILLIS, 10 * electionMillis) / POLL_MILLIS);
+        this.nextTransferNanos = components.nanoTime().getAsLong();
+    }
+
+    void start() {
+        every(POLL_MILLIS, this::checkRaft);
+        every(POLL_MILLIS, () -> components.peers().poll(status));
+        every(DISK_MILLIS, this::checkDisk);
+        every(HEALTH_MILLIS, this::checkHealth);
+        every(HEALTH_MILLIS, this::markGrants);
+    }
+
+    private void every(long millis, Runnable job) {
+        var _ = threads.scheduleWithFixedDelay(() -> run(job), 0, millis, TimeUnit.MILLISECONDS);
+    }
+
+    private void run(Runnable job) {
+        try {
+            job.run();
+        } catch (RuntimeException | Error failure) {
+            // A closed log throws on every query. checkRaft reports why it has closed.
+            if (status.isAlive()) {
+                components.fatalErrors().died(Thread.currentThread(), failure);
+            }
+        }
+    }
+
+    private void checkRaft() {
+        boolean leads = status.isReadyLeader();
+        components.leadership().ready(leads);
+        components.leadership().leaderChanged(status.leaderSlot());
+        RaftSafetyRules own = components.safetyRules();
+        if (leads && !own.isVoter()) {
+            // This happens if the part of the log received so far names this node as the only member. Ratis then elects
+            // it without requesting any vote.
+            components
+                    .fatalErrors()
+                    .removed("This node lost its leader while it was catching up. Empty its data directory and start"
+                            + " it again.");
+        } else if (leads) {
+            own.caughtUp();
+        }
+        if (status.isAlive()) {
+            boolean needsLeader = status.takesPartInElections() && status.leaderSlot() != slot;
+            watchdog.check(needsLeader, own.activityCount(), status.term() <= status.storedTerm())
+                    .ifPresent(components.fatalErrors()::failed);
+        } else if (own.wasShutdownRequested() || (own.isVoter() && status.isLeftOut())) {
+            components.fatalErrors().removed(RemovalDetector.REMOVED);
+        } else {
+            components.fatalErrors().failed("This server's log has stopped." + FatalErrorHandler.AFTER_FAILURE);
+        }
+    }
+
+    private void checkDisk() {
+        components.disk().measure();
+        saveGrantAges();
+    }
+
+    private void saveGrantAges() {
+        markGrants();
+        try {
+            if (components.replica().holderCount() > 0) {
+                components.grantAges().write(components.replica().grantTimes());
+            }
+        } catch (IOException failed) {
+            LOG.debug("Cannot write the ages of grants: {}", failed.toString());
+        }
+    }
+
+    /**
+     * Records that all grants so far were made by now. The token is read before the clock, so that the time is never
+     * before the token's grant.
+     */
+    private void markGrants() {
+        long highestToken = components.replica().highestToken();
+        long nowNanos = components.nanoTime().getAsLong();
+        components.replica().mergeGrantTimes(GrantTimes.upTo(highestToken, nowNanos), nowNanos);
+    }
+
+    private void checkHealth() {
+        long nowNanos = components.nanoTime().getAsLong();
+        NodeHealth health = health();
+        log.update(problems(health), nowNanos);
+        if (nowNanos - nextTransferNanos >= 0) {
+            SuccessorSelector.ofSlow(
+                            health.status(), health.disk(), components.peers().latest(), electionMillis)
+                    .ifPresent(successor -> {
+                        LOG.warn(
+                                "This node's disk takes {} ms to flush, so it transfers leadership to the node at"
+                                        + " slot {}.",
+                                TimeUnit.NANOSECONDS.toMillis(health.disk().flushNanos()),
+                                successor);
+                        nextTransferNanos = nowNanos + TRANSFER_RETRY_NANOS;
+                        handOverTo.accept(successor);
+                    });
+        }
+    }
+
+    NodeHealth health() {
+        Set<Integer> members = status.members().keySet();
+        int self = components.safetyRules().isVoter() && members.contains(slot) ? 1 : 0;
+        return new NodeHealth(
+                status.read(),
+                members.size(),
+                members.stream().filter(member -> member >= configuredNodes).toList(),
+                self + (int) components.peers().latest().votersAmong(members),
+                components.peers().nonVoterReason(),
+                components.safetyRules().behindNanos(),
+                components.disk().state());
+    }
+
+    List<HealthProblem> problems(NodeHealth health) {
+        return isSingleServer ? health.diskProblems() : health.problems(Math.max(SILENCE_MILLIS, 2 * electionMillis));
+    }
+
+    /** Stops scheduling jobs. */
+    void stop() {
+        threads.shutdown();
+    }
+
+    /** Waits for running jobs, so that nothing writes to the data directory after this returns. */
+    @Override
+    public void close() {
+        threads.close();
+        saveGrantAges();
+    }
+}

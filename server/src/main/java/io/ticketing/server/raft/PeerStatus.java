@@ -1,0 +1,85 @@
+package io.ticketing.server.raft;
+
+import io.ticketing.protocol.HostPort;
+import io.ticketing.server.raft.RaftStatus.Role;
+import io.ticketing.server.raft.rpc.NodeInfo;
+import io.ticketing.server.replica.GrantTimes;
+import java.io.IOException;
+import java.nio.BufferUnderflowException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.ratis.proto.RaftProtos.GroupInfoReplyProto;
+import org.apache.ratis.proto.RaftProtos.LogInfoProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.proto.RaftProtos.TermIndexProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.util.ProtoUtils;
+
+/**
+ * The status that one node reported. Immutable.
+ *
+ * @param lastIndex the last index of its log, or -1 if the log is empty
+ * @param members the members that it knows of, by slot; during a joint configuration both the old and the new ones
+ * @param isSettled whether it knows of no membership change in progress
+ * @param followers for a leader, the slots that it replicates to, including a node that is being added
+ */
+record PeerStatus(
+        int slot,
+        Role role,
+        long lastIndex,
+        Map<Integer, RaftPeer> members,
+        boolean isSettled,
+        Set<Integer> followers,
+        NodeReport report) {
+    /** Parses a node's answer. A malformed answer throws an {@link IOException}, just like a missing one. */
+    static PeerStatus of(NodeInfo info, long nowNanos) throws IOException {
+        try {
+            return read(info, nowNanos);
+        } catch (IllegalArgumentException
+                | IllegalStateException
+                | IndexOutOfBoundsException
+                | BufferUnderflowException unreadable) {
+            throw new IOException("The node's status reply is malformed.", unreadable);
+        }
+    }
+
+    private static PeerStatus read(NodeInfo info, long nowNanos) {
+        GroupInfoReplyProto group = info.group();
+        LogInfoProto log = group.getLogInfo();
+        TermIndexProto last = log.hasLastEntry() ? log.getLastEntry() : log.getLastSnapshot();
+        return new PeerStatus(
+                slotOf(group.getRole().getSelf()),
+                StatusReader.roleOf(group.getRole().getRole()),
+                last.getTerm() > 0 ? last.getIndex() : -1,
+                membersOf(group),
+                group.getConf().getOldPeersCount() == 0,
+                group.getRole().getLeaderInfo().getFollowerInfoList().stream()
+                        .map(follower -> slotOf(follower.getId()))
+                        .collect(Collectors.toUnmodifiableSet()),
+                info.report().isEmpty()
+                        ? new NodeReport(last.getTerm(), true, Long.MAX_VALUE, GrantTimes.NONE, false)
+                        : NodeReport.of(info.report(), nowNanos));
+    }
+
+    /** Returns the members by slot. Their addresses are validated here because they may be contacted next. */
+    private static Map<Integer, RaftPeer> membersOf(GroupInfoReplyProto group) {
+        List<RaftPeerProto> members = group.getGroup().getPeersList();
+        members.forEach(member -> HostPort.parse(member.getAddress(), 0));
+        return RaftPeers.bySlot(ProtoUtils.toRaftPeers(members));
+    }
+
+    private static int slotOf(RaftPeerProto peer) {
+        return RaftPeers.slotOf(RaftPeerId.valueOf(peer.getId()));
+    }
+
+    boolean hasData() {
+        return lastIndex >= 0;
+    }
+
+    long term() {
+        return report.term();
+    }
+}

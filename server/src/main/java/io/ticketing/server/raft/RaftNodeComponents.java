@@ -1,0 +1,16 @@
+package io.ticketing.server.raft;
+
+import io.ticketing.server.replica.Replica;
+import java.util.function.LongSupplier;
+
+/** The components that {@link RaftNodeFactory} assembles for a node, besides the Ratis server. */
+record RaftNodeComponents(
+        Replica replica,
+        LeadershipTracker leadership,
+        RaftSafetyRules safetyRules,
+        ClusterStatusClient statusClient,
+        PeerMonitor peers,
+        DiskMonitor disk,
+        GrantAgesFile grantAges,
+        FatalErrorHandler fatalErrors,
+        LongSupplier nanoTime) {}

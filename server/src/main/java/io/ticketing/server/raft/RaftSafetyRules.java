@@ -1,0 +1,193 @@
+package io.ticketing.server.raft;
+
+import io.ticketing.file.WholeFile;
+import io.ticketing.server.raft.rpc.RpcHooks;
+import io.ticketing.server.replica.Replica;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Enforces this project's additional safety rules on votes and appends, and tracks when the node last took part in
+ * Raft. This class is thread-safe.
+ */
+final class RaftSafetyRules implements RpcHooks {
+    private final NodeFiles files;
+    private final DiskMonitor disk;
+    private final TermCeiling ceiling;
+    private final Replica replica;
+    private final LongSupplier nanoTime;
+    private final AtomicLong activityCount = new AtomicLong();
+    private volatile @Nullable StatusReader status;
+    private volatile Runnable leaderDisconnectHandler = () -> {};
+    private volatile boolean leaderHasEnded;
+    private volatile boolean isVoter;
+    private volatile long lowestTermToFollow;
+    private volatile boolean toldToLeave;
+    private volatile OptionalLong caughtUpNanos = OptionalLong.empty();
+
+    RaftSafetyRules(NodeFiles files, DiskMonitor disk, Replica replica, LongSupplier nanoTime) throws IOException {
+        this.files = files;
+        this.disk = disk;
+        this.ceiling = new TermCeiling(files.termCeiling());
+        this.replica = replica;
+        this.nanoTime = nanoTime;
+        this.isVoter = Files.notExists(files.notAdmitted());
+        this.lowestTermToFollow = isVoter ? 0 : VoterAdmissionPolicy.FOLLOWS_NOBODY;
+    }
+
+    /** Lets the node take part in Raft, once its log is open. Until then it rejects votes and appends. */
+    void begin(StatusReader opened, Runnable onDoubtOfLeader) throws IOException {
+        ceiling.raiseToAtLeast(opened.term());
+        leaderDisconnectHandler = onDoubtOfLeader;
+        status = opened;
+    }
+
+    private StatusReader status() throws IOException {
+        StatusReader opened = status;
+        if (opened == null) {
+            throw new IOException("This node is starting.");
+        }
+        return opened;
+    }
+
+    boolean isVoter() {
+        return isVoter;
+    }
+
+    void followFrom(long term) {
+        lowestTermToFollow = term;
+    }
+
+    /** Lets the node vote from now on, including after a restart. */
+    void admit() throws IOException {
+        Files.deleteIfExists(files.notAdmitted());
+        WholeFile.flushDirectory(files.directory());
+        lowestTermToFollow = 0;
+        isVoter = true;
+    }
+
+    @Override
+    public void beforeAskingForVote(long term) throws IOException {
+        activityCount.incrementAndGet();
+        beforeVoting(term);
+    }
+
+    @Override
+    public void beforeVoting(long term) throws IOException {
+        if (!isVoter) {
+            throw new IOException("This node started without data, and does not vote yet.");
+        }
+        // If Ratis fails to write a vote, it stops holding elections permanently.
+        disk.checkWritable();
+        enter(term);
+    }
+
+    /**
+     * Makes sure that the vote is durable. This node's own election writes its term without holding Ratis' monitor, and
+     * can overwrite a later vote. Ratis also renames the vote file without flushing the directory, so a power failure
+     * could restore the earlier vote.
+     */
+    @Override
+    public void afterVoting(long term) throws IOException {
+        if (status().storedTerm() < term) {
+            throw new IOException("This node has not written its vote to disk.");
+        }
+        WholeFile.flushDirectory(files.log());
+    }
+
+    @Override
+    public void beforeFollowing(long term) throws IOException {
+        if (term < lowestTermToFollow) {
+            throw new IOException("This node started without data, and no majority has confirmed this leader yet.");
+        }
+        activityCount.incrementAndGet();
+        if (term > status().term()) {
+            disk.checkWritable();
+        }
+        enter(term);
+        leaderHasEnded = false;
+    }
+
+    @Override
+    public void beforeReceivingSnapshot() throws IOException {
+        files.deleteIncomingSnapshots();
+    }
+
+    @Override
+    public void leaderDisconnected() {
+        leaderDisconnectHandler.run();
+    }
+
+    /** Reports to the other nodes that the leader's process has exited, until this node hears from a leader again. */
+    void leaderHasEnded() {
+        leaderHasEnded = true;
+    }
+
+    private void enter(long term) throws IOException {
+        StatusReader own = status();
+        if (Generations.of(term) != Generations.of(own.term()) && (own.hasData() || term < own.term())) {
+            throw new IOException("Term " + term + " belongs to another generation of this cluster.");
+        }
+        ceiling.raiseToAtLeast(term);
+    }
+
+    /**
+     * Checks that the term and the entries are on disk. Ratis acknowledges a repeated request from memory, even if the
+     * first write failed.
+     */
+    @Override
+    public void beforeAcknowledging(AppendEntriesRequestProto request) throws IOException {
+        StatusReader own = status();
+        if (own.storedTerm() < request.getLeaderTerm()
+                || (request.getEntriesCount() > 0
+                        && own.flushIndex() < request.getEntriesList().getLast().getIndex())) {
+            throw new IOException("This node has not written the request to disk yet.");
+        }
+        if (own.commitIndex() >= request.getLeaderCommit()) {
+            caughtUp();
+        }
+    }
+
+    /** Records that the node now has all committed entries. */
+    void caughtUp() {
+        caughtUpNanos = OptionalLong.of(nanoTime.getAsLong());
+    }
+
+    /** Returns the time since the node last had all committed entries, or {@link Long#MAX_VALUE} if it never had. */
+    long behindNanos() {
+        OptionalLong then = caughtUpNanos;
+        return then.isEmpty() ? Long.MAX_VALUE : nanoTime.getAsLong() - then.getAsLong();
+    }
+
+    /** Returns a counter that increases while this node hears from a leader or requests votes. */
+    long activityCount() {
+        return activityCount.get();
+    }
+
+    @Override
+    public void onShutdownRequested() {
+        toldToLeave = true;
+    }
+
+    boolean wasShutdownRequested() {
+        return toldToLeave;
+    }
+
+    @Override
+    public ByteString report() {
+        StatusReader opened = status;
+        return new NodeReport(
+                        opened == null ? 0 : opened.term(),
+                        opened != null && isVoter,
+                        disk.state().flushNanos(),
+                        replica.grantTimes(),
+                        leaderHasEnded)
+                .toBytes(nanoTime.getAsLong());
+    }
+}

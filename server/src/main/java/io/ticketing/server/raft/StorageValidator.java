@@ -1,0 +1,198 @@
+package io.ticketing.server.raft;
+
+import io.ticketing.file.WholeFile;
+import io.ticketing.server.replica.EntryCodec;
+import io.ticketing.server.replica.Replica;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Validates and repairs a node's data before Ratis starts. After some kinds of damage Ratis silently starts with empty
+ * state. A node must not do that: it could vote twice in a term, or become leader without entries that it had
+ * acknowledged.
+ */
+final class StorageValidator {
+    private static final Logger LOG = LoggerFactory.getLogger(StorageValidator.class);
+
+    private final NodeFiles files;
+    private final RaftMetadataFiles metadata;
+
+    StorageValidator(NodeFiles files) {
+        this.files = files;
+        this.metadata = new RaftMetadataFiles(files.log());
+    }
+
+    /** Returns whether the node has been started before. */
+    boolean wasStartedBefore() {
+        return metadata.exists();
+    }
+
+    /**
+     * Validates all files, and repairs what can be repaired without losing data.
+     *
+     * @throws CorruptDataException if the node must not start with this data
+     */
+    void check() throws IOException {
+        restoreSnapshots();
+        if (wasStartedBefore() || hasData()) {
+            long lastLogged = checkLog();
+            repairMetadata();
+            metadata.check();
+            dropLogBeforeSnapshot(lastLogged);
+        }
+    }
+
+    /**
+     * Restores the snapshot directory after a crash during a snapshot install. Ratis moves that directory aside before
+     * it puts the received snapshot in its place.
+     */
+    private void restoreSnapshots() throws IOException {
+        String aside = files.snapshots().getFileName() + ".tmp";
+        Optional<Path> newest = filesIn(files.directory()).stream()
+                .filter(path -> path.getFileName().toString().startsWith(aside))
+                .max(Comparator.naturalOrder());
+        if (newest.isPresent() && Files.notExists(files.snapshots())) {
+            Files.move(newest.get(), files.snapshots());
+            LOG.warn(
+                    "This node stopped while it was receiving a snapshot. It continues from its own snapshots, which"
+                            + " were restored from {}.",
+                    newest.get());
+        }
+    }
+
+    /**
+     * Deletes a log that ends before the snapshot, which a crash just after a snapshot install leaves behind. Ratis
+     * would keep the open segment but never append to it again.
+     */
+    private void dropLogBeforeSnapshot(long lastLogged) throws IOException {
+        if (lastLogged < newestSnapshot().map(SnapshotFile::index).orElse(-1L)) {
+            for (LogSegmentFile file : logFiles()) {
+                LOG.warn(
+                        "{} is being deleted, because this node's snapshot is newer and contains all of it.",
+                        file.path());
+                Files.delete(file.path());
+                WholeFile.flushDirectory(files.log());
+            }
+        }
+    }
+
+    /** Returns whether a log segment or a snapshot exists, whether valid or not. */
+    boolean hasData() throws IOException {
+        return !logFiles().isEmpty() || newestSnapshot().isPresent();
+    }
+
+    private void repairMetadata() throws IOException {
+        OptionalLong ceiling = TermCeiling.read(files.termCeiling());
+        if (metadata.hasLostVote() && ceiling.isPresent()) {
+            metadata.writeTerm(ceiling.getAsLong());
+            LOG.warn(
+                    "The file with this node's term and vote is incomplete, as happens on a full disk. The node"
+                            + " continues from term {}, which is safe because it has never voted in a later term.",
+                    ceiling.getAsLong());
+        }
+        if (metadata.hasLostMembers()
+                && entriesAfterSnapshot().stream().anyMatch(LogEntryProto::hasConfigurationEntry)) {
+            metadata.deleteMembers();
+        }
+    }
+
+    /**
+     * Applies the snapshot and the whole log to an empty replica, including final entries that may not have been
+     * committed.
+     *
+     * @return the highest term in the data
+     * @throws CorruptDataException if the data is corrupt
+     */
+    long replay(Replica replica, long nowNanos) throws IOException {
+        var _ = checkLog();
+        long term = 0;
+        Optional<SnapshotFile> snapshot = newestSnapshot();
+        if (snapshot.isPresent()) {
+            replica.load(snapshot.get().read(nowNanos));
+            term = SimpleStateMachineStorage.getTermIndexFromSnapshotFile(
+                            snapshot.get().path().toFile())
+                    .getTerm();
+        }
+        for (LogEntryProto entry : entriesAfterSnapshot()) {
+            term = entry.getTerm();
+            if (entry.hasStateMachineLogEntry()) {
+                replica.apply(
+                        EntryCodec.decode(
+                                entry.getStateMachineLogEntry().getLogData().toByteArray()),
+                        entry.getIndex(),
+                        nowNanos);
+            }
+        }
+        return term;
+    }
+
+    private List<LogEntryProto> entriesAfterSnapshot() throws IOException {
+        long covered = newestSnapshot().map(SnapshotFile::index).orElse(-1L);
+        List<LogEntryProto> entries = new ArrayList<>();
+        for (LogSegmentFile file : logFiles()) {
+            file.entries().stream().filter(entry -> entry.getIndex() > covered).forEach(entries::add);
+        }
+        return entries;
+    }
+
+    /**
+     * Validates the snapshot and the log segments. Returns the index of the last log entry, or -1 if there are no
+     * segments.
+     */
+    private long checkLog() throws IOException {
+        Optional<SnapshotFile> snapshot = newestSnapshot();
+        long covered = -1;
+        if (snapshot.isPresent()) {
+            snapshot.get().check();
+            covered = snapshot.get().index();
+        }
+        long last = -1;
+        for (LogSegmentFile file : logFiles()) {
+            last = checked(file, Math.max(covered, last));
+        }
+        return last;
+    }
+
+    private static long checked(LogSegmentFile file, long covered) throws IOException {
+        if (file.first() > covered + 1) {
+            throw new CorruptDataException(
+                    file.path(),
+                    "begins at entry " + file.first() + ", but the entries directly after entry " + covered
+                            + " are missing");
+        }
+        return file.check();
+    }
+
+    private List<LogSegmentFile> logFiles() throws IOException {
+        return filesIn(files.log()).stream()
+                .flatMap(path -> LogSegmentFile.of(path).stream())
+                .sorted(Comparator.comparingLong(LogSegmentFile::first))
+                .toList();
+    }
+
+    private Optional<SnapshotFile> newestSnapshot() throws IOException {
+        return filesIn(files.snapshots()).stream()
+                .flatMap(path -> SnapshotFile.of(path).stream())
+                .max(Comparator.comparingLong(SnapshotFile::index));
+    }
+
+    private static List<Path> filesIn(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.toList();
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package io.ticketing.server.raft;
+
+import io.ticketing.server.raft.RaftStatus.Follower;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Chooses the next leader for a leadership transfer or an early election. */
+final class SuccessorSelector {
+    /**
+     * A successor's disk must be this many times faster, so that leadership stays put if all disks are equally slow.
+     */
+    private static final int FASTER_BY = 4;
+
+    private SuccessorSelector() {}
+
+    /**
+     * Chooses a stopping leader's successor: the most up-to-date follower that answered within {@code recentMillis},
+     * preferably a voter.
+     */
+    static Optional<Integer> of(RaftStatus leader, ClusterStatus others, long recentMillis) {
+        return furthest(leader, recentMillis, slot -> others.node(slot)
+                        .map(status -> status.report().isVoter())
+                        .orElse(true))
+                .or(() -> furthest(leader, recentMillis, _ -> true));
+    }
+
+    /**
+     * Chooses a successor if the leader's disk is slow: the most up-to-date responsive voter whose disk is clearly
+     * faster.
+     */
+    static Optional<Integer> ofSlow(RaftStatus leader, DiskState disk, ClusterStatus others, long recentMillis) {
+        return furthest(
+                leader,
+                recentMillis,
+                slot -> disk.isSlow()
+                        && others.node(slot)
+                                .map(PeerStatus::report)
+                                .filter(report ->
+                                        report.isVoter() && report.flushNanos() < disk.flushNanos() / FASTER_BY)
+                                .isPresent());
+    }
+
+    /**
+     * Returns whether this follower should start the election after finding that the leader's process has exited. A
+     * majority must have found the same, and none of them may have a longer log, or an equally long log and a lower
+     * slot.
+     */
+    static boolean isNextAfterEnd(int slot, long term, long lastIndex, int members, ClusterStatus others) {
+        List<PeerStatus> agreeing = others.nodes().stream()
+                .filter(status -> status.term() == term && status.report().leaderHasEnded())
+                .toList();
+        return others.highestTerm() <= term
+                && 1 + agreeing.size() >= RaftPeers.majorityOf(members)
+                && agreeing.stream()
+                        .allMatch(node ->
+                                node.lastIndex() < lastIndex || (node.lastIndex() == lastIndex && node.slot() > slot));
+    }
+
+    private static Optional<Integer> furthest(RaftStatus leader, long recentMillis, Predicate<Integer> isFit) {
+        return leader.followers().stream()
+                .filter(follower -> follower.sinceContactMillis() <= recentMillis && isFit.test(follower.slot()))
+                .max(Comparator.comparingLong(Follower::matchIndex))
+                .map(Follower::slot);
+    }
+}

@@ -1,0 +1,44 @@
+package io.ticketing.server.raft.rpc;
+
+import java.io.IOException;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+
+/**
+ * Hooks that the transport calls around Raft messages, to enforce rules beyond Ratis' own. If a hook throws, the
+ * message is dropped, which Raft always tolerates. The hooks are called on many threads.
+ */
+public interface RpcHooks {
+    /** Called before this node sends a vote or pre-vote request. */
+    void beforeAskingForVote(long term) throws IOException;
+
+    /** Called when this node is asked for its vote, or is asked to start an election. */
+    void beforeVoting(long term) throws IOException;
+
+    /**
+     * Called after this node has written its vote in this term, for itself or another node, and before it acts on that
+     * vote.
+     */
+    void afterVoting(long term) throws IOException;
+
+    /** Called when entries, a heartbeat or a snapshot chunk arrive from the leader of this term. */
+    void beforeFollowing(long term) throws IOException;
+
+    /** Called when the first chunk of a snapshot arrives from the leader. */
+    void beforeReceivingSnapshot() throws IOException;
+
+    /** Called before this node acknowledges an AppendEntries request. */
+    void beforeAcknowledging(AppendEntriesRequestProto request) throws IOException;
+
+    /**
+     * Called when a connection that carried a leader's entries or heartbeats has closed. It runs on that connection's
+     * thread and may block.
+     */
+    void leaderDisconnected();
+
+    /** Called when the leader has replied that this node is not a member. */
+    void onShutdownRequested();
+
+    /** Returns the extra bytes to send with Ratis' reply to a status request. */
+    ByteString report();
+}

@@ -1,0 +1,221 @@
+package io.ticketing.server.observer;
+
+import io.ticketing.observer.ObserverToken;
+import io.ticketing.observer.proto.Welcome;
+import io.ticketing.protocol.HostPort;
+import io.ticketing.protocol.Key;
+import io.ticketing.protocol.KeySet;
+import io.ticketing.protocol.WireVersion;
+import io.ticketing.server.config.LockLimits;
+import io.ticketing.server.lock.Command;
+import io.ticketing.server.lock.Effect;
+import io.ticketing.server.lock.Requester;
+import io.ticketing.server.loop.Clocks;
+import io.ticketing.server.loop.ConnectionInfo;
+import io.ticketing.server.loop.FrontEndCounters;
+import io.ticketing.server.loop.HeapEstimator;
+import io.ticketing.server.loop.ManualLoopThread;
+import io.ticketing.server.loop.NotServed;
+import io.ticketing.server.loop.ReplySink;
+import io.ticketing.server.loop.RowCounts;
+import io.ticketing.server.net.RateLimitedLog;
+import io.ticketing.server.single.InMemoryLockLoop;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.RejectedExecutionException;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A test fixture that runs a lock loop and an observer hub in virtual time on the test's thread. Observers connect
+ * without sockets.
+ */
+final class HubFixture implements AutoCloseable {
+    static final long SECOND = 1_000_000_000L;
+    static final int MAX_OBSERVERS = 3;
+
+    final ManualLoopThread time = new ManualLoopThread();
+    final InMemoryLockLoop loop;
+    final ObserverHub hub;
+
+    private final List<Effect.Granted> grants = new ArrayList<>();
+    private final List<ConnectionInfo> clients = new ArrayList<>();
+    private final RateLimitedLog log = new RateLimitedLog(LoggerFactory.getLogger(HubFixture.class), time);
+    private final ObserverToken token;
+    private final List<Observer> observers = new ArrayList<>();
+    private final List<Runnable> underWay = new ArrayList<>();
+    private boolean answersWait;
+    private boolean portClosed;
+    private long requests;
+
+    HubFixture() {
+        this(ObserverHub.RING_EVENTS, ObserverToken.NONE);
+    }
+
+    HubFixture(int ringEvents, ObserverToken token) {
+        this(ringEvents, token, Long.MAX_VALUE);
+    }
+
+    HubFixture(int ringEvents, ObserverToken token, long heapBytes) {
+        this.token = token;
+        this.loop = new InMemoryLockLoop(new LockLimits(100, 1_000, 1_000_000, 100, 100), 0, time, time);
+        RowCounts rows = new RowCounts();
+        Clocks clocks = new Clocks(time, InstantSource.fixed(Instant.ofEpochMilli(1_000_000)));
+        this.hub = new ObserverHub(
+                this::onObserversLoop,
+                loop,
+                clocks,
+                new StatisticsSource(loop, new FrontEndCounters(), rows, NodeFacts.SINGLE),
+                new HeapEstimator(heapBytes, 0, false),
+                ringEvents);
+        loop.execute(() -> loop.watch(rows));
+        loop.start();
+        hub.start();
+        time.runTasks();
+        for (int i = 1; i <= 3; i++) {
+            clients.add(loop.connect(new HostPort("10.0.0." + i, 4_000 + i), WireVersion.V0_3, new Sink()));
+        }
+    }
+
+    /** Runs one tick of the hub, and all tasks that are due. */
+    void tick() {
+        hub.tick();
+        time.runTasks();
+    }
+
+    private void onObserversLoop(Runnable task) {
+        if (portClosed) {
+            throw new RejectedExecutionException("the observers' loop has ended");
+        }
+        if (answersWait) {
+            underWay.add(task);
+        } else {
+            task.run();
+        }
+    }
+
+    /** Holds back the lock loop's answers to the observers' loop from now on. */
+    void holdAnswers() {
+        answersWait = true;
+    }
+
+    /** Makes the observers' loop reject all further tasks. */
+    void closePort() {
+        portClosed = true;
+    }
+
+    /** Delivers the answers that were held back, and continues to hold back later answers. */
+    void letOneAnswerArrive() {
+        letAnswersArrive();
+        holdAnswers();
+        time.runTasks();
+    }
+
+    /** Delivers the answers that were held back, and stops holding back answers. */
+    void letAnswersArrive() {
+        answersWait = false;
+        underWay.forEach(Runnable::run);
+        underWay.clear();
+    }
+
+    /** Advances the time, and ticks at the hub's normal interval. */
+    void pass(double seconds) {
+        double step = ObserverHub.TICK_MILLIS / 1_000.0;
+        for (double left = seconds; left > 0; left -= step) {
+            time.advanceSeconds(Math.min(step, left));
+            tick();
+        }
+    }
+
+    /** Returns an observer that has connected but has not sent Hello. */
+    Observer beforeHandshake() {
+        Observer observer = new Observer(new ObserverConnection(hub, token, MAX_OBSERVERS, Welcome::newBuilder, log));
+        observers.add(observer);
+        return observer;
+    }
+
+    /** Returns an observer that has been welcomed. */
+    Observer observer() {
+        Observer observer = beforeHandshake();
+        observer.hello(token);
+        return observer;
+    }
+
+    /** Releases the buffers that no observer has read. */
+    @Override
+    public void close() {
+        observers.forEach(observer -> observer.channel.finishAndReleaseAll());
+    }
+
+    ConnectionInfo client(int number) {
+        return clients.get(number - 1);
+    }
+
+    void acquire(int client, long owner, double waitSeconds, long leaseSeconds, String... keys) {
+        apply(new Command.Acquire(
+                new Requester(client(client).number(), ++requests),
+                keySet(keys),
+                owner,
+                Math.round(waitSeconds * SECOND),
+                leaseSeconds * SECOND));
+    }
+
+    /** Acquires keys that must be free, and returns the fencing token. */
+    long hold(long owner, long leaseSeconds, String... keys) {
+        acquire(1, owner, 0, leaseSeconds, keys);
+        return grants.getLast().fencingToken();
+    }
+
+    void release(long token, String... keys) {
+        apply(new Command.Release(new Requester(client(1).number(), ++requests), keySet(keys), token));
+    }
+
+    /**
+     * Releases the grant that was made {@code ago} grants before the last one. It may already have been released or
+     * have expired.
+     */
+    void releaseGrant(int ago) {
+        if (ago < grants.size()) {
+            Effect.Granted granted = grants.get(grants.size() - 1 - ago);
+            apply(new Command.Release(
+                    new Requester(client(1).number(), ++requests), granted.keys(), granted.fencingToken()));
+        }
+    }
+
+    /** Disconnects the client, and reconnects it with a new connection. */
+    void reconnect(int client) {
+        ConnectionInfo old = client(client);
+        loop.disconnect(old);
+        loop.flush();
+        clients.set(client - 1, loop.connect(old.remote(), old.wire(), new Sink()));
+    }
+
+    private void apply(Command command) {
+        loop.apply(command);
+        loop.flush();
+    }
+
+    static KeySet keySet(String... keys) {
+        return KeySet.sorted(List.of(keys).stream().map(Key::of).toList());
+    }
+
+    /** Collects the grants. */
+    private final class Sink implements ReplySink {
+        @Override
+        public void notServed(Requester requester, boolean isAcquire, NotServed why) {}
+
+        @Override
+        public void leaderChanged(int slot) {}
+
+        @Override
+        public void reply(Effect.Reply reply) {
+            if (reply instanceof Effect.Granted granted) {
+                grants.add(granted);
+            }
+        }
+
+        @Override
+        public void flush() {}
+    }
+}

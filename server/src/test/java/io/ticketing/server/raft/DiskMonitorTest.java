@@ -1,0 +1,31 @@
+package io.ticketing.server.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class DiskMonitorTest {
+    @Test
+    void theReserveIsGivenUpForAVoteOnAFullDiskAndLaidOutAgainWhenThereIsRoom(@TempDir Path directory)
+            throws IOException {
+        NodeFiles files = new NodeFiles(directory);
+        AtomicLong free = new AtomicLong(1L << 30);
+        DiskMonitor disk = new DiskMonitor(files, free::get, () -> 0);
+        disk.measure();
+        assertThat(files.reserve()).hasSize(4 << 20);
+
+        free.set(0);
+        disk.checkWritable();
+        free.set(4 << 20);
+        disk.measure();
+        assertThat(files.reserve()).doesNotExist();
+
+        free.set(1L << 30);
+        disk.measure();
+        assertThat(files.reserve()).exists();
+    }
+}
