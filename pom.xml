@@ -600,9 +600,11 @@
                   <include>io.ticketing.shedlock</include>
                   <include>io.ticketing.spring</include>
                 </includes>
-                <!-- protoc generates these classes from observer.proto. -->
                 <excludes>
+                  <!-- protoc generates these classes from observer.proto. -->
                   <exclude>io.ticketing.observer.proto</exclude>
+                  <!-- Users cannot reach this package-private interface, but its records are implicitly public. -->
+                  <exclude>io.ticketing.client.SessionEnd$*</exclude>
                 </excludes>
                 <onlyModified>true</onlyModified>
                 <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>

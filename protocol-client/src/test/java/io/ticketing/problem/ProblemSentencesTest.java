@@ -62,7 +62,7 @@ class ProblemSentencesTest {
         Problem nested = Problem.of("network", "reset");
         String what = new AcquireOutcome.Unknown(Problem.of("lost.reply", nested)).what();
 
-        Problem found = new AcquireOutcome.Unknown(new StringBuilder(what).toString()).problem();
+        Problem found = new AcquireOutcome.Unknown(String.valueOf(what.toCharArray())).problem();
 
         assertThat(found.code()).isEqualTo("lost.reply");
         assertThat(found.parts()).singleElement().isInstanceOfSatisfying(Problem.class, part -> assertThat(part.code())

@@ -76,7 +76,7 @@ class BadFramesTest {
 
         assertThatThrownBy(() -> channel.writeInbound(Unpooled.copiedBuffer(frame)))
                 .isInstanceOf(ProtocolException.class)
-                .hasMessageContaining("request id 0");
+                .hasMessageContaining("request id is 0");
         channel.writeInbound(Unpooled.copiedBuffer(GOOD));
         assertThat(Channels.received(channel)).isEmpty();
     }
