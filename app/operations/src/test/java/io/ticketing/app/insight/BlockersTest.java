@@ -128,6 +128,22 @@ class BlockersTest {
     }
 
     @Test
+    void aBlockerMayWaitInAConvoyWhoseHolderBlocksNothingElse() {
+        locks.hold(8, "slow").queue(9, "slow").hold(1, "hot");
+        for (long who = 2; who <= 5; who++) {
+            locks.queue(who, "hot");
+        }
+        for (long turn = 0; turn < 40; turn++) {
+            locks.after(1).release("hot").queue(1 + turn % 5, "hot");
+        }
+        locks.queue(8, "hot").after(1);
+
+        assertThat(blockers().worst())
+                .extracting(blocker -> blocker.keys().getFirst().key().text())
+                .containsExactly("hot", "slow");
+    }
+
+    @Test
     void victimsThatMoveAmongTheKeysOfOneHolderAreOneEpisodeThatDoesNotGrow() {
         for (int shard = 0; shard < 200; shard++) {
             locks.hold(1, "shard:" + shard);

@@ -232,6 +232,8 @@ public final class BlockerFinder {
                 .limit(MAX_FOLLOWED)
                 .map(Map.Entry::getKey)
                 .forEachOrdered(snapshot -> follow(snapshot, followed));
+        // The holder of a convoy's key may have no entry, because that key is listed under the convoy.
+        followed.retainAll(held.keySet());
         return followed;
     }
 
