@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A group of effects that the leader has not published yet. Their decisions go into one log entry, and the effects are
- * published when that entry has been applied.
+ * A group of effects (results of lock commands, such as grants and refusals) that the leader has not published yet. The
+ * changes of holder among them go into one log entry, and the effects are published when that entry has been applied.
  */
 final class Batch {
     /**
-     * A batch is full when its decisions cover this many keys, which take 1.3 MB at the maximum key length. Ratis
-     * rejects entries above 4 MB, and a leader that proposes such an entry steps down.
+     * A batch is full when the grants that it starts or ends cover this many keys, which take 1.3 MB at the maximum key
+     * length. Ratis rejects entries above 4 MB, and a leader that proposes such an entry steps down.
      */
     static final int FULL_KEYS = 8_192;
 
@@ -25,7 +25,7 @@ final class Batch {
     private int waiterEffects;
     private int decidedKeys;
 
-    /** An effect and the time at which it happened on the leader. */
+    /** A result of a lock command, and the time at which it happened on the leader. */
     record TimedEffect(Effect effect, long atNanos) {}
 
     void add(Effect effect, long atNanos) {
@@ -35,7 +35,10 @@ final class Batch {
         waiterEffects += isWaiterEffect(effect) ? 1 : 0;
     }
 
-    /** Returns whether the effect starts a wait, or ends a wait without a grant. */
+    /**
+     * Returns whether the effect (a result of a lock command) queues a waiter, or removes a waiter without granting it
+     * the lock.
+     */
     static boolean isWaiterEffect(Effect effect) {
         return switch (effect) {
             case Effect.Queued _, Effect.WaiterDropped _ -> true;
@@ -78,9 +81,9 @@ final class Batch {
     }
 
     /**
-     * Returns whether the batch must go through the log, because it contains a decision or a reply. A refusal changes
-     * no state, but it still needs the log: a leader that has been deposed without knowing it must not answer from
-     * stale state.
+     * Returns whether the batch must go through the Raft log, because it contains a change of holder or a reply. A
+     * refusal changes no state, but it still needs the log: a leader that has been deposed without knowing it must not
+     * answer from stale state.
      */
     boolean needsLog() {
         return answers > 0 || !decisions.isEmpty();
@@ -90,7 +93,10 @@ final class Batch {
         return effects.isEmpty();
     }
 
-    /** Returns whether further decisions must go into the next log entry. */
+    /**
+     * Returns whether this batch has reached its size limit, so that further changes of holder must go into the next
+     * log entry.
+     */
     boolean isFull() {
         return decidedKeys >= FULL_KEYS;
     }
@@ -103,7 +109,7 @@ final class Batch {
         return effects.size();
     }
 
-    /** Returns the number of effects that {@linkplain #isWaiterEffect start a wait or end one without a grant}. */
+    /** Returns how many results in this batch queue a waiter, or remove a waiter without granting it the lock. */
     int waiterEffects() {
         return waiterEffects;
     }

@@ -10,13 +10,16 @@ package io.ticketing.server.cluster;
  */
 final class BatchingPolicy {
     /**
-     * The minimum time limit for the wait. The limit is normally the latency of the last entry, which is what an extra
-     * entry would cost.
+     * The shortest time limit for the leader's wait for more requests to fill a log entry. The limit is normally the
+     * latency of the last entry, which is what an extra entry would cost.
      */
     static final long MIN_LINGER_NANOS = 1_000_000L;
-    /** The maximum time limit for the wait. */
+    /** The longest time that the leader waits for more requests to fill a log entry. */
     static final long MAX_LINGER_NANOS = 3_000_000L;
-    /** The leader does not wait after an entry with fewer replies than this, because the gain would be too small. */
+    /**
+     * After a log entry that produced fewer replies than this, the leader does not wait for more requests to fill the
+     * next entry, because the gain would be too small.
+     */
     static final int WORTHWHILE_ANSWERS = 4;
 
     private static final int MAX_SKIPPED_ENTRIES = 64;
@@ -53,7 +56,7 @@ final class BatchingPolicy {
         requests++;
     }
 
-    /** Returns whether the wait is over, so that the next entry may be proposed. */
+    /** Returns whether the wait for more requests is over, so that the next log entry may be proposed. */
     boolean isDone(long nowNanos) {
         if (!isWaiting) {
             return true;
@@ -68,7 +71,7 @@ final class BatchingPolicy {
         return !isWaiting;
     }
 
-    /** Returns the time at which the current wait ends at the latest. */
+    /** Returns the time at which the current wait for more requests ends at the latest. */
     long untilNanos() {
         return untilNanos;
     }

@@ -19,13 +19,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lock loop of a cluster node. The leader decides and answers requests; any other node redirects clients to the
- * leader.
+ * The single-threaded loop that handles lock requests on a cluster node. The leader decides and answers requests; any
+ * other node redirects clients to the leader.
  *
- * <p>Role changes arrive through {@link #elected}, {@link #leaderReady}, {@link #notLeader} and {@link #leaderChanged}, and
- * log progress through {@link #applied} and {@link #snapshotInstalled}. When Raft reports that this node is ready to lead, the
- * loop proposes a takeover entry, and it starts to serve when that entry has been applied. At that point the replica
- * contains every decision of earlier leaders, and no further decision of theirs can take effect.
+ * <p>Role changes arrive through {@link #elected}, {@link #leaderReady}, {@link #notLeader} and {@link #leaderChanged},
+ * and log progress through {@link #applied} and {@link #snapshotInstalled}. When Raft reports that this node is ready
+ * to lead, the loop proposes a takeover entry, and it starts to serve when that entry has been applied. At that point
+ * the replica (this node's copy of the lock holders) contains every decision of earlier leaders, and no further
+ * decision of theirs can take effect.
  *
  * <p><b>When leadership is lost</b>, waiters and clients whose requests were not yet proposed are told to ask another
  * node. Requests that were already proposed are in doubt. The log soon shows whether they were committed, and their
@@ -33,9 +34,15 @@ import org.jspecify.annotations.Nullable;
  * off from the others.
  */
 public final class ClusterLoop extends AbstractLockLoop {
-    /** How long a client waits for the outcome of an in-doubt request before it is told "indeterminate". */
+    /**
+     * How long a former leader waits to learn whether a request that it had proposed was committed. After that, the
+     * client gets the reply "indeterminate".
+     */
     static final long IN_DOUBT_NANOS = 10_000_000_000L;
-    /** The delay before a failed takeover is retried, if this node is still the Raft leader. */
+    /**
+     * After a failed proposal, the delay before this node proposes a new takeover entry (the entry with which a leader
+     * starts to serve), if it is still the Raft leader.
+     */
     static final long RETRY_NANOS = 50_000_000L;
 
     private static final int UNKNOWN_SLOT = -1;
@@ -57,16 +64,17 @@ public final class ClusterLoop extends AbstractLockLoop {
     private boolean stopped;
     private long leaderSinceNanos;
     /**
-     * Increases with each takeover and leader term, so that callbacks from an earlier one can be recognized and
-     * ignored.
+     * Increases whenever this node tries to start serving as leader, starts or stops, so that callbacks from an earlier
+     * attempt can be recognized and ignored.
      */
     private long attempt;
 
     /**
      * Creates a loop that starts as a follower.
      *
-     * @param slot this node's slot
-     * @param replica the replica, to which the caller applies each entry before calling {@link #applied}
+     * @param slot this node's number in the cluster
+     * @param replica this node's copy of the lock holders, to which the caller applies each entry before calling
+     *     {@link #applied}
      * @param nanoTime a monotonic clock
      */
     public ClusterLoop(
@@ -81,8 +89,8 @@ public final class ClusterLoop extends AbstractLockLoop {
     }
 
     /**
-     * Creates a loop with the given expiry rule. A single server with a data directory uses this loop too, with lazy
-     * expiry.
+     * Creates a loop with the given rule for when expired keys are deleted. A single server with a data directory uses
+     * this loop too, and deletes expired keys lazily.
      */
     public ClusterLoop(
             LockLimits limits,
@@ -112,25 +120,25 @@ public final class ClusterLoop extends AbstractLockLoop {
     }
 
     /**
-     * Returns the leader's lock table, which is slightly ahead of the log. A follower returns its replica, which has no
-     * queues.
+     * Returns the lock table on a leader, which is slightly ahead of the log. On a follower it returns the holders from
+     * the applied log, without any wait queues.
      */
     @Override
     public LockState state() {
         return term == null ? replica : term.table();
     }
 
-    /** Returns whether this node has completed its takeover and serves requests. */
+    /** Returns whether this node is the leader and has started to serve requests. */
     public boolean isLeading() {
         return term != null;
     }
 
-    /** Returns the slot of the leader as far as this node knows, or -1 if no leader is known. */
+    /** Returns the leader's slot (node number) as far as this node knows, or -1 if no leader is known. */
     public int leaderSlot() {
         return leaderSlot;
     }
 
-    /** Returns the time at which {@link #leaderSlot} last changed. */
+    /** Returns the time at which this node last learned of a change of leader, including a change to no leader. */
     public long leaderSinceNanos() {
         return leaderSinceNanos;
     }
@@ -168,7 +176,10 @@ public final class ClusterLoop extends AbstractLockLoop {
         leaderChanged(UNKNOWN_SLOT);
     }
 
-    /** Called when the leader changes. The slot may be this node's own, or -1 if no leader is known. */
+    /**
+     * Called with the leader's slot (node number) when the leader changes. The slot may be this node's own, or -1 if no
+     * leader is known.
+     */
     public void leaderChanged(int newLeaderSlot) {
         if (newLeaderSlot != leaderSlot) {
             leaderSlot = newLeaderSlot;
@@ -183,8 +194,9 @@ public final class ClusterLoop extends AbstractLockLoop {
     }
 
     /**
-     * Handles a failed proposal. The entry may be missing from the log, and replicas ignore all entries after a gap. So
-     * this ends the leader term, and starts a new one if this node is still the Raft leader.
+     * Handles a failed proposal. The entry may be missing from the log, and all nodes ignore a leader's entries after a
+     * missing one. So this node stops serving, and then takes over again from the committed state if it is still the
+     * Raft leader.
      */
     private void failed(long failedAttempt, DecisionLog.Failure failure) {
         if (failedAttempt != attempt) {
@@ -247,10 +259,10 @@ public final class ClusterLoop extends AbstractLockLoop {
     // ---- the log
 
     /**
-     * Called after this node has applied an entry to the replica.
+     * Called after a committed entry has been applied to this node's copy of the lock holders.
      *
      * @param index the entry's log index
-     * @param counted the result of {@link Replica#apply}
+     * @param counted false if {@link Replica#apply} ignored the entry
      */
     public void applied(LogEntry entry, long index, boolean counted) {
         if (!counted) {
@@ -275,8 +287,8 @@ public final class ClusterLoop extends AbstractLockLoop {
     };
 
     /**
-     * Handles a takeover entry. Any running leader term is ended first, so that this entry also resolves its in-flight
-     * batches.
+     * Handles a takeover entry, with which a node starts to serve as leader. If this node is serving, it stops first,
+     * so that the entry also settles its pending proposals as not committed.
      */
     private void tookOver(LogEntry.Takeover takeover, long index) {
         endTerm();
@@ -287,8 +299,8 @@ public final class ClusterLoop extends AbstractLockLoop {
     }
 
     /**
-     * Starts serving as leader, unless another takeover has followed. That is possible because the replica may be ahead
-     * of the events that this loop has processed.
+     * Starts serving as leader, unless a later takeover entry (with which a leader starts to serve) has already been
+     * applied. That is possible because entries are applied before this loop processes their events.
      */
     private void beginTerm(long index) {
         Replica.Copy copy = replica.copy();
@@ -321,8 +333,8 @@ public final class ClusterLoop extends AbstractLockLoop {
     }
 
     /**
-     * Called after a snapshot has replaced the replica. The outcome of in-doubt requests can then no longer be
-     * determined.
+     * Called after a snapshot has replaced this node's lock state. The node can then no longer find out whether the
+     * requests that it had proposed as leader were committed.
      */
     public void snapshotInstalled() {
         endTerm();
@@ -400,8 +412,8 @@ public final class ClusterLoop extends AbstractLockLoop {
     }
 
     /**
-     * Answers B (row A5) without going through the log. This reply reveals no lock state, so even a deposed leader may
-     * send it.
+     * Answers "busy" (case A5 of the specification) without going through the log. This reply reveals no lock state, so
+     * even a deposed leader may send it.
      */
     private void refuseAtOnce(Command.Acquire command) {
         super.refuse(command, Effect.Limit.WAITERS);

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 public interface DecisionLog {
     /**
      * Proposes an entry and returns immediately. Once the entry is committed, every node, including this one, applies
-     * it and notifies its loop.
+     * it and notifies its {@link ClusterLoop}.
      *
      * @param failed called once, on any thread, if the entry was rejected or its outcome is unknown
      */

@@ -5,7 +5,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 
 /**
- * Buffers the commands that reach a newly elected leader in the few milliseconds before its takeover completes. Clients
+ * Buffers the commands that reach a newly elected leader in the few milliseconds before it is ready to serve. Clients
  * would wait longer if they were told to retry. Use it only on the loop thread.
  */
 final class EarlyCommands {

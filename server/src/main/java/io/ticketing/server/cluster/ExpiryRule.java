@@ -4,6 +4,9 @@ package io.ticketing.server.cluster;
 public enum ExpiryRule {
     /** The key is deleted as soon as its lease expires. A cluster uses this rule. */
     AT_ONCE,
-    /** The key stays until it is acquired, released or swept. A single server uses this rule. */
+    /**
+     * The expired key stays until it is acquired, released, or deleted by the periodic cleanup (the sweep). A single
+     * server uses this rule.
+     */
     LAZY
 }

@@ -5,16 +5,16 @@ import java.util.ArrayDeque;
 import java.util.List;
 
 /**
- * The batches that this node proposed in a leader term that has ended, and whose entries may still be committed. The
- * log resolves them: a batch has happened if its entry is applied, and once the next takeover is applied, the remaining
- * batches never will. Use it only on the loop thread.
+ * The batches of lock changes and replies that this node proposed before it stopped leading, and whose log entries may
+ * still be committed. A batch takes effect if its entry is applied. Once the takeover entry with which the next leader
+ * starts is applied, the remaining batches never will. Use it only on the loop thread.
  */
 final class InDoubtBatches {
     private long takeoverIndex;
     private long nextSequence;
     private ArrayDeque<Batch> batches = new ArrayDeque<>();
 
-    /** Receives the outcome of each in-doubt batch. */
+    /** Receives the outcome of each batch that was proposed but not yet applied when this node stopped leading. */
     interface Resolution {
         /** Called when the batch's entry has been applied. */
         void happened(Batch batch);
@@ -23,7 +23,7 @@ final class InDoubtBatches {
         void didNotHappen(Batch batch);
     }
 
-    /** Returns the takeover index of the leader term that ended most recently. */
+    /** Returns the log index of the takeover entry that started this node's most recently ended period as leader. */
     long takeoverIndex() {
         return takeoverIndex;
     }
@@ -33,8 +33,8 @@ final class InDoubtBatches {
     }
 
     /**
-     * Records the in-doubt batches of a leader term that has just ended. Batches of earlier terms are already resolved
-     * by then.
+     * Records the batches that were proposed but not yet applied when this node stopped leading just now. The batches
+     * from its earlier periods as leader are already resolved by then.
      */
     void add(long endedIndex, long firstSequence, List<Batch> inDoubt) {
         takeoverIndex = endedIndex;
@@ -42,7 +42,10 @@ final class InDoubtBatches {
         batches = new ArrayDeque<>(inDoubt);
     }
 
-    /** Resolves batches from an entry that the replica has applied and not ignored. */
+    /**
+     * Reports to {@code verdict} the pending batches whose outcome this log entry settles. The entry must have been
+     * applied and not ignored.
+     */
     void applied(LogEntry entry, Resolution verdict) {
         switch (entry) {
             case LogEntry.Decisions decisions -> {

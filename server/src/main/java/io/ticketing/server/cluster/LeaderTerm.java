@@ -11,24 +11,27 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The state of a leader from one takeover entry until it stops leading. The lock table runs ahead of the log. Its
- * decisions are proposed in order, many per entry and one entry at a time, and no effect is published before its entry
- * has been applied. Use it only on the loop thread.
+ * The state of a leader for one unbroken period of serving clients, which starts with its takeover entry in the log.
+ * The lock table runs ahead of the log. Its changes of holder are proposed in order, many per entry and one entry at a
+ * time, and no result is published before its entry has been applied. Use it only on the loop thread.
  */
 final class LeaderTerm {
     /**
-     * A second entry in flight would split the clients into two groups, whose entries are half as full but cost just as
-     * much.
+     * Only one log entry is proposed at a time. A second entry in flight would split the clients into two groups, whose
+     * entries are half as full but cost just as much.
      */
     private static final int ENTRIES_IN_FLIGHT = 1;
     /**
-     * The number of unproposed effects at which acquires are refused. It bounds memory use while nothing is being
-     * committed.
+     * Acquires are refused when this many results of commands are waiting to be proposed to the log. The limit bounds
+     * memory use while nothing is being committed.
      */
     static final int MAX_WAITING = 16_384;
 
     private final long takeoverIndex;
-    /** The limit on unproposed waiter effects. It allows every possible waiter to join and to leave once. */
+    /**
+     * The limit on queue changes (a waiter joins, or leaves without the lock) in the batches that have not been
+     * proposed yet. It allows every possible waiter to join and to leave once.
+     */
     private final long maxWaiterEffects;
 
     private final LockTable table;
@@ -45,10 +48,10 @@ final class LeaderTerm {
     private long nowNanos;
 
     /**
-     * Starts a leader term with the replica's holders.
+     * Starts a period as leader with the holders from the replicated state.
      *
-     * @param failed called on any thread when a proposal fails, which ends the leader term
-     * @param committed receives each batch, in order, when its effects may be published
+     * @param failed called on any thread when a proposal fails, which ends this period
+     * @param committed receives each batch of results, in order, when it may be published
      */
     LeaderTerm(
             Replica.Copy replica,
@@ -69,15 +72,15 @@ final class LeaderTerm {
     }
 
     /**
-     * Proposes the current batch even if it is empty. Followers learn that the takeover is committed from the next
-     * entry, and would otherwise have to wait for a heartbeat. This matters for the previous leader, whose clients are
-     * waiting for the outcome of their in-doubt requests.
+     * Proposes the current batch even if it is empty. From this entry, followers learn that the new leader's takeover
+     * entry is committed; otherwise they would have to wait for a heartbeat. That matters for the previous leader,
+     * whose clients are waiting to learn whether their last requests were committed.
      */
     void announceTakeover(long atNanos) {
         propose(atNanos);
     }
 
-    /** Returns the log index of the takeover entry that started this leader term. */
+    /** Returns the log index of the takeover entry, with which this leader started to serve. */
     long takeoverIndex() {
         return takeoverIndex;
     }
@@ -86,14 +89,14 @@ final class LeaderTerm {
         return table;
     }
 
-    /** Returns whether the backlog for the log is so large that acquires must be refused. */
+    /** Returns whether so many results are waiting to be proposed to the log that acquires must be refused. */
     boolean isOverloaded() {
         return unproposed.load() >= MAX_WAITING || unproposed.waiterEffects() >= maxWaiterEffects;
     }
 
     /**
-     * Returns whether releases must be declined too. Their limit is higher because each release may free a key for
-     * others.
+     * Returns whether so many results are waiting to be proposed to the log that even releases must be declined. The
+     * limit is higher than for acquires, because each release may free a key for others.
      */
     boolean isFull() {
         return unproposed.load() >= 2 * MAX_WAITING;
@@ -112,7 +115,10 @@ final class LeaderTerm {
         table.apply(command, atNanos);
     }
 
-    /** Adds an effect that did not come from the lock table, such as a refusal by the connection's limit. */
+    /**
+     * Adds a result to the next batch that did not come from the lock table, such as a refusal because the connection
+     * has too many unanswered requests.
+     */
     void add(Effect effect, long atNanos) {
         nowNanos = atNanos;
         happened(effect);
@@ -123,8 +129,8 @@ final class LeaderTerm {
     }
 
     /**
-     * Proposes the next batch if no entry is in flight and the batch need not wait for more requests. A batch that does
-     * not need the log is published directly.
+     * Proposes the next batch of results if no log entry is in flight and the batch need not wait for more requests. A
+     * batch that contains neither a reply nor a change of holder is published without a log entry.
      */
     void flush(long atNanos) {
         if (inFlight.isEmpty() && !unproposed.needsLog()) {
@@ -159,7 +165,7 @@ final class LeaderTerm {
         log.propose(new LogEntry.Decisions(takeoverIndex, ++proposedSequence, batch.decisions()), failed);
     }
 
-    /** Publishes the batch whose entry, with this sequence number, has been applied. */
+    /** Publishes the batch of results whose log entry, with this sequence number, has been applied. */
     void applied(long sequence, long atNanos) {
         if (sequence != appliedSequence + 1 || inFlight.isEmpty()) {
             throw new IllegalStateException(
@@ -181,19 +187,19 @@ final class LeaderTerm {
     }
 
     /**
-     * Removes and returns the last proposed batch after the log has rejected it. Its decisions have certainly not taken
+     * Removes and returns the last proposed batch after the log has rejected it. Its changes have certainly not taken
      * effect.
      */
     Batch takeRefused() {
         return inFlight.removeLast();
     }
 
-    /** Returns the sequence number of the first in-doubt entry. */
+    /** Returns the sequence number of this leader's first log entry that has not been applied yet. */
     long nextSequence() {
         return appliedSequence + 1;
     }
 
-    /** Returns the batches that were never proposed. Their decisions have not taken effect. */
+    /** Returns the batches that were never proposed to the log. Their changes have not taken effect. */
     List<Batch> notProposed() {
         return unproposed.batches();
     }

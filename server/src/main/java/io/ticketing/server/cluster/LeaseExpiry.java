@@ -36,9 +36,9 @@ final class LeaseExpiry {
     }
 
     /**
-     * Returns when expiry should run next. Once the backlog for the log is half full, expiry runs at most once a
-     * second, which leaves the other half to requests. Beyond the limit for acquires it does not run at all, which
-     * leaves the rest to releases.
+     * Returns when expired leases and waits should next be processed, which depends on the backlog of results that wait
+     * to be proposed to the log. From half the backlog at which acquires are refused, expiry runs at most once a
+     * second, to leave room for requests. Beyond that limit it does not run at all, to leave room for releases.
      */
     long nextNanos() {
         int load = unproposed.load();
@@ -57,7 +57,10 @@ final class LeaseExpiry {
         };
     }
 
-    /** Returns whether expired keys remain, since one sweep deletes only a limited number. */
+    /**
+     * Returns whether the current cleanup of expired keys must continue, since one sweep command deletes only a limited
+     * number of them.
+     */
     private boolean isSweepUnfinished() {
         return isSweeping && table.lapsedCount() > 0;
     }

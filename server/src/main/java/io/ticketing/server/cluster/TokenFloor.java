@@ -17,15 +17,19 @@ public interface TokenFloor {
      */
     long above(long highestInLog);
 
-    /** Returns the floor that the setting {@code --consecutive-tokens} selects. */
+    /**
+     * Returns the lower bound for fencing tokens that the setting {@code --consecutive-tokens} selects: none if it is
+     * on, or else one from the time of day.
+     */
     static TokenFloor of(boolean consecutiveTokens, Clocks clocks) {
         return consecutiveTokens ? NONE : byTimeOfDay(clocks);
     }
 
     /**
-     * Returns a floor that is the number of microseconds since the start of 2026. No cluster makes a million grants a
-     * second, so this number is above every earlier token. For centuries it also stays below 2^53, which every JSON
-     * parser reads exactly. If the clock is behind, this protection is lost but nothing else breaks.
+     * Returns a lower bound for fencing tokens that is at least the number of microseconds since the start of 2026. No
+     * cluster makes a million grants a second, so this number is above every earlier token. For centuries it also stays
+     * below 2^53, which every JSON parser reads exactly. If the clock is behind, this protection is lost but nothing
+     * else breaks.
      */
     static TokenFloor byTimeOfDay(Clocks clocks) {
         return highestInLog -> {

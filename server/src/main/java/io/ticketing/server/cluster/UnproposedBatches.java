@@ -5,8 +5,8 @@ import java.util.ArrayDeque;
 import java.util.List;
 
 /**
- * The batches that the leader has not proposed yet, each small enough for one log entry. Use it only on the loop
- * thread.
+ * The results of lock commands that the leader has not proposed yet, in batches that are each small enough for one log
+ * entry. Use it only on the loop thread.
  */
 final class UnproposedBatches {
     private final ArrayDeque<Batch> batches = new ArrayDeque<>(List.of(new Batch()));
@@ -23,8 +23,9 @@ final class UnproposedBatches {
     }
 
     /**
-     * Returns whether the effect is the second half of a reclaim. Both halves must go into one entry: if only the end
-     * of the old grant were committed, the key would become free too early.
+     * Returns whether the effect is the new grant of a reclaim, in which a client's retry replaces its own earlier
+     * grant. The end of the old grant and the new grant must go into one log entry: if only the end were committed, the
+     * key would become free too early.
      */
     private static boolean completesAReclaim(Effect effect) {
         return effect instanceof Effect.Granted granted && granted.isReclaim();
@@ -35,19 +36,21 @@ final class UnproposedBatches {
     }
 
     /**
-     * Returns the number of effects, excluding waiter effects. Those take no space in the log, and after a failover
-     * they all arrive at once.
+     * Returns the number of results that wait to be proposed, not counting waiters that join a queue or leave it
+     * without the lock. Those queue changes take no space in the log, and after a failover they all arrive at once.
      */
     int load() {
         return size - waiterEffects;
     }
 
-    /** Returns the number of effects that start a wait, or end a wait without a grant. */
+    /** Returns how many of the unproposed results queue a waiter, or remove a waiter without granting it the lock. */
     int waiterEffects() {
         return waiterEffects;
     }
 
-    /** Returns whether the next batch must go through the log. */
+    /**
+     * Returns whether the next batch must go through the Raft log, because it contains a reply or a change of holder.
+     */
     boolean needsLog() {
         return batches.getFirst().needsLog();
     }

@@ -43,7 +43,8 @@ public final class ClusterAdmin implements AutoCloseable {
     }
 
     /**
-     * Creates a client for the cluster. The configuration's slot and data directory are ignored.
+     * Creates an admin client for the cluster. The settings that describe the local node (its slot and data directory)
+     * are ignored.
      *
      * @throws IOException with a message for the user if the nodes use TLS and one of the TLS files is unusable
      */
@@ -61,7 +62,8 @@ public final class ClusterAdmin implements AutoCloseable {
     }
 
     /**
-     * Returns the members in slot order, as reported by the nodes that answer. The list is empty if no node answers.
+     * Returns the cluster's members in the order of their slots (node numbers), as reported by the nodes that answer.
+     * The list is empty if no node answers.
      */
     public List<Member> list() {
         ClusterStatus status = pollStatus();
@@ -75,12 +77,12 @@ public final class ClusterAdmin implements AutoCloseable {
         return members;
     }
 
-    /** Returns the problem to report when {@link #list} is empty. */
+    /** Returns the error message to show when no node has answered, so that {@link #list} is empty. */
     public Problem unreachableProblem() {
         return refusals.latest().map(Problem::verbatim).orElse(Problem.of("members.silent"));
     }
 
-    /** Transfers leadership to the node in this slot. */
+    /** Transfers leadership to the node with the given slot (its number in the cluster). */
     public MembershipOutcome transferTo(int slot) {
         return transferTo(slot, () -> {});
     }
@@ -100,8 +102,8 @@ public final class ClusterAdmin implements AutoCloseable {
     }
 
     /**
-     * Permanently removes the node in this slot, which then stops by itself. The remaining nodes must still have a
-     * majority.
+     * Permanently removes the node with the given slot (its number in the cluster), which then stops by itself. The
+     * remaining nodes must still have a majority.
      */
     public MembershipOutcome remove(int slot) {
         return change(
@@ -115,7 +117,8 @@ public final class ClusterAdmin implements AutoCloseable {
     }
 
     /**
-     * Adds a node in a free slot. The node must already be running, and must have started with an empty data directory.
+     * Adds a node under an unused slot (node number). The node must already be running, and must have started with an
+     * empty data directory.
      */
     public MembershipOutcome add(int slot, HostPort raft) {
         RaftPeer added = RaftPeers.peer(slot, raft);
@@ -139,7 +142,7 @@ public final class ClusterAdmin implements AutoCloseable {
     }
 
     /**
-     * Validates and requests a change, retrying until the timeout. If the reply is lost with the leader, the next
+     * Validates and requests a change, retrying until the timeout. If the leader fails before it replies, the next
      * leader's status shows whether the change was made or must be requested again.
      */
     private MembershipOutcome change(
@@ -177,7 +180,7 @@ public final class ClusterAdmin implements AutoCloseable {
                     ? Optional.of(new MembershipOutcome.Done())
                     : Optional.empty();
         } catch (IOException failure) {
-            // Nodes send exceptions as text, not as serialized objects.
+            // Look for the class name in the message, because nodes send exceptions as text, not as serialized objects.
             return LogOpenErrors.rootMessage(failure).contains(ReconfigurationTimeoutException.class.getName())
                     ? Optional.of(new MembershipOutcome.Failed(
                             Problem.verbatim("The leader and the new node cannot reach each other, so nothing was"

@@ -56,7 +56,10 @@ final class ClusterStatusClient {
                 answers.stream().flatMap(answer -> answer.join().stream()).toList());
     }
 
-    /** Polls the nodes like {@link #poll}, and then polls any members that the answers reveal at other addresses. */
+    /**
+     * Polls the nodes like {@link #poll}. If the answers name members that were not polled, or give another address for
+     * a node that did not answer, it then polls those too.
+     */
     ClusterStatus discover(Collection<Integer> slots, Predicate<Integer> isWanted) {
         Map<Integer, Optional<HostPort>> tried = new HashMap<>();
         slots.stream().filter(isWanted).forEach(slot -> tried.put(slot, peers.addressOf(RaftPeers.idOf(slot))));
@@ -76,7 +79,10 @@ final class ClusterStatusClient {
                 .toList());
     }
 
-    /** Adds the status of the members in {@code status} whose slot or address differs from the known members. */
+    /**
+     * Polls each member that {@code status} names but that is missing from {@code known} or has another address there.
+     * Returns {@code status} with their answers added.
+     */
     ClusterStatus withNewMembers(ClusterStatus status, Map<Integer, RaftPeer> known) {
         List<PeerStatus> nodes = new ArrayList<>(status.nodes());
         status.members().forEach((slot, member) -> {
@@ -121,7 +127,8 @@ final class ClusterStatusClient {
     }
 
     /**
-     * Returns the status of whichever node of this cluster listens at the slot's address, even if it has another slot.
+     * Returns the status of whichever node of this cluster listens at the address of the given slot (node number), even
+     * if that node has another number.
      */
     Optional<PeerStatus> pollAtAddressOf(int slot) {
         try {

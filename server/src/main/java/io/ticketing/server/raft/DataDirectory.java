@@ -48,8 +48,8 @@ public final class DataDirectory implements AutoCloseable {
         }
         FileChannel channel = prepare(directory);
         try {
-            // Check the owner first. If this is another running server's directory, the error must not advise stopping
-            // that server.
+            // Check which server the directory belongs to before locking it. If it belongs to another running server,
+            // the error must not advise stopping that server.
             checkOwner(directory, ownerOf(cluster));
             lock(channel, directory);
             claim(directory, ownerOf(cluster));
@@ -115,7 +115,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Finds this node's data directory from before a change of address. The default directory is named after the
+     * Finds the data directory that this node used before its address changed. The default directory is named after the
      * address, so a new address means an empty directory. If all nodes start empty, they bootstrap a new cluster that
      * grants held keys again. Directories whose names contain the current name are treated as backups and ignored.
      */
@@ -139,8 +139,9 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /**
-     * Finds a single server's data one level above or below its directory. A path in {@code --data-dir} is the data
-     * directory itself, but the same path in the environment is the parent of the data directory.
+     * Looks for a standalone server's data one directory level above or below its configured directory. The two are
+     * easily confused: a path in {@code --data-dir} is the data directory itself, but the same path in the environment
+     * is the parent of the data directory.
      */
     private static Optional<Path> formerOfSingleServer(ClusterConfig server) {
         Path directory = server.dataDirectory().toAbsolutePath();
@@ -227,7 +228,10 @@ public final class DataDirectory implements AutoCloseable {
         checkOwner(directory, owner);
     }
 
-    /** Returns whether the owner file is missing or empty. A power failure can leave it empty. */
+    /**
+     * Returns whether the file that names the directory's server is missing or empty. A power failure can leave the
+     * file empty.
+     */
     private static boolean isUnclaimed(Path file) throws IOException {
         return !Files.exists(file) || Files.size(file) == 0;
     }

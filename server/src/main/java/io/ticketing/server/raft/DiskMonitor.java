@@ -13,19 +13,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Monitors a node's disk and keeps a reserve file on it. If something else fills the disk, the reserve is deleted so
- * that the cluster can still elect leaders and grant locks for a while. Only one thread calls {@link #measure}; the
- * other methods are thread-safe.
+ * Monitors a node's disk and keeps a filler file on it to reserve space. If something else fills the disk, that file is
+ * deleted so that the cluster can still elect leaders and grant locks for a while. Only one thread calls
+ * {@link #measure}; the other methods are thread-safe.
  */
 final class DiskMonitor {
-    /** The operator is warned when less than this is free. */
+    /** The operator is warned when the disk has fewer free bytes than this. */
     static final long LOW_BYTES = 64L << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskMonitor.class);
     private static final int RESERVE_BYTES = 4 << 20;
 
     /**
-     * The reserve is released when less than this is free. A new leader needs half of this for its first log segment.
+     * When the disk has fewer free bytes than this, the filler file that reserves space is deleted. A new leader needs
+     * half of this amount for its first log segment.
      */
     private static final long NEEDED_BYTES = 1L << 20;
 
@@ -50,7 +51,10 @@ final class DiskMonitor {
         this.freeBytes = usableBytes.getAsLong();
     }
 
-    /** Maintains the reserve and flushes a test block, so that the flush latency is known even on an idle node. */
+    /**
+     * Creates or deletes the filler file that reserves disk space, depending on the free space. It also flushes a test
+     * block, so that the flush latency is known even on an idle node.
+     */
     void measure() {
         try {
             adjustReserve();

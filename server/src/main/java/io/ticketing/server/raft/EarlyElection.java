@@ -23,7 +23,10 @@ import org.slf4j.LoggerFactory;
 final class EarlyElection {
     private static final Logger LOG = LoggerFactory.getLogger(EarlyElection.class);
 
-    /** The first pause between checks whether the other nodes have also found the port closed. It doubles each time. */
+    /**
+     * The first pause between two polls that ask whether the other nodes have also found the leader's port closed. The
+     * pause doubles each time.
+     */
     private static final long FIRST_PAUSE_MILLIS = 5;
 
     private static final long MAX_PAUSE_MILLIS = 80;
@@ -44,8 +47,8 @@ final class EarlyElection {
     }
 
     /**
-     * Checks whether the leader has exited. The first caller blocks and also handles any calls that arrive meanwhile;
-     * those callers return immediately.
+     * Starts an election if the leader's process has exited. The first caller blocks and also repeats the check for any
+     * calls that arrive meanwhile; those callers return immediately.
      */
     void checkLeader() {
         if (pendingChecks.getAndIncrement() > 0) {
@@ -77,7 +80,8 @@ final class EarlyElection {
                     .toList();
             ClusterStatus survey = statusClient.pollWithin(others, MAX_PAUSE_MILLIS);
             TermIndex last = status.lastEntry();
-            // A node that has not noticed the closed port yet may be about to, and could then become a candidate too.
+            // Wait for the other nodes, because one that has not yet noticed the leader's closed port may be about to,
+            // and could then become a competing candidate.
             boolean hasWaitedEnough = pauseMillis == MAX_PAUSE_MILLIS
                     || survey.nodes().stream().allMatch(node -> node.report().leaderHasEnded());
             if (hasWaitedEnough

@@ -24,7 +24,7 @@ final class FatalErrorHandler {
         this.broken = broken;
     }
 
-    /** Stops the node after a failure. It may be started again. */
+    /** Stops the node after a failure. The node may be started again later. */
     void failed(String sentence) {
         broken.accept(sentence);
     }
@@ -61,9 +61,9 @@ final class FatalErrorHandler {
     }
 
     /**
-     * Checks that the node was not stopped by {@link #removed}.
+     * Checks that the node has not been stopped permanently by an earlier call of {@link #removed}.
      *
-     * @throws IOException with the saved message if it was
+     * @throws IOException with the message that was saved then, if it has
      */
     static void checkNotRemoved(NodeFiles files) throws IOException {
         if (Files.exists(files.removed())) {

@@ -29,8 +29,8 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 
 /**
- * Starts a new generation of a cluster by rewriting the data of one stopped node, which becomes the only member. Nodes
- * with data from an earlier generation can never take part in the new one.
+ * Starts a new generation of a cluster, which means a fresh start that nodes with older data can never take part in. It
+ * does so by rewriting the data of one stopped node, which becomes the only member.
  *
  * <p>An instance locks the data directory until it is closed, and changes no data before {@link #write}. It is not
  * thread-safe. Times are from {@link System#nanoTime()}.
@@ -42,7 +42,10 @@ public final class GenerationBootstrap implements AutoCloseable {
     private final ClusterConfig cluster;
     private final DataDirectory directory;
     private final Replica replica = new Replica();
-    /** The data directory, or its nearest ancestor that already existed. Its owner should own all new files. */
+    /**
+     * The data directory, or its nearest ancestor that already existed. The user who owns this directory should own all
+     * new files.
+     */
     private final Path ownersFolder;
 
     private List<Integer> unresponsiveSlots = List.of();
@@ -115,7 +118,8 @@ public final class GenerationBootstrap implements AutoCloseable {
     }
 
     /**
-     * Fails if another node is running with data, because it could keep granting locks alongside the new generation.
+     * Fails if another node is running with data, because that node could keep granting locks alongside the newly
+     * bootstrapped cluster.
      */
     private void checkOthers() throws IOException {
         try (ClusterAdmin admin = ClusterAdmin.of(cluster)) {
@@ -158,14 +162,18 @@ public final class GenerationBootstrap implements AutoCloseable {
     }
 
     /**
-     * Returns the slots whose address accepts connections but did not answer. That may be a paused node, a node with
-     * other TLS settings, or just a proxy. The new generation would permanently exclude such a node.
+     * Returns the slots (node numbers) whose address accepted a connection but did not answer. That may be a paused
+     * node, a node with other TLS settings, or just a proxy. Bootstrapping the cluster anew would permanently exclude
+     * such a node.
      */
     public List<Integer> unresponsiveSlots() {
         return unresponsiveSlots;
     }
 
-    /** Returns the state recovered from this node's data, which is empty when bootstrapping. */
+    /**
+     * Returns the locks that were recovered from this node's data. The state is empty when a cluster is founded without
+     * data.
+     */
     public Replica.Copy recoveredState() {
         return replica.copy();
     }
@@ -179,12 +187,12 @@ public final class GenerationBootstrap implements AutoCloseable {
     }
 
     /**
-     * Writes the new generation. If this is interrupted, the old data remains complete, either in place or in a backup
-     * directory.
+     * Writes the data with which this node starts the new cluster. If the write is interrupted, the old data remains
+     * complete, either in place or in a backup directory.
      *
      * @param holders the initial holders, no two of which have the same key
-     * @param aboveToken an unsigned token; new tokens are above it, above the holders' tokens and above all that this
-     *     node knows
+     * @param aboveToken an unsigned fencing token; new tokens are above it, above the holders' tokens and above all
+     *     tokens that this node knows
      * @return the directory to which the old data was moved, if there was any
      */
     public Optional<Path> write(List<InitialHolder> holders, long aboveToken) throws IOException {
@@ -229,8 +237,8 @@ public final class GenerationBootstrap implements AutoCloseable {
     }
 
     /**
-     * Gives the files to the directory's owner. Operators often run this command as root, while the node runs as its
-     * own user.
+     * If this process runs as root, changes the files' owner to the user who owns the data directory. Operators often
+     * run this command as root, while the node runs as its own user.
      */
     private void giveToOwner(List<Path> files) throws IOException {
         if (!ROOT.equals(System.getProperty("user.name"))) {

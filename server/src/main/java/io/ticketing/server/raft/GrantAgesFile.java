@@ -16,8 +16,9 @@ import java.util.zip.CheckedInputStream;
 import java.util.zip.CheckedOutputStream;
 
 /**
- * Stores the ages of grants, so that leases do not start over after a restart. The file contains a version, the
- * machine's uptime, the ages and a checksum. A stale, missing or damaged file makes leases expire later, never earlier.
+ * Stores how long ago the current locks were granted, so that leases do not start over after a restart. The file
+ * contains a version, the machine's uptime, the ages and a checksum. A stale, missing or damaged file makes leases
+ * expire later, never earlier.
  */
 record GrantAgesFile(Path path, LongSupplier nanoTime, Supplier<Uptime> uptime) {
     private static final int VERSION = 1;

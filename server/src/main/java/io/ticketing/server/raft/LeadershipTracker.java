@@ -32,7 +32,10 @@ final class LeadershipTracker {
         }
     }
 
-    /** Records the leader's slot, which is this node's own after it wins an election, or -1 if no leader is known. */
+    /**
+     * Records the leader's slot (node number), or -1 if no leader is known. After this node wins an election, the slot
+     * is its own.
+     */
     synchronized void leaderChanged(int slot) {
         if (ready || slot == leaderSlot) {
             return;

@@ -31,8 +31,8 @@ import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Ratis state machine. It applies committed entries to the replica and reports them to {@link RaftEventListener}. Ratis
- * calls it on its own threads.
+ * The Ratis state machine. It applies committed entries to the replica (this node's copy of the lock holders) and
+ * reports them to {@link RaftEventListener}. Ratis calls it on its own threads.
  */
 final class LockStateMachine extends BaseStateMachine {
     private static final CompletableFuture<Message> DONE = CompletableFuture.completedFuture(Message.EMPTY);
@@ -134,8 +134,8 @@ final class LockStateMachine extends BaseStateMachine {
     }
 
     /**
-     * Decodes an entry, or fails the node. An unreadable entry must not be skipped, and Ratis stops a server whose
-     * apply throws.
+     * Decodes an entry, and throws if it is unreadable. Such an entry must not be skipped, and the exception makes
+     * Ratis stop the server.
      */
     private LogEntry decoded(LogEntryProto proto) {
         try {

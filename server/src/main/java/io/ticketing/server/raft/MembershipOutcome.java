@@ -4,7 +4,7 @@ import io.ticketing.problem.Problem;
 
 /** The result of a membership change or a leadership transfer. */
 public sealed interface MembershipOutcome {
-    /** The change succeeded, and a majority has it. */
+    /** The change succeeded, and a majority of the nodes has stored it. */
     record Done() implements MembershipOutcome {}
 
     /**

@@ -42,9 +42,9 @@ final class MembershipValidator {
     }
 
     /**
-     * Validates adding a node.
+     * Returns the reason to refuse adding a node, if any.
      *
-     * @param there the node that answers at the address, if any
+     * @param there the status of the node that answers at the address, if any
      */
     static Optional<Problem> ofAddition(int slot, HostPort address, Optional<PeerStatus> there, ClusterStatus cluster) {
         if (slot < 0 || slot > HIGHEST_SLOT) {

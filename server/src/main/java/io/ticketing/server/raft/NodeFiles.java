@@ -33,7 +33,10 @@ record NodeFiles(Path directory) {
         FileUtils.deleteFully(directory.resolve("tmp"));
     }
 
-    /** Returns a marker file that exists from a start without data until {@link VoterAdmissionPolicy} lets the node vote. */
+    /**
+     * Returns the path of a marker file that means "this node may not vote yet". The file exists from a start without
+     * data until {@link VoterAdmissionPolicy} lets the node vote.
+     */
     Path notAdmitted() {
         return directory.resolve("not-admitted");
     }

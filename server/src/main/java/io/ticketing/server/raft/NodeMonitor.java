@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a node's periodic jobs, which monitor Ratis, the disk and the other nodes. It has three threads, because the
- * disk and the other nodes can each block one. A job that throws stops the node. This class is thread-safe.
+ * Runs a node's periodic jobs, which monitor Ratis, the disk and the other nodes. It has three threads, because a slow
+ * disk and a slow peer can each block one thread. A job that throws stops the node. This class is thread-safe.
  */
 final class NodeMonitor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeMonitor.class);
@@ -74,7 +74,8 @@ final class NodeMonitor implements AutoCloseable {
         try {
             job.run();
         } catch (RuntimeException | Error failure) {
-            // A closed log throws on every query. checkRaft reports why it has closed.
+            // Ignore the failure if the Raft log has closed, because a closed log throws on every query. checkRaft
+            // reports why the log has closed.
             if (status.isAlive()) {
                 components.fatalErrors().died(Thread.currentThread(), failure);
             }
@@ -87,8 +88,8 @@ final class NodeMonitor implements AutoCloseable {
         components.leadership().leaderChanged(status.leaderSlot());
         RaftSafetyRules own = components.safetyRules();
         if (leads && !own.isVoter()) {
-            // This happens if the part of the log received so far names this node as the only member. Ratis then elects
-            // it without requesting any vote.
+            // A node that may not vote yet has become leader. This happens if the part of the log received so far names
+            // this node as the only member. Ratis then elects it without requesting any vote.
             components
                     .fatalErrors()
                     .removed("This node lost its leader while it was catching up. Empty its data directory and start"
@@ -124,8 +125,8 @@ final class NodeMonitor implements AutoCloseable {
     }
 
     /**
-     * Records that all grants so far were made by now. The token is read before the clock, so that the time is never
-     * before the token's grant.
+     * Records the current time as an upper bound for the time of all grants so far. The highest fencing token is read
+     * before the clock, so that the recorded time is never before that token's grant.
      */
     private void markGrants() {
         long highestToken = components.replica().highestToken();

@@ -13,8 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Polls the other nodes and acts on their status. It lets this node vote once that is safe, learns the ages of grants,
- * and stops this node if it is no longer a member. One thread at a time polls; any thread may read the results.
+ * Polls the other nodes and acts on their status. It lets this node vote once that is safe, learns from them how long
+ * ago the current locks were granted, and stops this node if it is no longer a member. One thread at a time polls; any
+ * thread may read the results.
  */
 final class PeerMonitor {
     private static final Logger LOG = LoggerFactory.getLogger(PeerMonitor.class);
@@ -93,13 +94,15 @@ final class PeerMonitor {
     private void pollAsMember(StatusReader own) {
         long term = own.term();
         Map<Integer, RaftPeer> members = own.members();
-        // If adding this node was interrupted, it has a log but is not a member. It then waits for the next attempt.
+        // If the attempt to add this node to the cluster was interrupted, the node has a log but is not a member. It
+        // then waits for the next attempt instead of stopping.
         boolean takesItselfForMember = own.hasData() && members.containsKey(cluster.slot());
         latest = statusClient.poll(
                 members.keySet().stream().filter(this::isOther).toList());
         learnGrantTimes(term);
         if (takesItselfForMember) {
-            // The leader may have joined while this node was down, perhaps even as this node's replacement.
+            // Also poll members that this node did not know. The leader may have joined while this node was down,
+            // perhaps even as this node's replacement.
             ClusterStatus others =
                     latest.leader().isEmpty() && cluster.raftVia().isEmpty() && isOutOfTouch()
                             ? statusClient.withNewMembers(latest, members)

@@ -5,7 +5,8 @@ import io.ticketing.server.replica.LogEntry;
 /** Receives the events of the replicated log. They arrive in order, but on any of the log's threads. */
 public interface RaftEventListener {
     /**
-     * Called when this node has won an election. It may serve only after {@link #leaderReady}, which may never come.
+     * Called when this node has won an election. The node may serve clients only after the call of
+     * {@link #leaderReady}, which may never come.
      */
     void elected();
 
@@ -15,18 +16,21 @@ public interface RaftEventListener {
     /** Called when the log no longer accepts entries from this node. */
     void notLeader();
 
-    /** Called when another node has become leader, or with -1 when no leader is known. */
+    /**
+     * Called with the leader's slot (node number) when another node has become leader, or with -1 when no leader is
+     * known.
+     */
     void leaderChanged(int slot);
 
     /**
-     * Called after a committed entry has been applied to the replica.
+     * Called after a committed entry has been applied to the replica (this node's copy of the lock holders).
      *
      * @param index the entry's log index
      * @param counted false if the replica ignored the entry
      */
     void applied(LogEntry entry, long index, boolean counted);
 
-    /** Called after a snapshot from the leader has replaced the replica. */
+    /** Called after a snapshot from the leader has replaced this node's copy of the lock holders. */
     void snapshotInstalled();
 
     /**

@@ -25,7 +25,8 @@ import org.slf4j.LoggerFactory;
 /**
  * This node's Raft server. It is thread-safe, and reports what happens to {@link RaftEventListener}.
  *
- * <p>Entries are submitted directly to the Ratis division, which saves a thread switch and half of the work per entry.
+ * <p>Entries are submitted directly to the Ratis division (Ratis' object for this node's part in one Raft group), which
+ * saves a thread switch and half of the work per entry.
  */
 public final class RaftNode implements DecisionLog, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);

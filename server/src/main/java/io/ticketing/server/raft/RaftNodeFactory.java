@@ -26,7 +26,7 @@ public final class RaftNodeFactory {
      * Opens the log in the node's data directory, which the caller must have locked, and joins the other nodes. Entries
      * from the disk are reported to {@code listener} both before and after this method returns.
      *
-     * @param replica an empty replica, which is kept up to date from now on
+     * @param replica an empty copy of the lock state, to which all committed entries are applied from now on
      * @param nanoTime the node's monotonic clock
      * @throws IOException with a message for the user; a {@link TransientStartException} if a later start may succeed
      */
@@ -104,7 +104,8 @@ public final class RaftNodeFactory {
                 .setProperties(RaftSettings.of(cluster))
                 .setParameters(sockets.parameters())
                 .setThreadGroup(handler.threads())
-                // RECOVER also formats a directory that has no log, and keeps our own files in it.
+                // RECOVER also formats a directory that has no log, and does not delete this project's own files in
+                // that directory.
                 .setOption(StartupOption.RECOVER)
                 .build();
         return opened(
@@ -115,17 +116,18 @@ public final class RaftNodeFactory {
     }
 
     /**
-     * Validates the stored data and marks a first start. The marker is written before Ratis writes anything, so that a
-     * restart cannot turn an empty node into a voter. A single server needs no marker: no other node could admit it,
-     * and none relies on data that it may have lost.
+     * Validates the stored data. At a first start, it also writes the marker file that keeps the node from voting. The
+     * marker is written before Ratis writes anything, so that a restart cannot turn an empty node into a voter. A
+     * single server needs no marker: no other node could allow it to vote, and none relies on data that it may have
+     * lost.
      */
     private static void prepare(ClusterConfig cluster, NodeFiles files, StorageValidator stored) throws IOException {
         files.deleteIncomingSnapshots();
         stored.check();
         if (!stored.wasStartedBefore()) {
             Files.deleteIfExists(files.grantAges());
-            // If the disk fills up now, Ratis leaves an empty term file, which can only be repaired from the term
-            // ceiling.
+            // Store an upper bound on this node's term first. If the disk fills up now, Ratis leaves an empty term
+            // file, which can only be repaired from that bound.
             new TermCeiling(files.termCeiling()).raiseToAtLeast(0);
             if (!cluster.isSingleServer()) {
                 WholeFile.write(files.notAdmitted(), "");

@@ -41,7 +41,10 @@ final class RaftSafetyRules implements RpcHooks {
         this.lowestTermToFollow = isVoter ? 0 : VoterAdmissionPolicy.FOLLOWS_NOBODY;
     }
 
-    /** Lets the node take part in Raft, once its log is open. Until then it rejects votes and appends. */
+    /**
+     * Lets the node take part in Raft, once its log is open. Until this call, the node rejects vote requests and
+     * appends.
+     */
     void begin(StatusReader opened, Runnable onDoubtOfLeader) throws IOException {
         ceiling.raiseToAtLeast(opened.term());
         leaderDisconnectHandler = onDoubtOfLeader;
@@ -83,15 +86,16 @@ final class RaftSafetyRules implements RpcHooks {
         if (!isVoter) {
             throw new IOException("This node started without data, and does not vote yet.");
         }
-        // If Ratis fails to write a vote, it stops holding elections permanently.
+        // Check the disk first, because Ratis stops holding elections permanently if it fails to write a vote.
         disk.checkWritable();
         enter(term);
     }
 
     /**
-     * Makes sure that the vote is durable. This node's own election writes its term without holding Ratis' monitor, and
-     * can overwrite a later vote. Ratis also renames the vote file without flushing the directory, so a power failure
-     * could restore the earlier vote.
+     * Throws unless the term of the vote is on disk, and then flushes the log directory. The check is needed because
+     * this node's own election writes its term without holding Ratis' monitor, and can overwrite a later vote. The
+     * flush is needed because Ratis renames the vote file without one, so a power failure could restore the earlier
+     * vote.
      */
     @Override
     public void afterVoting(long term) throws IOException {
@@ -124,7 +128,10 @@ final class RaftSafetyRules implements RpcHooks {
         leaderDisconnectHandler.run();
     }
 
-    /** Reports to the other nodes that the leader's process has exited, until this node hears from a leader again. */
+    /**
+     * Records that the leader's process has exited. This node's status replies report that until it hears from a leader
+     * again.
+     */
     void leaderHasEnded() {
         leaderHasEnded = true;
     }

@@ -16,15 +16,15 @@ import org.apache.ratis.util.TimeDuration;
 /** Builds the Ratis configuration. Settings that do not appear here keep Ratis' defaults. */
 final class RaftSettings {
     /**
-     * This many entries are kept after a snapshot, because sending them to a slightly lagging follower is cheaper than
-     * sending the snapshot.
+     * This many log entries are kept after a snapshot, because sending them to a slightly lagging follower is cheaper
+     * than sending the snapshot.
      */
     private static final long KEPT_ENTRIES = 1_000;
 
     private static final SizeInBytes SEGMENT = SizeInBytes.valueOf("8MB");
     /**
-     * The preallocation is small because each new leader starts a new segment, and its clients wait while every node
-     * preallocates it.
+     * The space that is preallocated in a log segment. It is small because each new leader starts a new segment, and
+     * clients wait while every node preallocates that segment.
      */
     private static final SizeInBytes ALLOCATED_AHEAD = SizeInBytes.valueOf("512KB");
 
@@ -86,10 +86,11 @@ final class RaftSettings {
 
     private static void singleServer(RaftProperties properties) {
         RaftConfigKeys.Rpc.setType(properties, NoPeersRpcType.INSTANCE);
-        // Start quickly, because there is no other leader to wait for.
+        // A single server starts its first election quickly, because there is no other leader to wait for.
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, millis(10));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, millis(20));
-        // Ratis would step down after a long pause of the process, which would drop all waiters from their queues.
+        // Never step down. Ratis would otherwise do so after a long pause of the process, which would drop all waiters
+        // from their queues.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, NEVER);
     }
 
@@ -97,8 +98,8 @@ final class RaftSettings {
         RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SEGMENT);
         RaftServerConfigKeys.Log.setPreallocatedSize(properties, ALLOCATED_AHEAD);
         RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
-        // With this on, Ratis appends on another thread, outside the monitor that FollowerWriteLock holds around the
-        // append.
+        // If this setting were on, Ratis would append on another thread, outside the monitor that FollowerWriteLock
+        // holds around the append.
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(properties, false);
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, millis(0));
         RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(properties, true);

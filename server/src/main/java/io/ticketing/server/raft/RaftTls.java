@@ -12,8 +12,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
 /**
- * Sets up TLS between nodes. Both sides present a certificate from the nodes' authorities, and the connecting side also
- * verifies the host name.
+ * Sets up TLS between nodes. Both sides present a certificate from one of the certificate authorities that are
+ * configured for nodes, and the connecting side also verifies the host name.
  */
 final class RaftTls {
     private RaftTls() {}

@@ -18,7 +18,8 @@ final class RemovalDetector {
     private RemovalDetector() {}
 
     /**
-     * Returns the reason why the node must stop, if it was removed or its generation was abandoned.
+     * Returns the reason why the node must stop, if it was removed from the cluster or the cluster was founded or
+     * recovered anew without it.
      *
      * @param term the node's own term, read before the other nodes were polled
      */
@@ -34,7 +35,7 @@ final class RemovalDetector {
     }
 
     /**
-     * Returns the reason why the node must stop, if its slot was given to another node while it was down.
+     * Returns the reason why the node must stop, if its slot (node number) was given to another node while it was down.
      *
      * @param ownAddresses the node's raft address according to its settings and according to its own data
      */

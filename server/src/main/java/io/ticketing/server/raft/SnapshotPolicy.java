@@ -7,17 +7,19 @@ package io.ticketing.server.raft;
  */
 final class SnapshotPolicy {
     /**
-     * The minimum log growth between snapshots. After a power failure, no client is served until a cold JVM has
-     * replayed this much.
+     * The minimum log growth between snapshots, in bytes. After a power failure, no client is served until a cold JVM
+     * has replayed this much log.
      */
     static final long LOG_BYTES = 4L << 20;
     /**
-     * The minimum size that an entry counts as. Ratis' overhead per entry takes as long as applying this many bytes.
+     * A smaller entry counts as this many bytes of log growth, because Ratis' overhead per entry takes as long as
+     * applying this many bytes.
      */
     private static final long MIN_ENTRY_BYTES = 1_024;
     /**
-     * The ratio of snapshot size to log growth. A restart replays a log of up to half the snapshot's size, plus what
-     * was appended while the snapshot was being written.
+     * The next snapshot is not due until the log has grown by the last snapshot's size divided by this number. So a
+     * restart replays a log of up to half the snapshot's size, plus what was appended while the snapshot was being
+     * written.
      */
     static final int SNAPSHOT_PER_LOG = 2;
 

@@ -29,9 +29,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes and loads snapshots of the replica. Each snapshot is one file, written atomically. One snapshot at a time is
- * written in the background, because no client would be answered while the apply thread wrote a million holders. Unless
- * a method says otherwise, call it only on the thread that applies entries.
+ * Writes and loads snapshots of the replicated lock state. Each snapshot is one file, written atomically. One snapshot
+ * at a time is written in the background, because no client would be answered while the thread that applies entries
+ * wrote a million holders. Unless a method says otherwise, call it only on that thread.
  */
 final class SnapshotStore {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotStore.class);
@@ -103,7 +103,7 @@ final class SnapshotStore {
      * Finishes the previous snapshot and starts the next. A failed write only makes the log grow longer, and no
      * snapshot is attempted for a minute afterwards.
      *
-     * @return a stage that completes, on any thread, when {@link #finish} would not block
+     * @return a future that completes, on any thread, when {@link #finish} would not block
      */
     CompletionStage<?> begin(TermIndex at, Supplier<Replica.Copy> replica) {
         finish();
@@ -124,9 +124,9 @@ final class SnapshotStore {
         LogEntryProto configuration = members;
         try {
             if (metadata != null && configuration != null) {
-                // Ratis ignores a failure to write the configuration file, and after the snapshot the log may no longer
-                // contain the configuration. This must not run on the writer's thread, where it could overwrite a newer
-                // configuration.
+                // Write the cluster's configuration file here, because Ratis ignores a failure to write it, and after
+                // the snapshot the log may no longer contain the configuration. Do not do this on the snapshot writer's
+                // thread, where it could overwrite a newer configuration.
                 metadata.writeMembers(configuration);
             }
             return CompletableFuture.supplyAsync(() -> write(at, copy, file), writer);

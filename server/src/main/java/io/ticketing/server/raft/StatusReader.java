@@ -23,7 +23,7 @@ import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.LifeCycle;
 
-/** Reads the state of the local Ratis division. No method blocks. */
+/** Reads this node's Raft state from Ratis. No method blocks. */
 final class StatusReader {
     private final RaftServer.Division division;
 
@@ -55,7 +55,7 @@ final class StatusReader {
         return millis == 0 ? OptionalLong.empty() : OptionalLong.of(millis);
     }
 
-    /** Returns the members that this node knows of, by slot. */
+    /** Returns the members that this node knows of, by slot (node number). */
     Map<Integer, RaftPeer> members() {
         return RaftPeers.bySlot(division.getRaftConf().getAllPeers());
     }

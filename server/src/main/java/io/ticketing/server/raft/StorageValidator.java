@@ -108,7 +108,7 @@ final class StorageValidator {
     }
 
     /**
-     * Applies the snapshot and the whole log to an empty replica, including final entries that may not have been
+     * Applies the snapshot and the whole log to an empty lock state, including final entries that may not have been
      * committed.
      *
      * @return the highest term in the data

@@ -6,10 +6,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Chooses the next leader for a leadership transfer or an early election. */
+/**
+ * Chooses the next leader, either for a leadership transfer or for an election that starts as soon as the leader's
+ * process has exited.
+ */
 final class SuccessorSelector {
     /**
-     * A successor's disk must be this many times faster, so that leadership stays put if all disks are equally slow.
+     * A leader with a slow disk transfers leadership only to a node whose disk is this many times faster, so that the
+     * leader does not change if all disks are equally slow.
      */
     private static final int FASTER_BY = 4;
 
@@ -44,8 +48,8 @@ final class SuccessorSelector {
 
     /**
      * Returns whether this follower should start the election after finding that the leader's process has exited. A
-     * majority must have found the same, and none of them may have a longer log, or an equally long log and a lower
-     * slot.
+     * majority must have found the same, and none of those nodes may have a longer log, or an equally long log and a
+     * lower slot (node number).
      */
     static boolean isNextAfterEnd(int slot, long term, long lastIndex, int members, ClusterStatus others) {
         List<PeerStatus> agreeing = others.nodes().stream()

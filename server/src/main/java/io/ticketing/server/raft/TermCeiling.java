@@ -8,9 +8,10 @@ import java.nio.file.Path;
 import java.util.OptionalLong;
 
 /**
- * Stores an upper bound on the terms in which this node has voted or followed. On a full disk, Ratis replaces its term
- * and vote with an empty file. A node that restarts from the ceiling cannot vote twice in a term. The ceiling is raised
- * well in advance, so that elections rarely wait for the write. This class is thread-safe.
+ * Stores an upper bound (the ceiling) on the terms in which this node has voted or followed. On a full disk, Ratis
+ * replaces its term and vote with an empty file. A node that restarts with the ceiling as its term cannot vote twice in
+ * a term. The ceiling is raised well in advance, so that elections rarely wait for the write. This class is
+ * thread-safe.
  */
 final class TermCeiling {
     private static final long AHEAD = 100;
@@ -23,13 +24,16 @@ final class TermCeiling {
         this.ceiling = read(file).orElse(-1);
     }
 
-    /** Reads the ceiling from the file. Returns empty if the file is missing or damaged. */
+    /** Reads the stored upper bound on this node's terms. Returns empty if the file is missing or damaged. */
     static OptionalLong read(Path file) throws IOException {
         String text = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
         return text.matches("\\d{1,18}\n") ? OptionalLong.of(Long.parseLong(text.strip())) : OptionalLong.empty();
     }
 
-    /** Raises the ceiling to at least this term. Call it before the node sends any message in that term. */
+    /**
+     * Raises the stored upper bound on this node's terms to at least the given term. Call it before the node sends any
+     * message in that term.
+     */
     void raiseToAtLeast(long term) throws IOException {
         if (term > ceiling) {
             raise(term);

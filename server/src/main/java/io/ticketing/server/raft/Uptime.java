@@ -16,7 +16,8 @@ record Uptime(String boot, long nanos) {
 
     static Uptime now() {
         try {
-            // A container may see its own uptime. It then also has its own PID namespace, so that is part of the id.
+            // A container may see its own uptime. It then also has its own PID namespace, so the namespace is part of
+            // the boot id.
             String boot =
                     Files.readString(Path.of("/proc/sys/kernel/random/boot_id")).strip()
                             + Files.readSymbolicLink(Path.of("/proc/self/ns/pid"));

@@ -20,10 +20,11 @@ final class VoterAdmissionPolicy {
     private Optional<PeerStatus> leader = Optional.empty();
 
     /**
-     * Creates the policy for the node in {@code slot}.
+     * Creates the policy for the node with the given slot (node number).
      *
      * @param slots the slots of all configured nodes
-     * @param mayBootstrap whether the node may bootstrap a new cluster once it has seen that every other node is empty
+     * @param mayBootstrap whether the node may bootstrap a new cluster once it has seen that every other node has no
+     *     data
      */
     VoterAdmissionPolicy(int slot, Set<Integer> slots, boolean mayBootstrap) {
         this.slot = slot;
@@ -65,8 +66,8 @@ final class VoterAdmissionPolicy {
     }
 
     /**
-     * Returns whether the node may vote, because all nodes are empty or because it has caught up with a confirmed
-     * leader.
+     * Returns whether the node may vote, either because no node has any data yet, or because the node has caught up
+     * with a leader that enough voters have confirmed as current.
      *
      * @param commitIndex the commit index of this node's log, or -1 if the log is empty
      */

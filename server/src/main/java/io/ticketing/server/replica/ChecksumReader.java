@@ -10,7 +10,10 @@ import java.util.zip.CRC32C;
  * not thread-safe.
  */
 final class ChecksumReader {
-    /** This is more than any encoded holder needs, even one that claims 255 keys of 255 bytes. */
+    /**
+     * The number of bytes to buffer ahead. It is more than any encoded holder needs, even one that claims 255 keys of
+     * 255 bytes.
+     */
     private static final int AHEAD_BYTES = 1 << 16;
 
     private final InputStream source;

@@ -12,8 +12,8 @@ final class Checksums {
     private Checksums() {}
 
     /**
-     * Returns the checksum of a holder's token, owner, lease and keys. The grant time is excluded because it differs
-     * between nodes.
+     * Returns the checksum of a holder's fencing token, owner id, lease and keys. The grant time is excluded because it
+     * differs between nodes.
      */
     static long of(InitialHolder held) {
         CRC32C keys = new CRC32C();

@@ -13,14 +13,15 @@ public sealed interface Decision {
      * The keys were granted.
      *
      * @param fencingToken an unsigned token that is higher than all earlier ones
-     * @param owner the unsigned owner
+     * @param owner the unsigned id that the client sent with its acquire
      * @param leaseNanos the positive lease, which each node counts from the time it learns of the grant
      */
     record Granted(KeySet keys, long fencingToken, long owner, long leaseNanos) implements Decision {}
 
     /**
-     * The grant was released, expired or returned. This has no effect unless the token is still current. The
-     * specification's Expire command is this decision with {@link Cause#EXPIRED}.
+     * A grant has ended: it was released, expired, or was taken back because it never reached its client. This decision
+     * changes nothing unless the fencing token is still current. The specification's Expire command is this decision
+     * with {@link Cause#EXPIRED}.
      */
     record Ended(KeySet keys, long fencingToken, Cause cause) implements Decision {}
 
@@ -28,7 +29,10 @@ public sealed interface Decision {
     enum Cause {
         RELEASED,
         EXPIRED,
-        /** The grant could not be delivered, or a retry has reclaimed it. */
+        /**
+         * The grant never reached its client: the reply could not be delivered, or the client's retry has replaced the
+         * grant.
+         */
         RETURNED
     }
 }

@@ -17,14 +17,20 @@ import java.util.List;
 public final class GrantTimes {
     public static final GrantTimes NONE = new GrantTimes(List.of());
 
-    /** Marks are thinned out until a grant may seem younger by this much, or by 1% of its age if that is more. */
+    /**
+     * The precision of grant times. Recorded times that lie close together are merged, so a grant may seem younger by
+     * this much, or by 1% of its age if that is more.
+     */
     private static final long FINEST_NANOS = 500_000_000L;
 
     private static final int MARK_BYTES = 2 * Long.BYTES;
     private static final Comparator<TokenTime> BY_TOKEN =
             (one, other) -> Long.compareUnsigned(one.token(), other.token());
 
-    /** The marks, in ascending order of both token and time. */
+    /**
+     * The marks, in ascending order of both token and time. Each mark states that all fencing tokens up to its token
+     * were granted by its time.
+     */
     private final List<TokenTime> marks;
 
     private record TokenTime(long token, long byNanos) {}
@@ -33,12 +39,14 @@ public final class GrantTimes {
         this.marks = marks;
     }
 
-    /** Returns a single mark: all grants up to this unsigned token were made by this time. */
+    /**
+     * Returns an instance that records only that all grants up to this unsigned fencing token were made by this time.
+     */
     public static GrantTimes upTo(long token, long byNanos) {
         return new GrantTimes(List.of(new TokenTime(token, byNanos)));
     }
 
-    /** Derives marks from the holders. No holder appears older by the marks than its own grant time says. */
+    /** Derives upper bounds for grant times from the holders. No holder's bound is earlier than its own grant time. */
     public static GrantTimes of(List<InitialHolder> holders, long nowNanos) {
         List<TokenTime> marks = new ArrayList<>();
         holders.forEach(held -> marks.add(new TokenTime(held.fencingToken(), held.grantedNanos())));
@@ -53,7 +61,7 @@ public final class GrantTimes {
         return thinned(marks, nowNanos);
     }
 
-    /** Merges the marks of both. */
+    /** Returns the bounds on grant times of this instance and {@code other} combined. */
     public GrantTimes with(GrantTimes other, long nowNanos) {
         List<TokenTime> all = new ArrayList<>(marks);
         all.addAll(other.marks);
@@ -62,8 +70,8 @@ public final class GrantTimes {
     }
 
     /**
-     * Drops redundant and closely spaced marks, starting from the newest. Grants whose mark is dropped fall under the
-     * next newer mark.
+     * Drops redundant and closely spaced marks (pairs of a fencing token and a time by which it was granted), starting
+     * from the newest. Grants whose mark is dropped get the time of the next newer mark.
      */
     private static GrantTimes thinned(List<TokenTime> byToken, long nowNanos) {
         List<TokenTime> kept = new ArrayList<>();
@@ -83,7 +91,10 @@ public final class GrantTimes {
         return newer.byNanos() - older.byNanos() <= Math.max(FINEST_NANOS, (nowNanos - newer.byNanos()) / 100);
     }
 
-    /** Returns the holder with the earliest grant time that is certainly not before the real one. */
+    /**
+     * Returns the holder with its grant time moved back to this instance's upper bound for its token, if that bound is
+     * earlier. The result is never before the real grant time.
+     */
     InitialHolder dated(InitialHolder held) {
         int found = Collections.binarySearch(marks, new TokenTime(held.fencingToken(), 0), BY_TOKEN);
         int next = found >= 0 ? found : -found - 1;
@@ -97,7 +108,10 @@ public final class GrantTimes {
                         held.leaseNanos());
     }
 
-    /** Encodes each mark as its token and its current age in nanoseconds. */
+    /**
+     * Encodes each pair of a fencing token and a time as the token and the nanoseconds that have passed since that
+     * time.
+     */
     public byte[] toAges(long nowNanos) {
         ByteBuffer ages = ByteBuffer.allocate(marks.size() * MARK_BYTES);
         marks.forEach(mark -> ages.putLong(mark.token()).putLong(nowNanos - mark.byNanos()));

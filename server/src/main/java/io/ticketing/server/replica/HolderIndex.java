@@ -9,9 +9,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The holders of a replica, stored both by key and in a list. No entry can be applied while the holders are copied.
- * Copying a list of a million takes milliseconds, whereas iterating the map takes tenths of a second. This class is not
- * thread-safe.
+ * The lock holders of the replicated state, stored both by key and in a list. The list exists for fast copies, because
+ * no log entry can be applied during a copy. Copying a list of a million takes milliseconds, whereas iterating the map
+ * takes tenths of a second. This class is not thread-safe.
  */
 final class HolderIndex {
     private final KeyMap<Listed> byKey = new KeyMap<>();

@@ -11,14 +11,18 @@ import java.util.List;
  * took over or because an earlier entry was lost.
  */
 public sealed interface LogEntry {
-    /** Starts a leader term of the node in this slot. */
+    /**
+     * The entry that a new leader commits before it serves clients. {@code slot} is that node's number. After this
+     * entry, all nodes ignore further entries of earlier leaders.
+     */
     record Takeover(int slot) implements LogEntry {}
 
     /**
-     * A batch of decisions in order. The list may be empty if the entry only confirms that the leader is still current.
+     * A batch of decisions (starts and ends of grants) in order. The list may be empty if the entry only confirms that
+     * the leader is still current.
      *
-     * @param takeoverIndex the log index of the leader's takeover entry
-     * @param sequence the entry's number within its leader term, starting at 1
+     * @param takeoverIndex the log index of the takeover entry, with which this leader started to serve
+     * @param sequence the number of this entry since that takeover, starting at 1
      */
     record Decisions(long takeoverIndex, long sequence, List<Decision> decisions) implements LogEntry {
         public Decisions {

@@ -27,28 +27,29 @@ public final class Replica implements LockState {
     private long checksum;
 
     /**
-     * How much of the log the replica has applied.
+     * How much of the log has been applied to the replicated state.
      *
      * @param appliedIndex the index of the last applied entry, or 0
-     * @param takeoverIndex the log index of the current leader's takeover, or 0 before the first takeover
-     * @param sequence the sequence number of that leader's last applied decisions
-     * @param leaderSlot that leader's slot, or -1 before the first takeover
-     * @param highestToken the highest unsigned token ever granted
+     * @param takeoverIndex the log index of the takeover entry, with which the current leader started to serve, or 0
+     *     before the first takeover
+     * @param sequence the sequence number of that leader's last applied entry
+     * @param leaderSlot that leader's node number, or -1 before the first takeover
+     * @param highestToken the highest unsigned fencing token ever granted
      */
     public record Progress(long appliedIndex, long takeoverIndex, long sequence, int leaderSlot, long highestToken) {
         static final Progress NEW = new Progress(0, 0, 0, -1, 0);
     }
 
     /**
-     * An immutable copy of a replica.
+     * An immutable copy of the replicated lock state.
      *
      * @param checksum a value that is equal on all nodes at the same applied index
      * @param holders each holder once, however many keys it has
      */
     public record Copy(Progress progress, long checksum, List<InitialHolder> holders) {
         /**
-         * Creates the initial state of a new generation at this log index. {@code highestToken} must be at least every
-         * holder's token.
+         * Creates the initial state of a newly founded or recovered cluster at this log index. {@code highestToken}
+         * must be at least every holder's token.
          */
         public static Copy of(long index, long highestToken, List<InitialHolder> holders) {
             long checksum =
@@ -63,12 +64,12 @@ public final class Replica implements LockState {
     public record IndexedChecksum(long appliedIndex, long checksum) {}
 
     /**
-     * Applies an entry.
+     * Applies a log entry.
      *
      * @param index the entry's log index, which must increase from call to call
      * @param nowNanos the time on this node's monotonic clock
-     * @return false if the entry was ignored, because it belongs to another leader term or follows a gap in the
-     *     sequence
+     * @return false if the entry was ignored, because it was proposed before the latest leader took over, or because
+     *     its sequence number is not the next one
      */
     public synchronized boolean apply(LogEntry entry, long index, long nowNanos) {
         return switch (entry) {
@@ -159,7 +160,10 @@ public final class Replica implements LockState {
                 progress.highestToken());
     }
 
-    /** Adds knowledge about grant times, which may include grants that have not been applied yet. */
+    /**
+     * Adds upper bounds for the times at which locks were granted. The bounds may cover grants that have not been
+     * applied yet.
+     */
     public synchronized void mergeGrantTimes(GrantTimes known, long nowNanos) {
         grantTimes = grantTimes.with(known, nowNanos);
     }

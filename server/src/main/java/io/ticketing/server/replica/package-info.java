@@ -1,4 +1,4 @@
-/** The replicated state of a cluster: log entries, snapshots, and the holders that result from them. */
+/** The replicated state of a cluster: log entries, snapshots, and the lock holders that result from them. */
 @NullMarked
 package io.ticketing.server.replica;
 

@@ -89,9 +89,10 @@ final class AppendEntriesHandler {
     }
 
     /**
-     * Sends the first entry on its own to cause the truncation, and then the whole request. Ratis adopts a request's
-     * configuration changes before it truncates its log, and the truncation would discard them again. The first request
-     * commits nothing, because Ratis would then reject the second request, which repeats the entry.
+     * Handles a request that conflicts with this node's log. It passes Ratis the first entry on its own to truncate the
+     * log, and then the whole request. Ratis adopts a request's configuration changes before it truncates its log, and
+     * the truncation would discard them again. The first request commits nothing, because Ratis would then reject the
+     * second request, which repeats the entry.
      */
     private CompletableFuture<AppendEntriesReplyProto> truncateAndAppend(AppendEntriesRequestProto request)
             throws IOException {

@@ -17,7 +17,10 @@ import org.apache.ratis.server.raftlog.RaftLog;
  * heartbeats bypass this class, so they never wait for the log's disk. This class is thread-safe.
  */
 final class FollowerWriteLock {
-    /** After this time the request's sender has timed out anyway. */
+    /**
+     * The longest wait for the previous write to finish. After this time the leader that sent the request has timed out
+     * anyway.
+     */
     private static final long MAX_WAIT_MILLIS = SocketRpc.TIMEOUT_MILLIS;
 
     /** Held from the start of a write until it is on disk. It is a semaphore because another thread releases it. */

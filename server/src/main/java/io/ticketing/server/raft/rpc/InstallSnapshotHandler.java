@@ -18,7 +18,8 @@ final class InstallSnapshotHandler {
     private final RpcHooks hooks;
 
     /**
-     * The next chunk to accept, or null unless the last chunk was accepted. It is guarded by {@link FollowerWriteLock}.
+     * The id of the next snapshot chunk to accept, or null if the previous chunk was not accepted. It is guarded by
+     * {@link FollowerWriteLock}.
      */
     private @Nullable ChunkId expected;
 
@@ -81,7 +82,10 @@ final class InstallSnapshotHandler {
                         > request.getLastRaftConfigurationLogEntryProto().getIndex();
     }
 
-    /** Removes the configuration from a chunk, because Ratis adopts it even from a chunk that it rejects. */
+    /**
+     * Removes the cluster's configuration from a snapshot chunk, because Ratis adopts the configuration even from a
+     * chunk that it rejects.
+     */
     private static InstallSnapshotRequestProto withoutMembers(InstallSnapshotRequestProto request) {
         return request.toBuilder().clearLastRaftConfigurationLogEntryProto().build();
     }

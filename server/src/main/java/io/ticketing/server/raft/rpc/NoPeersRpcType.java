@@ -22,8 +22,9 @@ import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.server.ServerFactory;
 
 /**
- * The Ratis transport of a single server, which opens no port. A raft port asks for no token, so any user of the
- * machine could change the locks through it. Ratis loads this class by name and calls its no-argument constructor.
+ * The Ratis transport of a standalone server, which opens no port. A raft port asks for no access token, so any user of
+ * the machine could change the locks through such a port. Ratis loads this class by name and calls its no-argument
+ * constructor.
  */
 public final class NoPeersRpcType implements RpcType, ServerFactory {
     public static final NoPeersRpcType INSTANCE = new NoPeersRpcType();

@@ -8,10 +8,14 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
 /**
  * A node's reply to a status request.
  *
- * @param report the bytes from {@link RpcHooks#report}, or empty from an older release
+ * @param report the encoded status that this project adds to Ratis' reply (see {@link RpcHooks#report}), or empty from
+ *     an older release
  */
 public record NodeInfo(GroupInfoReplyProto group, ByteString report) {
-    /** A protobuf field number that Ratis does not use, so that older releases ignore the report. */
+    /**
+     * The protobuf field that carries this project's additional status. Ratis does not use this number, so older
+     * releases ignore the field.
+     */
     private static final int REPORT_FIELD = 1_000;
 
     static NodeInfo of(RaftNettyServerReplyProto reply) {

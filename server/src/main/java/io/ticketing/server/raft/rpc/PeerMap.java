@@ -64,20 +64,20 @@ public final class PeerMap implements Closeable {
     }
 
     /**
-     * Sets the test for whether the Raft log has ever had an address. A configured address that the log once had, but
-     * no longer has, belongs to a replaced node and is not used.
+     * Sets the predicate that tests whether the Raft log has ever had an address for a node. A configured address that
+     * the log once had, but no longer has, belongs to a replaced machine and is not used.
      */
     public synchronized void neverFallBackTo(BiPredicate<RaftPeerId, HostPort> onceLogged) {
         wasLogged = onceLogged;
     }
 
-    /** Returns the address that the next request to this node will use. */
+    /** Returns the address that the next request to the given node will use. */
     public synchronized Optional<HostPort> addressOf(RaftPeerId id) {
         return Optional.ofNullable(current.get(id));
     }
 
     /**
-     * Requests the status of whichever node listens at this node's address.
+     * Requests the status of whichever node listens at the given node's address.
      *
      * @throws IOException if no node of this group answers in time
      */
@@ -121,7 +121,10 @@ public final class PeerMap implements Closeable {
         return connections.computeIfAbsent(address, _ -> new PeerClient(address, security));
     }
 
-    /** Switches to the node's other address, if it has a usable one, after a request to {@code failed} has failed. */
+    /**
+     * After a request to the address {@code failed} has failed, switches to the node's other address, if it has a
+     * usable one. A node has up to two addresses: the configured one and the one in the Raft log.
+     */
     public synchronized void tryOtherThan(RaftPeerId id, HostPort failed) {
         HostPort other = failed.equals(logged.get(id)) ? configured.get(id) : logged.get(id);
         if (other != null && (other.equals(logged.get(id)) || !wasLogged.test(id, other))) {

@@ -76,7 +76,7 @@ public sealed interface PeerSecurity {
             socket.setEnabledProtocols(TlsSetup.VERSIONS);
             socket.setWantClientAuth(true);
             socket.startHandshake();
-            // This makes the client certificate mandatory: it throws SSLPeerUnverifiedException if there was none.
+            // This call makes the client certificate mandatory: it throws SSLPeerUnverifiedException if there was none.
             var _ = socket.getSession().getPeerCertificates();
             return socket;
         }

@@ -54,7 +54,8 @@ final class PeerSocket implements Closeable {
             plain.setTcpNoDelay(true);
             plain.setSoTimeout(timeoutMillis);
             Socket secured = security.opened(plain, peer);
-            // Use StallGuard's timeout from here on. A channel's own timeout costs four system calls per read.
+            // Turn the socket's timeout off, because it costs four system calls per read on a channel. From here on,
+            // StallGuard closes the connection if it makes no progress.
             plain.setSoTimeout(0);
             return new PeerSocket(plain, secured, timeoutMillis);
         } catch (IOException failure) {

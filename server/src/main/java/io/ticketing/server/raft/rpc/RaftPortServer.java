@@ -21,8 +21,8 @@ import org.apache.ratis.proto.netty.NettyProtos.RaftNettyServerRequestProto;
 /** Listens on the raft port. Each connection has its own thread, and its requests are answered in order. */
 final class RaftPortServer implements Closeable {
     /**
-     * A cluster of five needs about ten connections. Any others come from unknown peers or are left over from paused
-     * nodes.
+     * The limit on open connections. A cluster of five needs about ten. Any others come from unknown peers or are left
+     * over from paused nodes.
      */
     private static final int MAX_CONNECTIONS = 128;
 

@@ -24,7 +24,7 @@ public record RemoteLeader(PeerMap peers, RaftGroupId group, RaftPeerId id) {
     /** This timeout is long because the leader replies to a membership change only when the new node has caught up. */
     private static final int CHANGE_REPLY_MILLIS = 60_000;
 
-    /** Asks the leader to transfer leadership to this node. */
+    /** Asks the leader to transfer leadership to the given node. */
     public boolean transferTo(RaftPeerId successor) throws IOException {
         var transfer = new TransferLeadershipRequest(ClientId.randomId(), id, group, 0, successor, TRANSFER_MILLIS);
         return isDone(

@@ -47,7 +47,10 @@ final class RpcHandler {
         }
     }
 
-    /** See {@link RpcHooks#leaderDisconnected}. */
+    /**
+     * Reports that a connection that carried a leader's entries or heartbeats has closed. See
+     * {@link RpcHooks#leaderDisconnected}.
+     */
     void leaderDisconnected() {
         hooks.leaderDisconnected();
     }
@@ -113,8 +116,8 @@ final class RpcHandler {
     }
 
     /**
-     * Returns the division that the request is for. It throws for a request from another cluster, whose terms mean
-     * nothing here.
+     * Returns Ratis' server for the Raft group that the request names. It throws for a request from another cluster,
+     * whose terms mean nothing here.
      */
     private RaftServer.Division divisionOf(RaftRpcRequestProto request) throws IOException {
         return server.getDivision(RaftGroupId.valueOf(request.getRaftGroupId().getId()));

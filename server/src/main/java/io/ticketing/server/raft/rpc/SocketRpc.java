@@ -187,8 +187,8 @@ final class SocketRpc implements RaftServerRpc {
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto vote) throws IOException {
         hooks.beforeAskingForVote(vote.getCandidateTerm());
         if (!vote.getPreVote()) {
-            // Until a truncation is on disk, Ratis' flush index is too high, and as leader this node would count
-            // entries that it has not written.
+            // Wait for pending writes. Until a truncation is on disk, Ratis' flush index is too high, and as leader
+            // this node would count entries that it has not written.
             lock.awaitDisk();
             hooks.afterVoting(vote.getCandidateTerm());
         }

@@ -15,7 +15,10 @@ import java.util.function.LongSupplier;
  * One thread at a time may use the guarded streams.
  */
 final class StallGuard {
-    /** Each slice of a long message gets the full timeout, so that a slow link is not mistaken for a stalled one. */
+    /**
+     * A long message is transferred in slices of this size. Each slice gets the full timeout, so that a slow link is
+     * not mistaken for a stalled one.
+     */
     static final int SLICE_BYTES = 64 << 10;
 
     private final Closeable connection;
@@ -124,8 +127,8 @@ final class StallGuard {
     }
 
     /**
-     * Ends a transfer, and throws if it stalled. The exception has no cause, because the error from a socket that this
-     * guard closed says nothing about the peer.
+     * Ends a read or a write, and throws if it stalled. The exception has no cause, because the error from a socket
+     * that this guard closed reveals nothing about the peer.
      */
     private synchronized void end() throws SocketTimeoutException {
         isWaiting = false;
