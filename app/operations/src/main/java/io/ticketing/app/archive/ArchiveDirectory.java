@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The directory with the archive's files. Each archiving session writes its own file. When that file is full, it gets
- * the suffix {@code .1} and a new file takes its name.
+ * The directory with the archive's files. Each session (one period during which a console archives events) writes its
+ * own file. When that file is full, it gets the suffix {@code .1} and a new file takes its name.
  */
 record ArchiveDirectory(Path path) {
     private static final String OLDER = ".1";
@@ -30,7 +30,10 @@ record ArchiveDirectory(Path path) {
                     "'events-'uuuuMMdd-HHmmss-SSS'-'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
 
-    /** Creates the directory if necessary, and returns the path for a new session's file. */
+    /**
+     * Creates the directory if necessary, and returns the path of the file for an archiving session that begins at this
+     * time.
+     */
     Path newSessionFile(long wallMillis) throws IOException {
         Files.createDirectories(path);
         String begun = NAME.format(Instant.ofEpochMilli(wallMillis));
@@ -54,13 +57,19 @@ record ArchiveDirectory(Path path) {
         return file.getFileName().toString().matches("events-.*\\.rec(\\.1)?");
     }
 
-    /** Returns the file's name without the suffix {@code .1}, which is the same for both files of one session. */
+    /**
+     * Returns the file's name without the suffix {@code .1}, so that a file and the older, rotated file of the same
+     * archiving session have the same name.
+     */
     static String sessionName(Path file) {
         String name = file.getFileName().toString();
         return name.endsWith(OLDER) ? name.substring(0, name.length() - OLDER.length()) : name;
     }
 
-    /** Returns the wall-clock time at which the file's session began, or 0 if the file's name does not contain it. */
+    /**
+     * Returns the wall-clock time at which the console began the archiving session that wrote this file, or 0 if the
+     * file's name does not contain it.
+     */
     static long sessionStartMillis(Path file) {
         try {
             return Instant.from(NAME.parse(sessionName(file), new ParsePosition(0)))
@@ -70,7 +79,7 @@ record ArchiveDirectory(Path path) {
         }
     }
 
-    /** Returns the problem that explains why a file is skipped. */
+    /** Returns the error message that explains why an unreadable file is skipped. */
     static Problem problem(Path file, Exception unreadable) {
         return unreadable instanceof InvalidRecordingException none
                 ? Problem.from(none)

@@ -16,8 +16,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads all matching lines of the archive, oldest first. If a file cannot be read, the rest of that file is skipped and
- * reported, and the next event is treated as a new beginning. This class is not thread-safe.
+ * Reads all archived events that match a query, oldest first. If a file cannot be read, the rest of that file is
+ * skipped and reported, and the next event is preceded by a marker for the start of observation. This class is not
+ * thread-safe.
  */
 final class ArchiveReader {
     private final Archive.ArchiveQuery query;
@@ -27,7 +28,10 @@ final class ArchiveReader {
     private String session = "";
     private @Nullable SourcedEvent before;
     private boolean hasRestarted;
-    /** Whether the rest of the current session is later than the requested time range. */
+    /**
+     * Whether the remaining events of the archiving session that is being read are later than the requested time range,
+     * and so can be skipped.
+     */
     private boolean isBeyondRange;
 
     ArchiveReader(Archive.ArchiveQuery query, Archive.LineConsumer consumer, Archive.CancellationCheck cancellation) {
@@ -36,7 +40,7 @@ final class ArchiveReader {
         this.cancellation = cancellation;
     }
 
-    /** Reads the directory, and returns a problem for each file that could not be read. */
+    /** Reads the directory, and returns an error message for each file that could not be read. */
     List<Problem> readAll(ArchiveDirectory directory) throws IOException {
         for (Path file : directory.newestFirst().reversed()) {
             if (!ArchiveDirectory.sessionName(file).equals(session)) {

@@ -28,8 +28,8 @@ final class ArchiveSearch {
     private final List<Problem> problems = new ArrayList<>();
 
     /**
-     * The outages just before {@link #newer}. They are held back until it is known whether there is a gap between them
-     * and that event.
+     * The outages (lost connections, restarts or changes of leader) that happened just before the event {@link #newer}.
+     * They are held back until it is known whether events were missed between the outages and that event.
      */
     private final List<EventLine> heldOutages = new ArrayList<>();
 
@@ -78,7 +78,10 @@ final class ArchiveSearch {
         }
     }
 
-    /** Marks the oldest event read so far as the start of a session, before which nothing is known. */
+    /**
+     * Adds a marker that observation started at the oldest event read so far, because nothing is known about the time
+     * before that event.
+     */
     private void begin() {
         if (newer != null) {
             add(newer.startMarker());
@@ -101,7 +104,10 @@ final class ArchiveSearch {
         }
     }
 
-    /** Processes one entry, and returns whether the search should continue. */
+    /**
+     * Collects the matching events and outages of one entry of the file, and returns whether the search should
+     * continue.
+     */
     private boolean take(Recording recording, SignalEntry entry) {
         StoredOutages.line(recording, entry).ifPresent(this::takeOutage);
         if (entry.signal() instanceof Signal.Events batch) {

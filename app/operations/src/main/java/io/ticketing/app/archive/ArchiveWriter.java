@@ -75,7 +75,10 @@ final class ArchiveWriter {
         }
     }
 
-    /** Flushes the events that are due. Call it several times a second, even when there are no new events. */
+    /**
+     * Flushes the buffered events if it is time to do so. Call this method several times a second, even when there are
+     * no new events.
+     */
     void tick() {
         if (file != null) {
             write(Recorder::tick);
@@ -101,7 +104,9 @@ final class ArchiveWriter {
         return file;
     }
 
-    /** Starts a new file. It may use half of the limit, and the files of earlier sessions keep the other half. */
+    /**
+     * Starts a new file. The file may use half of the archive's size limit, and the older files keep the other half.
+     */
     private Recorder startFile() throws IOException {
         directory.shrink(limitBytes / 2);
         Path fresh = directory.newSessionFile(wall.millis());

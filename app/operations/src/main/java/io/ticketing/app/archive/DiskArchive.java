@@ -23,8 +23,9 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Archives a store's events in the file format of {@code ticketing record}, on a background thread. If the disk cannot
- * keep up, some events are not archived, so that the event list in memory never waits for the disk.
+ * Archives the lock events that the console receives, in the file format of {@code ticketing record}, on a background
+ * thread. If the disk cannot keep up, some events are not archived, so that the event list in memory never waits for
+ * the disk.
  */
 public final class DiskArchive implements Archive, AutoCloseable {
     private static final int MAX_WAITING = 2_000;
@@ -40,14 +41,17 @@ public final class DiskArchive implements Archive, AutoCloseable {
     private volatile long limitBytes;
     private volatile boolean isClosed;
 
-    /** Accessed only on the state thread. */
+    /** Accessed only on the thread that updates the console's state. */
     private OutageLog outages = OutageLog.NONE;
 
-    /** A signal that waits to be written: either a node's events or part of an outage. */
+    /**
+     * An item that waits to be written to the archive: either a batch of a node's events, or one of the two entries
+     * that store an outage.
+     */
     private record Report(HostPort node, Signal signal) {}
 
     /**
-     * Subscribes to the store. Nothing is archived until {@link #setLimit} is called.
+     * Subscribes to changes of the console's state. Nothing is archived until {@link #setLimit} is called.
      *
      * @param directory the archive's directory, which need not exist yet
      * @param nanoTime the monotonic clock that the store uses

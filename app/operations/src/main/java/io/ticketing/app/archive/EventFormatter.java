@@ -61,8 +61,8 @@ public final class EventFormatter {
     }
 
     /**
-     * Returns the event's row of the lock matrix, such as A1, or a dash if the event is a request and so has no outcome
-     * yet.
+     * Returns the id, such as A1, of the locking rule that decided the event's outcome, or a dash if the event is a
+     * request and so has no outcome yet.
      */
     public String row(ReportedEvent event) {
         return event.row() == null ? "–" : event.row().name();
@@ -73,7 +73,7 @@ public final class EventFormatter {
         return texts.text("outcome." + kind);
     }
 
-    /** Formats an event or a marker as one line for the clipboard. */
+    /** Formats an event, or a marker such as a gap or an outage, as one line for the clipboard. */
     public String line(EventLine line, NameLookup lookup) {
         return switch (line) {
             case EventLine.OfEvent(ReportedEvent event, var _) -> line(event, lookup);

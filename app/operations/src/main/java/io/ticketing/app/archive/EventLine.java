@@ -3,11 +3,14 @@ package io.ticketing.app.archive;
 import io.ticketing.app.state.Outage;
 import io.ticketing.observer.ReportedEvent;
 
-/** A line of the event list. It is either an event or a marker, such as a gap or an outage. */
+/**
+ * A line of the console's event list. It is either a lock event or a marker, for example for missed events or a lost
+ * connection.
+ */
 public sealed interface EventLine {
     /**
-     * Returns the line's time by the server's wall clock, in milliseconds since 1970. A marker without a time of its
-     * own returns the time of the next event.
+     * Returns the line's time by the server's wall clock, in milliseconds since 1970. A line that is not an event and
+     * has no time of its own returns the time of the next event.
      */
     long wallMillis();
 

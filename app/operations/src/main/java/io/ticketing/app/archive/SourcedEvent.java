@@ -8,8 +8,9 @@ import java.util.function.Function;
 /** An event together with the node that reported it. */
 record SourcedEvent(HostPort node, ReportedEvent event) {
     /**
-     * Returns the marker, if any, that belongs between this event and the next one. A server numbers its events
-     * consecutively from 1, so the numbers reveal gaps and restarts.
+     * Returns the marker line (for missed events, a restart or a different node), if any, that belongs between this
+     * event and the next one. A server numbers its events consecutively from 1, so the numbers reveal gaps and
+     * restarts.
      */
     Optional<EventLine> markerBefore(SourcedEvent next, Function<HostPort, String> names) {
         long step = next.event.sequence() - event.sequence();
@@ -22,14 +23,17 @@ record SourcedEvent(HostPort node, ReportedEvent event) {
         return step == 1 ? Optional.empty() : Optional.of(new EventLine.Gap(step - 1, next.event.wallMillis()));
     }
 
-    /** Returns a marker for any missed events, given that this event is the first that was archived after a restart. */
+    /**
+     * Returns a line that counts the events missed since a server restart, if any. This event must be the first that
+     * was archived after the restart.
+     */
     Optional<EventLine> afterRestart() {
         return event.sequence() > 1
                 ? Optional.of(new EventLine.Gap(event.sequence() - 1, event.wallMillis()))
                 : Optional.empty();
     }
 
-    /** Returns the marker that precedes this event if nothing is known about the time before it. */
+    /** Returns the "start of observation" line that precedes this event if nothing is known about earlier events. */
     EventLine startMarker() {
         return new EventLine.ObservationStart(event.wallMillis());
     }

@@ -111,7 +111,7 @@ public final class AuditFile implements AuditLog {
      * @param cut whether older lines were skipped because the file is too long
      */
     public record Trail(List<AuditLine> lines, int unreadable, boolean cut) {
-        /** An empty trail. */
+        /** The result of reading an audit file that is empty or does not exist. */
         public static final Trail NONE = new Trail(List.of(), 0, false);
     }
 

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param reason the reason that the operator gave
  * @param outcome a short label, such as "released" or "unknown"
  * @param detail further information about the outcome, in English
- * @param problem the detail as a code with parts; null if there is no detail, and in the lines that version 0.1.0 wrote
+ * @param problem the detail as a message code with arguments, so that it can be translated; null if there is no detail,
+ *     and in the lines that version 0.1.0 wrote
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
 public record AuditLine(

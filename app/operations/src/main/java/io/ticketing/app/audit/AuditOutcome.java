@@ -14,7 +14,10 @@ import java.util.Optional;
  * @param detail further information, if there is any
  */
 record AuditOutcome(String label, String tokenAfter, Optional<Problem> detail) {
-    /** Converts the status of a single request. A request that is still running gets the outcome "unknown". */
+    /**
+     * Converts the status of a single request to the outcome that the audit file stores. A request that is still
+     * running gets the outcome "unknown".
+     */
     static AuditOutcome of(RequestStatus status) {
         return switch (status) {
             case RequestStatus.Running _ -> unknown(AppProblem.of("audit.running"));

@@ -83,13 +83,13 @@ public final class AuditTrail implements AutoCloseable {
      *
      * @param node the address to which the request will be sent
      * @param keys all keys that the request affects
-     * @return empty once the line is on the disk; otherwise a problem, and the request must not be sent
+     * @return empty once the line is on the disk; otherwise the error, and the request must not be sent
      */
     public Optional<Problem> begin(Target target, String node, RequestEntry entry, KeySet keys) {
         return begin(target, node, List.of(new Request(entry, keys)));
     }
 
-    /** Logs several requests at once. If a problem is returned, none of them may be sent. */
+    /** Logs several requests that are about to be sent. If an error is returned, none of the requests may be sent. */
     public Optional<Problem> begin(Target target, String node, List<Request> requests) {
         var _ = writeOutcomes();
         Map<Long, AuditLine> lines = new LinkedHashMap<>();
@@ -123,7 +123,9 @@ public final class AuditTrail implements AutoCloseable {
                 null);
     }
 
-    /** Logs new outcomes, which are given by request id. Requests that this trail has not begun are ignored. */
+    /**
+     * Logs new outcomes, which are given by request id. Requests that were not logged with {@link #begin} are ignored.
+     */
     public void ended(Map<Long, RequestStatus> statuses) {
         statuses.forEach((id, status) -> {
             TrackedRequest known = followed.get(id);
@@ -175,7 +177,10 @@ public final class AuditTrail implements AutoCloseable {
         }
     }
 
-    /** Writes only after a new outcome, so that a full disk is reported once per change and not on every call. */
+    /**
+     * Writes the pending outcomes, but only if there is a new one, so that a full disk is reported once per change and
+     * not on every call.
+     */
     private void writeNoted() {
         if (hasNews) {
             hasNews = false;
@@ -183,7 +188,7 @@ public final class AuditTrail implements AutoCloseable {
         }
     }
 
-    /** Writes the pending outcomes. If that fails, it returns the problem and keeps the outcomes for the next write. */
+    /** Writes the pending outcomes. If that fails, returns the error and keeps the outcomes for the next write. */
     private Optional<Problem> writeOutcomes() {
         Optional<Problem> problem = unwritten.isEmpty() ? Optional.empty() : log.appendAll(List.copyOf(unwritten));
         if (problem.isEmpty()) {

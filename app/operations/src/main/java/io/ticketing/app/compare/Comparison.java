@@ -16,8 +16,9 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Compares two recordings that are aligned at their starts. It provides their totals, and their keys at any offset from
- * the start. The files stay open until it is closed. This class is not thread-safe.
+ * Compares two recordings of a server's lock activity, which are aligned at their starts. It provides their total
+ * counts and durations, and the state of their keys at any offset from the start. The files stay open until the
+ * comparison is closed. This class is not thread-safe.
  */
 public final class Comparison implements AutoCloseable {
     private final Recording first;
@@ -71,12 +72,12 @@ public final class Comparison implements AutoCloseable {
         return secondTotals;
     }
 
-    /** Returns the defects found in the second recording's file. */
+    /** Returns the defects, such as damaged data, that were found in the second recording's file. */
     public List<RecordingDefect> flawsOfSecond() {
         return second.defects();
     }
 
-    /** Returns the totals of every key that has events in either recording. */
+    /** Returns the event counts and durations of every key that has events in either recording. */
     public List<KeyTotals> keyTotals() {
         return KeyTotals.of(firstTotals, secondTotals);
     }
@@ -104,8 +105,8 @@ public final class Comparison implements AutoCloseable {
     }
 
     /**
-     * Returns the files that do not show the keys at this offset, because the recording had ended or was not receiving
-     * data from the server.
+     * Returns the files of the recordings that do not know the state of the keys at this offset from their start,
+     * because the recording had ended or was not receiving data from the server.
      */
     public List<Path> filesWithoutDataAt(long offsetNanos) {
         List<Path> blind = new ArrayList<>();

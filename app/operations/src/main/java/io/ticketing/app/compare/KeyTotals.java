@@ -6,11 +6,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The totals of one key in two recordings. */
+/** The event counts and durations of one key in each of two recordings. */
 public record KeyTotals(Key key, Totals first, Totals second) {
     /**
-     * Returns the totals of every key that has events in either recording and whose totals are known in both. The keys
-     * whose waits differ most come first; ties are ordered by the difference in their counts.
+     * Returns the totals (event counts and durations) of every key that has events in either recording and whose totals
+     * are known in both. The keys whose 99th-percentile wait times differ most come first; ties are ordered by the
+     * difference in their counts.
      */
     public static List<KeyTotals> of(RecordingTotals first, RecordingTotals second) {
         return Stream.concat(first.byKey().keySet().stream(), second.byKey().keySet().stream())

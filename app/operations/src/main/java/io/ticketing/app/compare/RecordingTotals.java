@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The totals of a whole recording. Events that the server reported from before the start of the recording are not
- * counted. Instances are immutable.
+ * The event counts and durations of a whole recording, overall and for each key. Events that the server reported from
+ * before the start of the recording are not counted. Instances are immutable.
  *
  * @param events the number of events that were seen
  * @param missed the number of events that were missed
@@ -23,10 +23,16 @@ import java.util.stream.Collectors;
  */
 public record RecordingTotals(
         Path file, long lengthNanos, long events, long missed, Totals all, Map<Key, Totals> byKey, long leftOut) {
-    /** The maximum number of keys with totals of their own. The first keys that have an event get them. */
+    /**
+     * The maximum number of keys for which events are counted separately. Keys are admitted in the order of their first
+     * event.
+     */
     public static final int MAX_KEYS = 10_000;
 
-    /** Returns whether the totals of this key are known, even if they are all zero. */
+    /**
+     * Returns whether this key's event counts are known, even if they are all zero. They are unknown if the key may
+     * have been left out because there were too many keys.
+     */
     boolean hasTotalsOf(Key key) {
         return leftOut == 0 || byKey.containsKey(key);
     }
@@ -59,8 +65,8 @@ public record RecordingTotals(
         }
 
         /**
-         * Counts one step. The missed events of a step happened before its first event, so they count only if that
-         * event is within the recording.
+         * Counts the events of one state update. The events that the update reports as missed happened before its first
+         * event, so they count only if that event is within the recording.
          */
         void add(Changes changes) {
             if (changes.events().isEmpty() || isSinceStart(changes.events().getFirst())) {

@@ -1,4 +1,4 @@
-/** Compares two recordings that are aligned at their starts. */
+/** Compares two recordings of a server's lock activity, which are aligned at their starts. */
 @NullMarked
 package io.ticketing.app.compare;
 

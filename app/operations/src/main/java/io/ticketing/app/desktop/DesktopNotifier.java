@@ -3,7 +3,7 @@ package io.ticketing.app.desktop;
 /** Shows desktop notifications, which are visible whichever window is in front. */
 @FunctionalInterface
 public interface DesktopNotifier {
-    /** An implementation for desktops without notifications. It always runs the fallback. */
+    /** An implementation for desktops without notifications. It always runs the caller's fallback action instead. */
     DesktopNotifier NONE = (_, _, otherwise) -> otherwise.run();
 
     /**

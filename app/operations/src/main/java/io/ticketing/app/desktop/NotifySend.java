@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Shows notifications on Linux desktops with the {@code notify-send} command. If the command is missing or no
- * notification service is running, the fallback is run. This class is thread-safe.
+ * notification service is running, the caller's fallback action is run instead. This class is thread-safe.
  */
 public final class NotifySend implements DesktopNotifier {
     private static final String COMMAND = "notify-send";
@@ -21,7 +21,7 @@ public final class NotifySend implements DesktopNotifier {
     /**
      * Creates an instance.
      *
-     * @param fx runs the fallback on the JavaFX thread
+     * @param fx runs the caller's fallback action on the JavaFX thread when a notification cannot be shown
      */
     public NotifySend(Executor fx) {
         this(COMMAND, fx);

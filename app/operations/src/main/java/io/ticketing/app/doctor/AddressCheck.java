@@ -4,7 +4,7 @@ import io.ticketing.protocol.AddressText;
 import io.ticketing.protocol.HostPort;
 import java.util.Optional;
 
-/** Parses the server address that the user gave, as the first of the doctor's checks. */
+/** Parses the server address that the user gave, as the first of the checks of {@code ticketing doctor}. */
 final class AddressCheck {
     static final String STEP = "address";
 

@@ -1,7 +1,7 @@
 package io.ticketing.app.doctor;
 
 /**
- * The result of one of the doctor's checks.
+ * The result of one of the checks of {@code ticketing doctor}.
  *
  * @param name the name of the check, in a word or two
  * @param detail what the check found, as text for the user

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Connects to a server's client port as a client would. It checks the wire version, whether the token is accepted, and
- * whether and how fast the server replies.
+ * Connects to a server's client port as a client would. It checks the protocol version, whether the client token is
+ * accepted, and whether and how fast the server replies.
  */
 final class ClientPortChecks {
     private static final String WIRE = "wire";
@@ -112,8 +112,8 @@ final class ClientPortChecks {
     }
 
     /**
-     * Skips the test requests for a cluster node on wire 0.4. That wire identifies the leader by its slot, which a
-     * client can follow only with the list of all nodes.
+     * Skips the test requests for a cluster node that uses protocol version 0.4. That version identifies the leader by
+     * its position in the node list, so a client can follow a redirect only if it has the addresses of all nodes.
      */
     private void leaveToCluster() {
         if (request.addresses().size() > 1) {
@@ -135,7 +135,8 @@ final class ClientPortChecks {
     }
 
     /**
-     * Records the result of the test requests. On wire 0.3, only the first reply shows whether the token was accepted.
+     * Records the result of the test requests. In protocol version 0.3, only the first reply shows whether the client
+     * token was accepted.
      */
     private void recordAnswer(ProbeRequests.Answer answer, WireVersion wire) {
         Optional<Refusal> refusal = answer.refusal();

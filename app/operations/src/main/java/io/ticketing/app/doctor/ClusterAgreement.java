@@ -61,7 +61,10 @@ record ClusterAgreement(List<QueriedNode> nodes) {
         return said.address() + " reports " + leader + " in term " + figures.getTerm();
     }
 
-    /** Returns whether nodes with the same applied index have different checksums, which must never happen. */
+    /**
+     * Returns whether nodes with the same applied index have different checksums of their lock state, which must never
+     * happen.
+     */
     boolean isDiverged() {
         return nodes.stream()
                 .collect(Collectors.groupingBy(

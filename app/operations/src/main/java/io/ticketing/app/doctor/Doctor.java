@@ -13,7 +13,8 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 
 /**
- * Checks all servers of a request in parallel, and then checks whether the nodes of a cluster agree with each other.
+ * Runs the checks of {@code ticketing doctor}. It checks all given servers in parallel, and then checks whether the
+ * nodes of a cluster agree with each other.
  */
 public final class Doctor {
     private final DoctorRequest request;

@@ -10,11 +10,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The servers that the doctor checks, and the credentials that it uses.
+ * The servers that {@code ticketing doctor} checks, and the credentials that it uses.
  *
- * @param addresses the address of a server, or those of all nodes of a cluster in slot order, as the user wrote them;
- *     at least one
- * @param observers the observer address of each server, or an empty list to use each client port + 100
+ * @param addresses the address of a server, or those of all nodes of a cluster in their configured order, as the user
+ *     wrote them; at least one
+ * @param observers the address of each server's observer (monitoring) port, or an empty list to use each client port +
+ *     100
  * @param timeout the timeout of each check that waits for the network
  */
 public record DoctorRequest(

@@ -8,7 +8,7 @@ import java.util.List;
  * @param subject the address as the user wrote it, or "cluster"
  */
 public record DoctorResult(String subject, List<CheckResult> steps) {
-    /** The subject of the checks that concern all nodes. */
+    /** The name that is shown in place of an address for the checks that concern all nodes. */
     public static final String CLUSTER = "cluster";
 
     public DoctorResult {

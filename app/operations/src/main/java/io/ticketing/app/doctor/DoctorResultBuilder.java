@@ -3,7 +3,7 @@ package io.ticketing.app.doctor;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects the check results for one subject, in order. This class is not thread-safe. */
+/** Collects the check results for one server or for the whole cluster, in order. This class is not thread-safe. */
 final class DoctorResultBuilder {
     private final String subject;
     private final List<CheckResult> steps = new ArrayList<>();

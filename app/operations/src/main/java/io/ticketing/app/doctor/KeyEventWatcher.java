@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches an observer port for an event about one key, until it is closed. The observer's signals arrive on a separate
- * thread.
+ * Watches a server's observer (monitoring) port for an event about one key, until the watcher is closed. The server's
+ * messages arrive on a separate thread.
  */
 final class KeyEventWatcher implements AutoCloseable {
     private static final int FIGURES_EVERY_MILLIS = 100;
@@ -85,8 +85,9 @@ final class KeyEventWatcher implements AutoCloseable {
     }
 
     /**
-     * Waits for the first statistics, which show that the subscription is active, and returns the server's welcome
-     * message. Returns empty if they do not arrive in time.
+     * Waits for the first statistics, which show that the subscription is active, and returns the welcome message in
+     * which the server describes itself. Returns empty if the statistics do not arrive in time, or if the connection
+     * failed or events may have been missed.
      */
     Optional<Welcome> awaitWelcome(Duration patience) throws InterruptedException {
         if (!settled.await(patience.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -105,8 +106,8 @@ final class KeyEventWatcher implements AutoCloseable {
     }
 
     /**
-     * Returns whether the watched server belongs to the same cluster as the other welcome message. Behind a tunnel, the
-     * leader address that a follower reports may lead to an unrelated server.
+     * Returns whether the watched server belongs to the same cluster as the server that sent the given welcome message.
+     * Behind a tunnel, the leader address that a follower reports may lead to an unrelated server.
      */
     boolean isOfClusterOf(Welcome other) {
         Welcome own = welcome;

@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
  * Checks that the nodes belong to one cluster and that the user's addresses match the cluster's configuration. It
  * performs no I/O.
  *
- * @param welcomes the welcome messages of the nodes whose observer port responded
+ * @param welcomes the messages in which the nodes describe themselves and their cluster, one from each node whose
+ *     observer (monitoring) port responded
  * @param given the client addresses that the user gave, in order
  */
 record NodeListCheck(List<Welcome> welcomes, List<HostPort> given) {
@@ -43,7 +44,7 @@ record NodeListCheck(List<Welcome> welcomes, List<HostPort> given) {
         return welcomes.stream().map(welcome -> lists(welcome).toString()).collect(Collectors.joining(" versus "));
     }
 
-    /** Returns the client addresses in slot order for each wire version. */
+    /** Returns, for each protocol version, the client addresses of the nodes in their configured order. */
     private static Map<String, List<String>> lists(Welcome welcome) {
         Map<String, List<String>> lists = new TreeMap<>();
         for (NodeAddress node : welcome.getNodesList()) {

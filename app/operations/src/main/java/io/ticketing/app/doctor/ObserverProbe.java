@@ -18,8 +18,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to one server's observer port, open until this probe is closed. The observer's signals arrive on a
- * separate thread.
+ * A connection to one server's observer (monitoring) port, open until this probe is closed. The server's messages
+ * arrive on a separate thread.
  */
 final class ObserverProbe implements AutoCloseable {
     private static final Duration PING_EVERY = Duration.ofMillis(100);
@@ -83,7 +83,10 @@ final class ObserverProbe implements AutoCloseable {
                 .orElseGet(() -> Optional.of("The observer port did not respond in time."));
     }
 
-    /** Returns whether the port responds as an observer port does, with either a welcome or a refusal. */
+    /**
+     * Returns whether the port responds as a Ticketing observer (monitoring) port does, by either accepting or refusing
+     * the session.
+     */
     boolean isObserverPort() throws InterruptedException {
         return refusal().isEmpty() || session.hasAnswered();
     }

@@ -13,7 +13,10 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
-/** Identifies a service that sends no greeting, by trying HTTP, TLS and the observer protocol in turn. */
+/**
+ * Identifies the service on a port that did not send Ticketing's greeting, by trying HTTP, TLS and Ticketing's observer
+ * (monitoring) protocol in turn.
+ */
 final class OtherServiceProbe {
     private static final byte[] WEB_REQUEST =
             "GET / HTTP/1.0\r\nConnection: close\r\n\r\n".getBytes(StandardCharsets.US_ASCII);

@@ -16,10 +16,11 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Prevents the console from showing one server's locks under another server's name. When the console connects to a node
- * that the operator configured, and the node's welcome message does not confirm both ports, {@link PortPairing} checks
- * the ports. If they belong to different servers, the store discards what it has shown. This listener runs on the state
- * thread.
+ * Prevents the console from showing one server's locks under another server's name, which happens if the configured
+ * client port and observer (monitoring) port belong to different servers. When the console connects to a node that the
+ * operator configured, and the node's welcome message does not list both ports, {@link PortPairing} checks the ports.
+ * If they belong to different servers, the console discards what it has shown. This listener runs on the thread that
+ * updates the console's state.
  */
 public final class PortGuard implements Store.Listener {
     private final Store store;
@@ -27,10 +28,13 @@ public final class PortGuard implements Store.Listener {
     private final Executor worker;
     private final Consumer<Problem> notices;
 
-    /** The id of the server that was last checked at each endpoint. */
+    /** The id of the server that was last checked at each pair of client and observer addresses. */
     private final Map<Endpoint, String> checked = new HashMap<>();
 
-    /** Sends the request that shows whether both ports belong to one server. It may block. */
+    /**
+     * Sends the request that shows whether a client port and an observer (monitoring) port belong to one server. It may
+     * block.
+     */
     @FunctionalInterface
     public interface Check {
         PortPairing.Verdict of(Target target, Endpoint endpoint) throws InterruptedException;
@@ -40,7 +44,8 @@ public final class PortGuard implements Store.Listener {
      * Creates a guard.
      *
      * @param worker runs the checks
-     * @param notices receives a notice, on the state thread, if the ports of a read-only server cannot be verified
+     * @param notices receives a notice, on the thread that updates the console's state, if the ports cannot be checked
+     *     because the server is marked read-only
      */
     public PortGuard(Store store, Check check, Executor worker, Consumer<Problem> notices) {
         this.store = store;
@@ -54,8 +59,8 @@ public final class PortGuard implements Store.Listener {
         if (changes.newServer() && changes.replaceAll()) {
             checked.clear();
         }
-        // Wait until the keys are live: by then the target also has the read-only and production marks of the cluster's
-        // other nodes.
+        // Wait until the console shows current keys. By then it has discovered the cluster's other nodes, and knows
+        // whether any of them is marked as read-only or production.
         if (state.target().isPresent() && !state.sandbox() && state.link().isLive()) {
             for (NodeState node : state.nodes().all()) {
                 if (!node.isDiscovered() && node.isLive()) {

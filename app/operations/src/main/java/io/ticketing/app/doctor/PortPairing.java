@@ -26,15 +26,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Determines whether a client port and an observer port belong to the same server or cluster. The addresses do not show
- * this, because tunnels and containers change them. Instead, a release that changes nothing is sent to the client port,
- * and must then appear among the observer's events. All server versions answer such a release.
+ * Determines whether a client port and an observer (monitoring) port belong to the same server or cluster. The
+ * addresses do not show this, because tunnels and containers change them. Instead, a release that changes nothing is
+ * sent to the client port, and must then appear among the events on the observer port. All server versions answer such
+ * a release.
  *
  * <p>This class is thread-safe. {@link #check} blocks for at most a few seconds.
  */
 public final class PortPairing {
 
-    /** How long to wait for the event. A busy server reports events as missed before they lag this far behind. */
+    /**
+     * How long to wait for the event of the test release. An overloaded server reports events as missed before they lag
+     * this far behind.
+     */
     private static final Duration EVENT_TIMEOUT = Duration.ofSeconds(3);
 
     private final ClientOptions client;
@@ -62,7 +66,7 @@ public final class PortPairing {
         this.timeout = timeout;
     }
 
-    /** Creates a check that uses this target's tokens and TLS settings. */
+    /** Creates a check that uses the tokens and TLS settings of the given server or cluster. */
     public static PortPairing of(Target target, Optional<IdentityFingerprint> identity) {
         return new PortPairing(
                 target.clientOptions().withIdentity(identity),
@@ -71,8 +75,8 @@ public final class PortPairing {
     }
 
     /**
-     * Returns whether both ports are on one host and the server's welcome message lists both port numbers. In that case
-     * no test request is needed.
+     * Returns whether the client port and the observer (monitoring) port are on one host and the server's welcome
+     * message lists both port numbers. In that case no test request is needed.
      */
     public static boolean isNamedIn(Welcome welcome, Endpoint endpoint) {
         if (!endpoint.isOnOneHost() || welcome.getSlot() >= welcome.getNodesCount()) {
@@ -84,12 +88,15 @@ public final class PortPairing {
                         .endsWith(":" + endpoint.client().port()));
     }
 
-    /** Returns the problem which reports that these ports belong to different servers. */
+    /** Returns the error message which reports that this client port and observer port belong to different servers. */
     public static Problem mismatchProblem(Endpoint endpoint) {
         return AppProblem.of("ports.differ", endpoint.observer(), endpoint.client());
     }
 
-    /** Returns the problem which reports that these ports of a read-only server could not be checked. */
+    /**
+     * Returns the message which reports that this client port and observer port were not checked, because the server is
+     * marked read-only.
+     */
     public static Problem uncheckedProblem(Endpoint endpoint) {
         return AppProblem.of("ports.unchecked", endpoint.observer(), endpoint.client());
     }

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Sends test requests that change nothing. Each is a release of a key that no client holds, to which a server replies N
- * (not the current token).
+ * Sends test requests that change nothing. Each is a release of a key that no client holds, to which a server replies
+ * that the fencing token is not the current one.
  */
 final class ProbeRequests {
     private static final int TRIES = 5;
@@ -32,7 +32,10 @@ final class ProbeRequests {
         this.timeout = timeout;
     }
 
-    /** Returns the client options with the request's tokens, TLS settings and timeout. */
+    /**
+     * Returns the client options with the tokens, TLS settings and timeout that the user gave to {@code ticketing
+     * doctor}.
+     */
     static ClientOptions options(DoctorRequest request, ClientOptions base) {
         return new ClientOptions(
                 base.addresses(),

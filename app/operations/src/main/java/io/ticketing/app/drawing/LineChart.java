@@ -87,7 +87,7 @@ public record LineChart(
                 .toList();
     }
 
-    /** Draws the chart over the whole area of the sketch. Draws nothing if the area is too small. */
+    /** Draws the chart over the whole area of the builder. Draws nothing if the area is too small. */
     public void draw(DrawingBuilder builder) {
         if (plotWidth(builder) < builder.em() || yOf(builder, 0) <= yOf(builder, 1)) {
             return;

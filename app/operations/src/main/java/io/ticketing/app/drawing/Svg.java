@@ -7,7 +7,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Map;
 
-/** Writes a drawing as SVG 1.1, with one element for each mark. See https://www.w3.org/TR/SVG11. */
+/** Writes a drawing as SVG 1.1, with one element for each shape. See https://www.w3.org/TR/SVG11. */
 public final class Svg {
     private static final String FONT = "system-ui, 'Segoe UI', Roboto, 'DejaVu Sans', sans-serif";
 
@@ -16,8 +16,8 @@ public final class Svg {
     /**
      * Creates a writer.
      *
-     * @param colours a CSS colour, such as {@code #1f6f43}, for {@link ThemeColour#SURFACE} and for every ink that the drawings
-     *     use
+     * @param colours a CSS colour, such as {@code #1f6f43}, for {@link ThemeColour#SURFACE} and for every other theme
+     *     colour that the drawings use
      */
     public Svg(Map<ThemeColour, String> colours) {
         this.colours = Map.copyOf(colours);

@@ -16,8 +16,8 @@ public sealed interface Cell {
     record Text(String text) implements Cell {}
 
     /**
-     * An empty cell in a field that the JSON output of commands always includes. That output contains {@code inJson};
-     * exports omit the value.
+     * An empty cell in a field that the {@code --json} output of commands always includes. That output contains
+     * {@code inJson} as the field's value, whereas exported files omit the value.
      */
     record Blank(String inJson) implements Cell {}
 
@@ -41,8 +41,8 @@ public sealed interface Cell {
     record Fraction(double number) implements Cell {}
 
     /**
-     * An unsigned 64-bit number, such as a token or an owner. JSON contains it as a string of digits, because JSON
-     * parsers round large numbers.
+     * An unsigned 64-bit number, such as a fencing token or a lock owner's id. JSON contains it as a string of digits,
+     * because JSON parsers round large numbers.
      */
     record Unsigned(long number) implements Cell {}
 
@@ -57,7 +57,10 @@ public sealed interface Cell {
         return text.isEmpty() ? NOTHING : new Text(text);
     }
 
-    /** Returns a text cell, or a {@link Blank} if the text is empty. */
+    /**
+     * Returns a text cell. For an empty text it returns a {@link Blank}, which exported files omit but the JSON output
+     * of commands includes.
+     */
     static Cell textOrBlank(String text) {
         return text.isEmpty() ? new Blank("") : new Text(text);
     }

@@ -5,7 +5,7 @@ import java.util.function.Supplier;
 
 /** A table or chart whose current content can be exported. */
 public sealed interface Exportable {
-    /** Returns the id that is used in string keys, file names and tests. */
+    /** Returns the id that is used in the keys of translated texts, file names and tests. */
     String id();
 
     /** Returns an exportable that runs {@code first} on the JavaFX thread before it takes the content. */

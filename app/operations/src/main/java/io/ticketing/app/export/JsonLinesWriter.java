@@ -26,7 +26,10 @@ public final class JsonLinesWriter {
         sheet.source().forEach(row -> to.write(JSON.writeValueAsString(object(sheet, row, false)) + "\n"));
     }
 
-    /** Returns a row as commands print it. Unlike an exported row, it includes {@linkplain Cell.Blank blank} fields. */
+    /**
+     * Returns a row as the JSON output of commands contains it. Unlike an exported row, it includes the empty fields
+     * that are marked as {@link Cell.Blank}.
+     */
     public <R> Map<String, Object> commandJson(Sheet<R> sheet, R row) {
         return object(sheet, row, true);
     }

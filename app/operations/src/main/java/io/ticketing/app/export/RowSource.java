@@ -12,9 +12,9 @@ import java.util.List;
 @FunctionalInterface
 public interface RowSource<R> {
     /**
-     * Passes each row to the taker, in order.
+     * Passes each row to the consumer, in order.
      *
-     * @throws IOException if the taker throws it
+     * @throws IOException if the consumer throws it
      */
     void forEach(RowConsumer<? super R> consumer) throws IOException;
 

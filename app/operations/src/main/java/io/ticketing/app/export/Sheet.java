@@ -16,7 +16,8 @@ public record Sheet<R>(List<Field<R>> fields, RowSource<R> source) implements Ta
      * A column of the table.
      *
      * @param name the column's name, which is the same in every format and language so that scripts can rely on it
-     * @param followsNames whether the column comes after the columns that a table of names adds
+     * @param followsNames whether the column comes after the extra columns, such as service and team, that are added
+     *     when the user has mapped keys and addresses to services
      */
     public record Field<R>(String name, Function<R, Cell> value, boolean followsNames) {
         public Field(String name, Function<R, Cell> value) {
@@ -62,7 +63,7 @@ public record Sheet<R>(List<Field<R>> fields, RowSource<R> source) implements Ta
         return fields.stream().map(Field::name).toList();
     }
 
-    /** Passes the cells of each row to the taker, in order. */
+    /** Passes the cells of each row to the consumer, in order. */
     void forEach(RowSource.RowConsumer<List<Cell>> consumer) throws IOException {
         source.forEach(row -> consumer.accept(
                 fields.stream().map(field -> field.value().apply(row)).toList()));

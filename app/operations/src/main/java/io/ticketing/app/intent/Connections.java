@@ -13,8 +13,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages the connections to one target: a client, and an observer session for each node. It opens, changes and closes
- * them to match the state. Use it only on the thread of the {@link IntentRunner}.
+ * Manages the connections to one server or cluster: a client for lock requests, and an observer (monitoring) session
+ * for each node. It opens, changes and closes these connections to match the console's state. Use it only on the thread
+ * of the {@link IntentRunner}.
  */
 final class Connections implements AutoCloseable {
     private final Store store;
@@ -31,8 +32,8 @@ final class Connections implements AutoCloseable {
     }
 
     /**
-     * Returns whether these connections were opened for this very instance. An equal target that was chosen again does
-     * not count.
+     * Returns whether these connections were opened for this very {@link Target} object. If the operator selects the
+     * same server again, the new object is equal but does not count.
      */
     @SuppressWarnings("ReferenceEquality")
     boolean isTo(Target chosen) {
@@ -69,7 +70,7 @@ final class Connections implements AutoCloseable {
                 target, node, subscription, signal -> store.dispatch(new Action.Observed(target, node, signal)));
     }
 
-    /** Subscribes to the wait queues of these keys at the node that supplies the keys. */
+    /** Subscribes to the wait queues of these keys at the node from which the console gets the lock state. */
     void watchQueues(Set<Key> keys) {
         sessions.watchQueues(keys);
     }

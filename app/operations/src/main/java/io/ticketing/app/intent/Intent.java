@@ -12,9 +12,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Something that the operator wants done. An intent returns no result; its effect appears in the store's state. */
+/**
+ * A command from the operator to the console, such as to connect or to release a lock. A command returns no result; its
+ * effect appears in the console's state.
+ */
 public sealed interface Intent {
-    /** Connects to this target, and disconnects from the previous one. */
+    /** Connects to this server or cluster, and disconnects from the previous one. */
     record Connect(Target target) implements Intent {}
 
     /** Starts the embedded server, optionally with a demo load, and connects to it. */
@@ -30,13 +33,13 @@ public sealed interface Intent {
         }
     }
 
-    /** Disconnects from the current target. */
+    /** Disconnects from the current server or cluster. */
     record Disconnect() implements Intent {}
 
     /** Subscribes to the wait queues of these keys. */
     record WatchQueues(Set<Key> keys) implements Intent {}
 
-    /** An intent that sends a request to the server. */
+    /** An operator's command that sends a lock request to the server. */
     sealed interface Request extends Intent {}
 
     /**
@@ -47,22 +50,26 @@ public sealed interface Intent {
      */
     record RequestTo(Optional<Target> shown, Request request) implements Intent {}
 
-    /** Binds a request to the server that is shown now. Other intents are returned unchanged. */
+    /**
+     * Binds a lock request to the server that is shown now, so that it cannot be sent to another server. Commands that
+     * send no request are returned unchanged.
+     */
     default Intent to(Optional<Target> shown) {
         return this instanceof Request request ? new RequestTo(shown, request) : this;
     }
 
-    /** Acquires a key. The owner is unsigned. */
+    /** Acquires a key. The owner id is an unsigned number. */
     record Acquire(Key key, int waitSeconds, int leaseSeconds, long owner) implements Request {}
 
     /**
-     * Releases a lock that was granted to this console. Any other lock is refused, and needs a {@link ForceRelease}.
+     * Releases a lock that was granted to this console. A release of any other lock is refused; that needs a
+     * {@link ForceRelease}.
      *
      * @param key the key that the operator acts on
-     * @param keys all keys of the grant, because a key set is always released as a whole
+     * @param keys all keys of the grant, because keys that were acquired together are always released together
      */
     record Release(Key key, KeySet keys, long fencingToken) implements Request {
-        /** Releases a single key that is not part of a key set. */
+        /** Releases a key that was acquired alone, not together with other keys. */
         public Release(Key key, long fencingToken) {
             this(key, KeySet.of(key), fencingToken);
         }
@@ -86,15 +93,15 @@ public sealed interface Intent {
         }
     }
 
-    /** Removes the finished requests from the list. */
+    /** Removes the finished requests from the console's list of requests. */
     record ClearRequests() implements Intent {}
 
     /**
-     * Compares the keys of the follower at this observer address with the leader's keys. An empty address ends the
-     * comparison.
+     * Compares the keys of the follower that has this observer (monitoring) address with the leader's keys. An empty
+     * address ends the comparison.
      */
     record ShowReplica(Optional<HostPort> node) implements Intent {}
 
-    /** Acknowledges the warning that the states of some nodes differ. */
+    /** Acknowledges the warning that some nodes of the cluster have different lock states. */
     record AcknowledgeDivergences() implements Intent {}
 }

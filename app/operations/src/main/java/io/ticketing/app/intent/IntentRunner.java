@@ -34,9 +34,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs intents in order on its own thread. The console opens connections and sends requests only here, so this class
- * also refuses the requests that are not permitted. Each request is written to the audit trail before it is sent.
- * Results are dispatched to the store as actions.
+ * Runs the operator's commands (intents) in order on its own thread. The console opens connections and sends requests
+ * only here, so this class also refuses the requests that are not permitted. Each request is written to the audit trail
+ * before it is sent. Results are reported by updating the console's state.
  */
 public final class IntentRunner implements AutoCloseable {
     private final ExecutorService thread = new SerialExecutor("console-intents");
@@ -50,9 +50,9 @@ public final class IntentRunner implements AutoCloseable {
     private @Nullable Connections connections;
     private Set<Key> watched = Set.of();
     private long lastRequestId;
-    /** Accessed only on the state thread. */
+    /** Accessed only on the thread that updates the console's state. */
     private WantedConnections lastWanted = WantedConnections.of(ConsoleState.EMPTY);
-    /** Accessed only on the state thread. */
+    /** Accessed only on the thread that updates the console's state. */
     private List<RequestEntry> lastRequests = List.of();
 
     public IntentRunner(
@@ -72,8 +72,8 @@ public final class IntentRunner implements AutoCloseable {
     }
 
     /**
-     * Updates the connections and the audit trail after a change of state. Only the state knows which nodes exist and
-     * which node leads.
+     * Updates the connections and the audit trail after the console's state has changed. Only that state records which
+     * nodes exist and which node leads.
      */
     private void follow(ConsoleState state) {
         WantedConnections wanted = WantedConnections.of(state);
@@ -93,8 +93,8 @@ public final class IntentRunner implements AutoCloseable {
         if (current == null || wanted.target().filter(current::isTo).isEmpty()) {
             return;
         }
-        // A newly discovered node may be marked as production or read-only. All views take these marks from the target,
-        // so reconnect with a target that has them.
+        // A newly discovered node may be marked as production or read-only. All views read these marks from the Target
+        // object, so reconnect with a Target that has the marks.
         Target target = current.target();
         List<HostPort> found = wanted.clientAddresses().stream()
                 .filter(node -> !target.clients().contains(node))
@@ -107,7 +107,10 @@ public final class IntentRunner implements AutoCloseable {
         }
     }
 
-    /** Runs the intent asynchronously. Any thread may call this method. Intents are dropped after {@link #close}. */
+    /**
+     * Runs the operator's command asynchronously. Any thread may call this method. Commands are dropped after
+     * {@link #close}.
+     */
     public void run(Intent intent) {
         thread.execute(() -> runNow(intent));
     }
@@ -231,12 +234,12 @@ public final class IntentRunner implements AutoCloseable {
         });
     }
 
-    /** The target of a request, and the client that sends it. */
+    /** The server or cluster to which a request goes, and the client that sends the request. */
     private record Route(Target target, TicketingClient client) {}
 
     /**
-     * Adds the request to the list and returns its route. If the request may not be sent, it is ended as refused and
-     * the result is empty.
+     * Adds the request to the console's list of requests, and returns the server and the client for sending it. If the
+     * request may not be sent, it is marked as refused and the result is empty.
      */
     private Optional<Route> start(RequestEntry entry, Optional<Problem> whyNot) {
         store.dispatch(new Action.RequestStarted(entry));
@@ -307,7 +310,7 @@ public final class IntentRunner implements AutoCloseable {
         }
     }
 
-    /** Closes all connections and the sandbox, and waits until they are closed. */
+    /** Closes all connections, stops any demo server or local cluster, and waits until that is done. */
     @Override
     public void close() {
         if (thread.isShutdown()) {

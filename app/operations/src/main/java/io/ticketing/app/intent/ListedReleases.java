@@ -20,7 +20,7 @@ final class ListedReleases {
     private final RequestEntry entry;
 
     /**
-     * Creates the entry for these releases.
+     * Creates the single entry that represents these releases in the list of requests.
      *
      * @param nextId supplies the entry's id if there is more than one release
      */
@@ -50,7 +50,10 @@ final class ListedReleases {
         return releases.size() > 1;
     }
 
-    /** Returns the entry's status, given the results of the releases that have finished so far. */
+    /**
+     * Returns the status to show for the whole force release, given the results of the individual releases that have
+     * finished so far.
+     */
     RequestStatus status(List<ReleaseResult> results, long nowNanos) {
         if (!isBatch()) {
             return results.getFirst().status();

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 /** Opens connections to servers. Tests replace it with a fake. */
 public interface Network {
     /**
-     * Opens a client for the target.
+     * Opens a client for sending lock requests to a server or cluster.
      *
      * @param addresses the address of the server, or the addresses of all nodes of the cluster
      * @param connection called on the client's thread whenever the connection state changes
@@ -21,9 +21,9 @@ public interface Network {
     TicketingClient client(Target target, List<HostPort> addresses, Consumer<ConnectionState> connection);
 
     /**
-     * Opens an observer session with one node of the target.
+     * Opens an observer (monitoring) session with one node of a server or cluster.
      *
-     * @param node the node's observer address
+     * @param node the address of the node's observer port
      */
     ObserverSession observe(Target target, HostPort node, ObserverSubscription subscription, Consumer<Signal> signals);
 }

@@ -16,8 +16,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 
 /**
- * Feeds a store by observing a server or all nodes of a cluster. It opens no client connection, so it cannot send
- * requests. It adjusts its sessions to the store's state on a background thread.
+ * Keeps the console's state up to date by monitoring a server or all nodes of a cluster. It opens no client connection,
+ * so it cannot send requests. It adjusts its sessions to that state on a background thread.
  */
 public final class ObserveOnlyConnections implements AutoCloseable {
     private final ExecutorService thread = new SerialExecutor("watching");
@@ -26,25 +26,28 @@ public final class ObserveOnlyConnections implements AutoCloseable {
     private final SessionOpener network;
     private final ObserverSessions sessions = new ObserverSessions(this::observe);
     private final Store.Subscription following;
-    /** Accessed only on the state thread. */
+    /** Accessed only on the thread that updates the console's state. */
     private List<WantedConnections.Session> last = List.of();
 
-    /** Accessed only on the state thread. */
+    /** Accessed only on the thread that updates the console's state. */
     private ObserverSubscription scope;
 
-    /** Opens observer sessions. */
+    /** Opens sessions with the observer (monitoring) port of a node. */
     @FunctionalInterface
     public interface SessionOpener {
         /** Opens a session with the node at this observer address. */
         ObserverSession observe(HostPort node, ObserverSubscription subscription, Consumer<Signal> signals);
     }
 
-    /** Makes this target the store's current target, and observes all of its keys and events. */
+    /** Makes the given server or cluster the current one in the store, and observes all of its keys and events. */
     public ObserveOnlyConnections(Store store, Target target, SessionOpener network) {
         this(store, target, ObserverSubscription.EVERYTHING, network);
     }
 
-    /** Makes this target the store's current target, and observes only the keys, queues and events in {@code scope}. */
+    /**
+     * Makes the given server or cluster the current one in the store, and observes only the keys, queues and events in
+     * {@code scope}.
+     */
     public ObserveOnlyConnections(Store store, Target target, ObserverSubscription scope, SessionOpener network) {
         this.scope = scope;
         this.store = store;
@@ -54,7 +57,10 @@ public final class ObserveOnlyConnections implements AutoCloseable {
         store.dispatch(new Action.TargetChosen(target, false));
     }
 
-    /** Changes which keys, queues and events are observed. Call it only on the state thread. */
+    /**
+     * Changes which keys, queues and events are observed. Call this method only on the thread that updates the
+     * console's state.
+     */
     public void subscribe(ObserverSubscription next) {
         scope = next;
         follow(store.state());

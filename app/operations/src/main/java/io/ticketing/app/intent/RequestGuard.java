@@ -15,26 +15,32 @@ import java.util.function.Function;
  * shortcut or menu can bypass it.
  *
  * @param readOnly whether the whole console is read-only
- * @param savedSafeguards returns the safeguards that are saved for the servers at the given client addresses; it may be called
- *     on any thread
+ * @param savedSafeguards returns the production and read-only marks that are saved for the servers at the given client
+ *     addresses; it may be called on any thread
  */
 public record RequestGuard(boolean readOnly, Function<List<HostPort>, Safeguards> savedSafeguards) {
-    /** Creates a permission for a console without saved servers. */
+    /** Creates a guard for a console without saved servers. */
     public RequestGuard(boolean readOnly) {
         this(readOnly, _ -> Safeguards.NONE);
     }
 
-    /** Returns the target with the safeguards added that any profile has saved for these nodes. */
+    /**
+     * Returns the given server or cluster with every production or read-only mark added that any saved server profile
+     * has for these nodes.
+     */
     Target withSavedSafeguards(List<HostPort> nodes, Target target) {
         return target.with(target.safeguards().and(savedSafeguards.apply(nodes)));
     }
 
-    /** Marks the target as read-only if the whole console is read-only, so that all views show the restriction. */
+    /**
+     * Marks the given server or cluster as read-only if the whole console is read-only, so that all views show the
+     * restriction.
+     */
     Target withSafeguards(Target target) {
         return readOnly ? target.with(new Safeguards(target.safeguards().production(), true)) : target;
     }
 
-    /** Returns the reason why no request may be sent to this target, or empty if requests are allowed. */
+    /** Returns the reason why no request may be sent to this server or cluster, or empty if requests are allowed. */
     Optional<Problem> refusalReason(Target target) {
         if (readOnly) {
             return Optional.of(AppProblem.of("readonly.console"));
@@ -42,7 +48,7 @@ public record RequestGuard(boolean readOnly, Function<List<HostPort>, Safeguards
         return ForceReleaser.checkReadOnly(target);
     }
 
-    /** Returns a problem unless the target is the server that was shown when the operator made the request. */
+    /** Returns an error unless {@code target} is the server that was shown when the operator made the request. */
     Optional<Problem> refusalReason(Target target, Optional<Target> shown) {
         return shown.filter(target::equals).isPresent()
                 ? Optional.empty()

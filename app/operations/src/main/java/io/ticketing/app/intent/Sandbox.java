@@ -20,7 +20,7 @@ public interface Sandbox extends AutoCloseable {
 
     /** The result of starting a server or a cluster. */
     sealed interface Start {
-        /** The server or cluster is running at this target. */
+        /** The server or cluster is running, and {@code target} has its addresses. */
         record Running(Target target) implements Start {}
 
         /** The server or cluster could not be started. */

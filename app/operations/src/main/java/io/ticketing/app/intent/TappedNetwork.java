@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A network that copies the signals of its observer sessions to a {@link SignalBuffer}, so that recording needs no
- * extra sessions on the servers.
+ * Wraps a {@link Network} and copies everything that its observer (monitoring) sessions receive to a
+ * {@link SignalBuffer}, so that making a recording needs no extra sessions on the servers.
  */
 public record TappedNetwork(Network network, SignalBuffer tap) implements Network {
     @Override

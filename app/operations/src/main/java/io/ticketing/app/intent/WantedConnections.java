@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The connections that a state requires: an observer session with every node that has not refused the console, and a
- * client for all nodes. Only the leader's session subscribes to both keys and events.
+ * The connections that the console's current state requires: an observer (monitoring) session with every node that has
+ * not refused the console, and a client for all nodes. Only the leader's session subscribes to both keys and events.
  *
- * @param target the target, or empty if there should be no connection
+ * @param target the server or cluster, or empty if there should be no connection
  * @param clientAddresses the addresses to which requests are sent
  */
 record WantedConnections(Optional<Target> target, List<Session> sessions, List<HostPort> clientAddresses) {
@@ -28,8 +28,9 @@ record WantedConnections(Optional<Target> target, List<Session> sessions, List<H
      */
     record Session(HostPort node, ObserverSubscription subscription, int snapshotGeneration) {
         /**
-         * Returns this session narrowed to the given scope. If the scope wants only new events, every node is asked for
-         * them, because subscribing to a new leader after it has become known would miss its first events.
+         * Returns this session narrowed to the keys and events that {@code scope} selects. If the scope asks for only
+         * new events, every node is asked for them, because subscribing to a new leader after it has become known would
+         * miss its first events.
          */
         Session within(ObserverSubscription scope) {
             boolean events = scope.events() && (subscription.events() || !scope.eventsFromOldest());

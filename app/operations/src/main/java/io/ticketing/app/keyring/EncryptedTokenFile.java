@@ -138,8 +138,8 @@ public final class EncryptedTokenFile implements Keyring {
     }
 
     /**
-     * Returns the name of an entry in the file. Names and tokens are separated by NUL, which cannot occur in a kind, a
-     * server address or a typed token.
+     * Returns the name of an entry in the file. Names and tokens are separated by NUL, which cannot occur in a secret's
+     * name, a server address or a token that the user typed.
      */
     private static String name(SecretId entry) {
         return entry.kind() + " " + entry.server();

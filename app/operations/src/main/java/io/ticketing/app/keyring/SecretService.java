@@ -96,8 +96,8 @@ final class SecretService implements Keyring {
     }
 
     /**
-     * Maps a native error to a problem. The codes are from libsecret's SecretError, and from GLib's GDBusError and
-     * GIOErrorEnum, which report a missing service or bus.
+     * Maps a native error to an error message for the user. The codes are from libsecret's SecretError, and from GLib's
+     * GDBusError and GIOErrorEnum, which report a missing service or bus.
      */
     private static Problem problem(String domain, int code, String message) {
         boolean locked = domain.startsWith("secret") && code == 2;

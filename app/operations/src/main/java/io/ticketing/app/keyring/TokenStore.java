@@ -13,8 +13,8 @@ import java.security.SecureRandom;
 import java.util.Optional;
 
 /**
- * Stores the tokens of saved servers, in the keyring or file that each profile specifies. Calls may block while the
- * user enters a password. This class is thread-safe.
+ * Stores the authentication tokens of saved servers, in the system keyring or the encrypted file, as each server's
+ * profile specifies. Calls may block while the user enters a password. This class is thread-safe.
  */
 public final class TokenStore {
     private final Keyring system;
@@ -69,15 +69,15 @@ public final class TokenStore {
     }
 
     /**
-     * Unlocks the token file, or creates it. Returns the problem if that fails. The passphrase array is overwritten
-     * with zeros.
+     * Unlocks the token file, or creates it. Returns the error if that fails. The passphrase array is overwritten with
+     * zeros.
      */
     public Optional<Problem> open(char[] passphrase) {
         return tried(() -> file.open(passphrase));
     }
 
     /**
-     * Stores the tokens that are not empty, and leaves any other stored token unchanged. Returns the problem if that
+     * Stores the tokens that are not empty, and leaves any other stored token unchanged. Returns the error if that
      * fails.
      */
     public Optional<Problem> store(TokenStorage storage, String server, Tokens tokens) {
@@ -99,7 +99,7 @@ public final class TokenStore {
         }
     }
 
-    /** Removes this server's tokens. Returns the problem if that fails, in which case they may still be stored. */
+    /** Removes this server's tokens. Returns the error if that fails, in which case the tokens may still be stored. */
     public Optional<Problem> delete(TokenStorage storage, String server) {
         return tried(() -> {
             for (SecretName name : SecretName.values()) {

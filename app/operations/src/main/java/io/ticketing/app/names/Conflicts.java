@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds prefixes and address ranges that a name table assigns to two different services. */
+/**
+ * Finds key prefixes and client address ranges that the user's name table (which maps them to services) assigns to two
+ * different services.
+ */
 final class Conflicts {
     private final Map<String, Service> byPrefix = new HashMap<>();
     private final Map<AddressRange, Service> byRange = new HashMap<>();
@@ -20,7 +23,10 @@ final class Conflicts {
         return found;
     }
 
-    /** Adds a row and returns its conflicts with the rows that were added before. */
+    /**
+     * Adds a mapping of a key prefix or address range to a service, and returns its conflicts with the mappings that
+     * were added before.
+     */
     List<Problem> add(NameRow row) {
         List<Problem> found = new ArrayList<>();
         if (!row.prefix().isEmpty()) {

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Reads the records below one row of headings. It handles entries, comments, section titles, and rows with merged
- * cells.
+ * Reads the CSV records below one row of headings, in a file that maps key prefixes and client addresses to services. A
+ * record may be such a mapping (an entry), a comment, a section title, or a row with merged cells.
  */
 final class CsvTable {
     private static final Pattern COMMENT = Pattern.compile("(?s)#( .*|[^,;\t|]*)");
@@ -18,8 +18,8 @@ final class CsvTable {
             List.of(NameField.SERVICE, NameField.TEAM, NameField.CONTACT, NameField.RUNBOOK);
 
     /**
-     * The number of cells that counts as strong evidence: a title rarely has this many values, and an entry rarely has
-     * this many known headings.
+     * The number of cells from which a guess about the kind of a CSV row is trusted: a title rarely has this many
+     * values, and a data row rarely has this many cells that look like known headings.
      */
     private static final int MIN_EVIDENCE_CELLS = 3;
 
@@ -28,7 +28,7 @@ final class CsvTable {
     private final CsvRecord.Separator separator;
     private final NamesCollector collector;
 
-    /** The fields of the entry in the previous record; empty if that record was not an entry. */
+    /** The fields of the previous CSV record; empty if that record was not a data row. */
     private Map<NameField, String> above = Map.of();
 
     private CsvTable(int headingsLine, CsvRecord headings, NamesCollector collector) {
@@ -47,7 +47,7 @@ final class CsvTable {
     }
 
     /**
-     * Returns whether a record in the middle of a file is a new row of headings, rather than an entry that happens to
+     * Returns whether a record in the middle of a file is a new row of headings, rather than a data row that happens to
      * use heading words, such as "key1,service1".
      */
     boolean isLaterHeadings(CsvRecord record) {
@@ -72,7 +72,7 @@ final class CsvTable {
         return separator;
     }
 
-    /** Handles a record that precedes the headings, and warns if it looks like an entry. */
+    /** Handles a record that precedes the headings, and warns if it looks like a data row. */
     void addTitle(int line, CsvRecord record) {
         if (record.cells().isEmpty()) {
             return;
@@ -143,7 +143,8 @@ final class CsvTable {
     }
 
     /**
-     * Returns whether the fields contain a value that is clearly a prefix or an address, rather than an ordinary word.
+     * Returns whether the fields contain a value that is clearly a key prefix or an IP address, rather than an ordinary
+     * word.
      */
     private static boolean hasKeysOrAddresses(Map<NameField, String> fields) {
         return PrefixText.split(fields.getOrDefault(NameField.PREFIX, "")).stream()
@@ -166,8 +167,8 @@ final class CsvTable {
     }
 
     /**
-     * Returns whether a row continues the previous entry. A spreadsheet saves a cell that spans several rows in the
-     * first row, and leaves it empty in the others.
+     * Returns whether a row belongs to the same service as the previous row. A spreadsheet saves a cell that spans
+     * several rows in the first of those rows, and leaves the cell empty in the others.
      */
     private static boolean continues(Map<NameField, String> previous, Map<NameField, String> fields) {
         return !previous.isEmpty()

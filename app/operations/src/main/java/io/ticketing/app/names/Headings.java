@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Maps the headings of a CSV table, or the keys of a YAML entry, to fields. */
+/**
+ * Maps the headings of a CSV table, or the keys of a YAML entry, to the known fields, such as key prefix, service and
+ * team.
+ */
 final class Headings {
     /** The fields that may be spread over several columns, such as "Prefix 1" and "Prefix 2". */
     private static final Set<NameField> LISTS = Set.of(NameField.PREFIX, NameField.ADDRESSES, NameField.CONTACT);
@@ -57,7 +60,7 @@ final class Headings {
         return columns.keySet();
     }
 
-    /** Returns whether there are enough columns for an entry: a service, and a prefix or addresses. */
+    /** Returns whether there are enough columns for a usable row: a service, and a key prefix or client addresses. */
     boolean areSufficient() {
         return columns.containsKey(NameField.SERVICE)
                 && (columns.containsKey(NameField.PREFIX) || columns.containsKey(NameField.ADDRESSES));

@@ -11,8 +11,9 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Converts the fields of one entry, from a file or a form, into rows. An invalid value is skipped with a remark, and
- * the rest of the entry is still used.
+ * Converts one entry from a file or a form, which may list several key prefixes and address ranges for a service, into
+ * rows that each have at most one prefix and one range. An invalid value is skipped with a warning, and the rest of the
+ * entry is still used.
  */
 final class NameEntry {
     static final int MAX_VALUE_LENGTH = 2_000;
@@ -58,7 +59,10 @@ final class NameEntry {
                 .toList();
     }
 
-    /** Returns the rows. The list is empty if all prefixes and addresses were skipped. */
+    /**
+     * Returns the entry's mappings of key prefixes and address ranges to its service. The list is empty if all prefixes
+     * and addresses were invalid.
+     */
     List<NameRow> rows() {
         return rows;
     }

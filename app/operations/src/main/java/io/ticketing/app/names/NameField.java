@@ -6,7 +6,10 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The columns of a name table, with the headings that users write for them. */
+/**
+ * The columns of a name table (the user's file that maps key prefixes and client addresses to services), with the
+ * headings that users write for them.
+ */
 public enum NameField {
     PREFIX(
             "(key|schlüssel)?(prefix|präfix)(es)?|keys?|schlüssel",
@@ -77,7 +80,10 @@ public enum NameField {
         return value.apply(row);
     }
 
-    /** Returns the value escaped for a file or an input field, so that {@link NameRow#read} restores it exactly. */
+    /**
+     * Returns a row's value in this column, escaped for a file or an input field, so that {@link NameRow#read} restores
+     * it exactly.
+     */
     public String escapedValue(NameRow row) {
         return this == PREFIX ? PrefixText.escape(of(row)) : of(row);
     }

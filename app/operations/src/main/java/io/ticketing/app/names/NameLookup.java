@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Looks up the service or host name for keys and addresses. The methods are thread-safe and never block. Results may
- * change over time, so views look them up again at each tick.
+ * Looks up the service that a key or a client address belongs to, and the host name of an address. The methods are
+ * thread-safe and never block. Results may change over time, so views look them up again each time they refresh.
  */
 public interface NameLookup {
     /** Returns the service with the longest prefix that matches the key. */
@@ -25,7 +25,7 @@ public interface NameLookup {
     /** Returns the key prefixes that are assigned to a service. */
     List<String> prefixes();
 
-    /** Returns whether no key or address can have a name. */
+    /** Returns whether there are no names to look up: no services are configured, and reverse DNS lookups are off. */
     boolean isEmpty();
 
     /** Returns the service name of this {@code host:port} or host, or else its reverse DNS name. */

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A row of a {@link NameTable}.
+ * Assigns a key prefix, a range of client addresses, or both, to a service. It is one row of a {@link NameTable}.
  *
  * @param prefix the prefix of the service's keys, or an empty string
  * @param addresses the address range of the service's clients, such as 10.0.3.0/24, or an empty string

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Maps key prefixes and address ranges to the services that a team has named. If two rows match equally well, the first
- * is used. The results never change, and this class is thread-safe.
+ * Maps key prefixes and client address ranges to the services that own them, as configured by the user. If two rows
+ * match equally well, the first is used. The results never change, and this class is thread-safe.
  */
 public final class NameTable implements NameLookup {
     /** A table without any names. */

@@ -25,7 +25,9 @@ import java.util.stream.Stream;
 public final class NamedFields {
     private NamedFields() {}
 
-    /** Returns whether names can be added to the values of this field. */
+    /**
+     * Returns whether a table column with this name contains keys or addresses, to which service names can be added.
+     */
     public static boolean isNamed(String field) {
         return field.equals("key") || field.equals("keys") || isAddress(field);
     }
@@ -34,7 +36,10 @@ public final class NamedFields {
         return field.equals("address") || field.endsWith("Address");
     }
 
-    /** Returns a cell's text with the name added, unless the text already contains the name. */
+    /**
+     * Returns the text of a key or address cell with its service or host name added, unless the text already contains
+     * that name.
+     */
     public static String withName(String field, Cell value, String text, NameLookup lookup) {
         if (isAddress(field)) {
             return value instanceof Cell.Text(String address) && !text.contains(lookup.client(address))
@@ -49,8 +54,8 @@ public final class NamedFields {
     }
 
     /**
-     * Returns the exports with extra name fields, such as {@code addressTeam}, appended to each table. Nothing is added
-     * while no names are configured.
+     * Returns the exports with extra columns appended to each table, such as {@code addressTeam}, which describe the
+     * service that each key or address belongs to. Nothing is added while no names are configured.
      */
     public static List<Exportable> addTo(List<Exportable> exports, NameLookup lookup) {
         return exports.stream()
@@ -77,14 +82,20 @@ public final class NamedFields {
                                 .orElse("") + "\t" + lookup.clientName(address).orElse("");
     }
 
-    /** Returns the JSON field {@code key} together with its name fields. */
+    /**
+     * Returns the JSON field {@code key}, together with the fields that describe the key's service, such as
+     * {@code keyService} and {@code keyTeam}.
+     */
     public static Map<String, Object> json(Key key, NameLookup lookup) {
         Sheet<Key> sheet =
                 new Sheet<>(List.of(new Sheet.Field<Key>("key", Cell.OfKey::new)), RowSource.of(List.of(key)));
         return new JsonLinesWriter(ZoneOffset.UTC).commandJson(addTo(sheet, lookup), key);
     }
 
-    /** Returns the table with name fields appended, or the same table if no names are configured. */
+    /**
+     * Returns the table with extra columns (service, team, contact and runbook) for each key or address column, and the
+     * host name for each address. Returns the same table if no names are configured.
+     */
     public static <R> Sheet<R> addTo(Sheet<R> sheet, NameLookup lookup) {
         if (lookup.isEmpty()) {
             return sheet;

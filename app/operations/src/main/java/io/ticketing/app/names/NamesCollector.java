@@ -12,7 +12,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 
-/** Collects the rows and warnings while a names file of any format is read. Line numbers start at 1. */
+/**
+ * Collects the rows and warnings while a CSV or YAML file that maps key prefixes and addresses to services is read.
+ * Line numbers start at 1.
+ */
 final class NamesCollector {
     private static final int MAX_ROWS = 10_000;
     private static final int MAX_WARNINGS = 20;
@@ -29,7 +32,8 @@ final class NamesCollector {
     private boolean hasLeftOut;
 
     /**
-     * Parses one entry and returns whether it produced any rows.
+     * Parses one entry of the file, and returns whether it maps at least one valid key prefix or address range to a
+     * service.
      *
      * @param line the line on which the entry begins
      * @param lineOf returns the line of each field
@@ -82,7 +86,8 @@ final class NamesCollector {
     }
 
     /**
-     * Warns about content that was skipped. Rewriting the file would delete that content, so rewriting is forbidden.
+     * Warns about content that was skipped. Rewriting the file would delete that content, so the console may no longer
+     * save changes to the file.
      */
     void leaveOut(int line, Problem problem) {
         hasLeftOut = true;
@@ -99,7 +104,10 @@ final class NamesCollector {
         }
     }
 
-    /** Records that the file has content that rewriting it would lose. */
+    /**
+     * Records that the console must not save changes to the file, because rewriting the file would lose some of its
+     * content, such as comments.
+     */
     void forbidRewriting() {
         isRewritable = false;
     }
@@ -109,7 +117,7 @@ final class NamesCollector {
     }
 
     /**
-     * Returns the rows and warnings.
+     * Returns the mappings that were read from the file, and the warnings.
      *
      * @throws InvalidValue if the file has entries but none of them is valid
      */

@@ -11,9 +11,10 @@ import java.nio.charset.Charset;
 import java.util.List;
 
 /**
- * Decodes a names file. In western locales Excel saves plain CSV as Windows-1252, so lines that are not valid UTF-8 are
- * decoded as Windows-1252, with a warning. {@link TextFile} does not guess encodings, because a wrong guess would
- * corrupt a token; here it would only garble a name.
+ * Decodes the bytes of a file that maps key prefixes and addresses to service names. In western locales Excel saves
+ * plain CSV as Windows-1252, so lines that are not valid UTF-8 are decoded as Windows-1252, with a warning.
+ * {@link TextFile} does not guess encodings, because a wrong guess would corrupt a token; here it would only garble a
+ * name.
  */
 final class NamesEncoding {
     private static final Charset WINDOWS_1252 = Charset.forName("windows-1252");

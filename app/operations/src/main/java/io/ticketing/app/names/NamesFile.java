@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * A file with a name table, which a team may share. It is CSV if its name ends in .csv, .tsv or .txt, and YAML
- * otherwise. The methods block on disk I/O and may be called from any thread. Every failure is thrown as an
- * {@link InvalidValue} whose message says what to do.
+ * A file that maps key prefixes and client addresses to services. A team may share the file. It is CSV if its name ends
+ * in .csv, .tsv or .txt, and YAML otherwise. The methods block on disk I/O and may be called from any thread. Every
+ * failure is thrown as an {@link InvalidValue} whose message says what to do.
  */
 public record NamesFile(Path path) {
     private static final int MAX_BYTES = 2 << 20;

@@ -23,8 +23,9 @@ import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
 /**
- * Reads and writes a name table as YAML. It accepts a list of entries, lists under headings, or entries under the names
- * of their services. Every value is read as text, so 007 is not converted to a number.
+ * Reads and writes a name table (which maps key prefixes and client addresses to services) as YAML. It accepts a list
+ * of entries, lists under headings, or entries under the names of their services. Every value is read as text, so 007
+ * is not converted to a number.
  */
 final class NamesYaml {
     private static final int MAX_DEPTH = 8;
@@ -46,9 +47,9 @@ final class NamesYaml {
     }
 
     /**
-     * Reads the entries in a node.
+     * Reads the service entries in a YAML node and its children.
      *
-     * @param heading the key whose value the node is, or an empty string
+     * @param heading the YAML key under which the node appears, or an empty string
      */
     private void visit(Node node, String heading, int depth) {
         if (!visited.add(node) || isEmpty(node)) {
@@ -81,8 +82,8 @@ final class NamesYaml {
     }
 
     /**
-     * Returns whether a mapping is an entry. A heading such as "services" looks like a field too, but it contains
-     * entries rather than a value.
+     * Returns whether a YAML mapping describes one service, rather than being a section that contains such mappings. A
+     * section heading such as "services" looks like a field name too, but it has mappings below it rather than a value.
      */
     private static boolean isEntry(MappingNode mapping, int depth) {
         return mapping.getValue().stream()

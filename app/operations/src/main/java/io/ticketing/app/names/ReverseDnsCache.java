@@ -53,8 +53,8 @@ public final class ReverseDnsCache {
     }
 
     /**
-     * Returns the cached name, and starts a lookup if one is due. Lookups are not queued: if too many are running, the
-     * address is tried again the next time it is shown.
+     * Returns the cached name, and starts a lookup if the name is not cached or has expired. Lookups are not queued: if
+     * too many are running, the address is tried again the next time it is shown.
      */
     synchronized Optional<String> of(InetAddress address) {
         long now = nanoTime.getAsLong();

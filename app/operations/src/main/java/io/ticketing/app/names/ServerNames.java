@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Provides the names for the server that a window currently shows. There are none initially. One thread changes them,
- * and any thread may read them.
+ * Provides the service and host names for the keys and clients of the server that a window currently shows. There are
+ * no names initially. One thread changes them, and any thread may read them.
  */
 public final class ServerNames implements NameLookup {
     private final ReverseDnsCache reverse;
@@ -21,7 +21,7 @@ public final class ServerNames implements NameLookup {
         this.reverse = reverse;
     }
 
-    /** Replaces the name table. */
+    /** Replaces the table that maps key prefixes and addresses to services. */
     public void use(NameTable next) {
         table = next;
     }

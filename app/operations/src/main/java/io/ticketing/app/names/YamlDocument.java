@@ -12,8 +12,8 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.Node;
 
 /**
- * A parsed part of a YAML file. A file with a syntax error is parsed entry by entry, so that only the faulty entry is
- * lost.
+ * A parsed part of a YAML file. A file with a syntax error is parsed one list item or section at a time, so that only
+ * the faulty one is lost.
  *
  * @param firstLine the line number in the file, starting at 1, at which the parsed text begins
  */

@@ -142,7 +142,7 @@ record YamlLines(List<String> lines, int firstLine) {
         }
     }
 
-    /** Splits the lines before each entry and each heading, based on their indentation only. */
+    /** Splits the lines before each list item and each section heading, based on their indentation only. */
     List<YamlLines> entries() {
         List<YamlLines> entries = new ArrayList<>();
         int start = 0;

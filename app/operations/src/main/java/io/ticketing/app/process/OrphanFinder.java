@@ -2,7 +2,10 @@ package io.ticketing.app.process;
 
 import java.util.List;
 
-/** Finds the descendants of a program whose parent process has ended. Implementations are not thread-safe. */
+/**
+ * Finds a program's orphans: its descendant processes whose own parent process has ended. Implementations are not
+ * thread-safe.
+ */
 interface OrphanFinder extends AutoCloseable {
     /** Returns the best implementation for this system. Call it before starting the program. */
     static OrphanFinder ofThisSystem() {
@@ -10,12 +13,12 @@ interface OrphanFinder extends AutoCloseable {
     }
 
     /**
-     * Returns the current orphans, possibly including one that has just ended. Call it regularly, also while the
-     * program is still running.
+     * Returns the program's descendant processes whose parent has ended, possibly including one that has just ended
+     * itself. Call this method regularly, also while the program is still running.
      */
     List<ProcessHandle> of(ProcessHandle program);
 
-    /** Returns whether the orphan may be intended to outlive the program. */
+    /** Returns whether this orphaned process may be intended to outlive the program. */
     boolean mayBeDaemon(ProcessHandle orphan);
 
     @Override

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Finds orphans by remembering each descendant of the program that it has seen. It misses a process that starts and
- * loses its parent between two polls.
+ * Finds a program's orphaned descendant processes by remembering each descendant that it sees while polling. It misses
+ * a process that starts and loses its parent between two polls.
  */
 final class PollingOrphanFinder implements OrphanFinder {
     private final Set<ProcessHandle> seen = new HashSet<>();

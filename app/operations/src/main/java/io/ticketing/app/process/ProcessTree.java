@@ -42,8 +42,8 @@ public final class ProcessTree implements AutoCloseable {
     }
 
     /**
-     * Returns the program and its orphans, excluding daemons. The list is empty once all of them have ended. Call this
-     * method about once a second.
+     * Returns the program and its orphaned descendant processes, excluding daemons. The list is empty once all of them
+     * have ended. Call this method about once a second.
      */
     public List<ProcessHandle> running() {
         return topmost().stream()
@@ -52,8 +52,8 @@ public final class ProcessTree implements AutoCloseable {
     }
 
     /**
-     * Sends SIGTERM once to the program and once to each orphan. The children of a running process are not signalled,
-     * because they may be part of its orderly shutdown.
+     * Sends SIGTERM once to the program and once to each orphaned descendant process. The children of a running process
+     * are not signalled, because they may be part of its orderly shutdown.
      *
      * @return the processes that have not ended yet; call this method again until the list is empty
      */
@@ -69,8 +69,8 @@ public final class ProcessTree implements AutoCloseable {
     }
 
     /**
-     * Returns the program and its orphans. The program is checked first, so that if it has ended, all its children are
-     * already among the orphans.
+     * Returns the program and its orphans (descendant processes whose parent has ended). The program is checked first,
+     * so that if it has ended, all its children are already among the orphans.
      */
     private List<ProcessHandle> topmost() {
         List<ProcessHandle> found = new ArrayList<>();

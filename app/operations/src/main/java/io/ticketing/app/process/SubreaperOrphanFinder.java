@@ -11,9 +11,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Finds orphans on Linux by making this process a subreaper, so that it becomes the parent of every orphaned descendant
- * and none is missed. Unlike a new process group, this keeps the program in the terminal's foreground. This process
- * must not start other programs in the meantime.
+ * Finds a program's orphaned processes on Linux by making this process a subreaper, so that it becomes the parent of
+ * every orphaned descendant and none is missed. Unlike a new process group, this keeps the program in the terminal's
+ * foreground. This process must not start other programs in the meantime.
  */
 final class SubreaperOrphanFinder implements OrphanFinder {
     private static final int PR_SET_CHILD_SUBREAPER = 36;

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records the console's observer signals on a background thread. If writing fails, it retries every second and buffers
- * new signals up to a limit.
+ * Writes everything that the console receives from the servers (keys, events, statistics and connection changes) to a
+ * recording file, on a background thread. If writing fails, it retries every second and buffers new data up to a limit.
  */
 public final class BackgroundRecorder implements RecordingControl, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundRecorder.class);
@@ -75,7 +75,7 @@ public final class BackgroundRecorder implements RecordingControl, AutoCloseable
         this.buffer = new SignalBuffer(nanoTime, maxWaiting);
     }
 
-    /** Returns the buffer to which observer sessions must copy their signals. */
+    /** Returns the buffer to which the console's monitoring connections must copy everything that they receive. */
     public SignalBuffer tap() {
         return buffer;
     }
@@ -117,7 +117,7 @@ public final class BackgroundRecorder implements RecordingControl, AutoCloseable
         status = why;
     }
 
-    /** Writes the buffered signals. */
+    /** Writes the buffered data to the recording file, unless a retry after a failure is not due yet. */
     void step() {
         Running open = running;
         if (open != null && open.mayWriteAt(nanoTime.getAsLong())) {

@@ -12,13 +12,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Accumulates the signals of one node into its current state, and can produce signals that recreate that state. */
+/**
+ * Accumulates the signals of one node (its keys, statistics and connection changes, as they were received) into the
+ * node's current state, and can produce signals that recreate that state.
+ */
 final class KnownNode {
     private static final Set<Class<? extends Signal>> LINKS = Set.of(
             Signal.Connecting.class, Signal.Silent.class, Signal.Heard.class, Signal.Lost.class, Signal.Refused.class);
 
     private KeyMirror keys = new KeyMirror();
-    /** The newest signal of each type that describes the current state, in order of arrival. */
+    /**
+     * The newest update of each type (such as statistics or connection status) that describes the node's current state,
+     * in order of arrival.
+     */
     private final Map<Class<? extends Signal>, Signal> newest = new LinkedHashMap<>();
 
     private final RecentReports reports = new RecentReports();
@@ -27,7 +33,8 @@ final class KnownNode {
         keys.apply(Changes.of(signal));
         switch (signal) {
             case Signal.Snapshot now -> keep(new Signal.Snapshot(List.of(), now.keysInAll(), now.asOfNanos()));
-            // A delta updates the last snapshot, which must keep its position in the order.
+            // A delta replaces the stored key count and time of the last snapshot, but the snapshot must keep its
+            // position in the order of arrival.
             case Signal.Delta now ->
                 newest.put(Signal.Snapshot.class, new Signal.Snapshot(List.of(), now.keysInAll(), now.asOfNanos()));
             case Signal.Events _ -> {}
@@ -57,8 +64,8 @@ final class KnownNode {
     }
 
     /**
-     * Returns whether the signal supersedes the earlier signals about the connection. Repeating those would make the
-     * node appear lost for a moment.
+     * Returns whether this update from a node makes the earlier connection statuses (such as "connecting" or "lost")
+     * obsolete. Replaying those statuses would make the node appear lost for a moment.
      */
     private boolean supersedesLinkState(Signal signal) {
         return LINKS.contains(signal.getClass())
@@ -94,7 +101,8 @@ final class KnownNode {
     }
 
     /**
-     * Returns the shortest list of signals that recreates this state. For a node of a cluster, the list omits the keys.
+     * Returns the shortest list of updates that recreates this node's state when it is replayed. For a node of a
+     * cluster, the list omits the keys.
      */
     List<Signal> signals() {
         List<Signal> signals = new ArrayList<>();

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Accumulates the signals of all nodes into their current state. This class is not thread-safe. */
+/**
+ * Accumulates the updates received from all nodes (keys, statistics and connection changes) into the nodes' current
+ * state. This class is not thread-safe.
+ */
 final class KnownNodes {
     private final Map<HostPort, KnownNode> nodes = new LinkedHashMap<>();
     private LeadershipReports leadership = new LeadershipReports();
@@ -41,9 +44,9 @@ final class KnownNodes {
     }
 
     /**
-     * Returns entries at this instant that recreate the current state: first the earlier leader changes and
-     * divergences, then each node's state, and then the keys. The keys come last because a store ignores a cluster's
-     * keys until it knows the leader.
+     * Returns recording entries, all with this timestamp, that recreate the current state when they are replayed: first
+     * the earlier leader changes and checksum mismatches between nodes, then each node's state, and then the keys. The
+     * keys come last because the console ignores a cluster's keys until it knows the leader.
      */
     List<SignalEntry> entries(long atNanos) {
         List<SignalEntry> entries = new ArrayList<>();

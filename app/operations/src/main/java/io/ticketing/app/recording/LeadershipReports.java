@@ -16,13 +16,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the statistics reports that revealed a cluster's leader changes and checksum mismatches. Replaying these
- * reports gives a store the same knowledge. The number of reports is bounded.
+ * reports lets the console detect the same changes and mismatches again. The number of reports is bounded.
  */
 final class LeadershipReports {
     private final Map<HostPort, RecentReports> recentReports = new HashMap<>();
     private final Map<HostPort, StatisticsReport> claims = new HashMap<>();
     private final List<List<StatisticsReport>> changes = new ArrayList<>();
-    /** The first pair of reports that showed a mismatch, for each pair of nodes. */
+    /**
+     * The first two statistics reports that showed different state checksums at the same log index, for each pair of
+     * nodes.
+     */
     private final Map<List<HostPort>, List<StatisticsReport>> differing = new LinkedHashMap<>();
 
     private @Nullable StatisticsReport leader;
@@ -95,13 +98,14 @@ final class LeadershipReports {
     }
 
     /**
-     * Returns whether this node is the most recent leader. While it leads, the claims of earlier leaders are ignored.
+     * Returns whether this node is the most recent leader. While it leads, earlier leaders that still claim to lead are
+     * ignored.
      */
     boolean wasLedBy(HostPort node) {
         return leader != null && leader.node().equals(node);
     }
 
-    /** Returns the kept reports in their original order. */
+    /** Returns the statistics reports that revealed leader changes or checksum mismatches, in their original order. */
     List<StatisticsReport> reports() {
         return Stream.concat(differing.values().stream(), changes.stream())
                 .flatMap(List::stream)

@@ -12,9 +12,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the segments of one node's history as a single sequence of signals. The signals use the local clock and the
- * address under which the console knows the node. During a gap, the node is reported as lost until its next segment.
- * This class is not thread-safe.
+ * Reads the downloaded history of one node, which consists of several segment files, as a single sequence of recorded
+ * updates. The updates use the local clock and the address under which the console knows the node. For a period that no
+ * segment covers, the node is reported as lost. This class is not thread-safe.
  */
 public final class NodeHistory implements AutoCloseable {
     private final HostPort node;
@@ -26,7 +26,7 @@ public final class NodeHistory implements AutoCloseable {
     private long lastNanos;
 
     /**
-     * Creates a reader for these segments.
+     * Creates a reader for these segment files of a node's history.
      *
      * @param startNanos an instant no later than the first segment; from then until that segment, the node counts as
      *     having no history
@@ -38,7 +38,7 @@ public final class NodeHistory implements AutoCloseable {
         gap();
     }
 
-    /** Returns the instant of the next signal, or {@link Long#MAX_VALUE} at the end. */
+    /** Returns the time of the next recorded update, or {@link Long#MAX_VALUE} at the end. */
     public long nextNanos() throws IOException {
         while (ready.isEmpty()) {
             if (open != null && hasUsableBlock(open)) {
@@ -52,14 +52,17 @@ public final class NodeHistory implements AutoCloseable {
         return ready.getFirst().atNanos();
     }
 
-    /** Returns whether another block can be used. The blocks after damage cannot, because their keys are unreliable. */
+    /**
+     * Returns whether the segment file has another block that can be used. The blocks after a damaged part cannot be
+     * used, because their key states are unreliable.
+     */
     private boolean hasUsableBlock(Recording segment) {
         return nextBlock < segment.blocks()
                 && segment.isFullState(0)
                 && (nextBlock == 0 || !segment.hasDamageBefore(nextBlock));
     }
 
-    /** Removes and returns the next signal. Call {@link #nextNanos} first. */
+    /** Removes and returns the next recorded update. Call {@link #nextNanos} first. */
     public SignalEntry take() {
         return ready.removeFirst();
     }
@@ -70,7 +73,8 @@ public final class NodeHistory implements AutoCloseable {
         try {
             next = Recording.open(segment.file());
         } catch (InvalidRecordingException damaged) {
-            // Skip the segment. The next segment will not continue the previous one, so the gap is reported then.
+            // Skip the damaged segment file. The next segment will then not continue the last good one, so the missing
+            // period is reported when that segment is opened.
             return;
         }
         boolean followsOn = open != null && open.defects().isEmpty() && open.endNanos() == next.startNanos();
@@ -79,7 +83,8 @@ public final class NodeHistory implements AutoCloseable {
         }
         close();
         open = next;
-        // The first block only repeats the known state, so skip it unless there was a gap.
+        // The first block only repeats the state at the end of the previous segment, so skip it unless history is
+        // missing in between.
         nextBlock = followsOn ? 1 : 0;
         shiftNanos = followsOn ? shiftNanos : segment.startNanos() - next.startNanos();
     }

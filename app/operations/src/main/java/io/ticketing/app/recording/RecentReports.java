@@ -25,8 +25,8 @@ final class RecentReports {
     }
 
     /**
-     * Returns the newest report that is old enough to compute rates against the last report, provided that the node had
-     * the same role in both.
+     * Returns the newest statistics report that is at least a second older than the last one, so that rates can be
+     * computed from the two, provided that the node had the same role in both.
      */
     Optional<Signal.Figures> beforeRates() {
         Signal.Figures last = all.peekLast();

@@ -18,28 +18,29 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes observer signals to a file, normally one block per second. When the file reaches half of the size limit, it is
- * renamed to {@code FILE.1}, replacing an older file of that name, and a new file starts with the full state. Signals
- * that could not be written are kept, and a later call writes them. This class is not thread-safe.
+ * Writes the updates received from servers (keys, events, statistics and connection changes) to a recording file,
+ * normally one block per second. When the file reaches half of the size limit, it is renamed to {@code FILE.1},
+ * replacing an older file of that name, and a new file starts with the full state. Updates that could not be written
+ * are kept, and a later call writes them. This class is not thread-safe.
  */
 public final class Recorder implements AutoCloseable {
     private static final long BLOCK_NANOS = 1_000_000_000L;
     private static final long FULL_STATE_EVERY_NANOS = 30 * BLOCK_NANOS;
     /**
-     * Slows down the periodic full-state blocks of a large table, so that they add at most 1 MiB per minute while
-     * little happens.
+     * Spaces out the periodic copies of the full state when there are many keys, so that the copies add at most 1 MiB
+     * per minute while little happens.
      */
     private static final long NANOS_PER_FULL_STATE_BYTE = 60 * BLOCK_NANOS / (1024 * 1024);
 
     private static final int MAX_PENDING = 500;
     /**
-     * The minimum number of bytes that triggers an early full-state block. This much can be read without a noticeable
-     * delay.
+     * The minimum number of bytes of changes after which a copy of the full state is written ahead of schedule. This
+     * much can be read without a noticeable delay.
      */
     private static final long MIN_BYTES_BETWEEN_FULL_STATES = 1024 * 1024;
     /**
-     * The size limit must hold this many full-state blocks. A file gets half of the limit, so at least half of each
-     * file is then left for changes.
+     * The size limit must hold this many copies of the full state (all keys and node statuses). A file gets half of the
+     * limit, so at least half of each file is then left for changes.
      */
     private static final int MIN_FULL_STATES_IN_LIMIT = 4;
 
@@ -66,7 +67,7 @@ public final class Recorder implements AutoCloseable {
     /**
      * Starts a recording.
      *
-     * @param limitBytes the size limit for both files together
+     * @param limitBytes the size limit for the current file and the rotated older file together
      * @throws IOException if the file already exists or cannot be created
      */
     public static Recorder create(Path path, long limitBytes, LongSupplier nanoTime, InstantSource wall)
@@ -128,7 +129,7 @@ public final class Recorder implements AutoCloseable {
         return next;
     }
 
-    /** Records a signal that this node's session has just reported. */
+    /** Records an update that has just been received from this node. */
     public void accept(HostPort node, Signal signal) throws IOException {
         accept(new SignalEntry(nanoTime.getAsLong(), node, signal));
     }
@@ -143,7 +144,10 @@ public final class Recorder implements AutoCloseable {
         tick();
     }
 
-    /** Writes the entries that are due. Call it several times a second, even when there are no new signals. */
+    /**
+     * Writes the buffered entries if the oldest is a second old or there are many. Call this method several times a
+     * second, even when there are no new entries.
+     */
     public void tick() throws IOException {
         boolean isDue =
                 !pending.isEmpty() && nanoTime.getAsLong() - pending.getFirst().atNanos() >= BLOCK_NANOS;
@@ -165,8 +169,8 @@ public final class Recorder implements AutoCloseable {
     }
 
     /**
-     * Returns whether to write a full-state block. These blocks must be frequent enough to keep seeking fast, but must
-     * not fill the file by themselves.
+     * Returns whether to write a block with the full state, from which a replay can start. These blocks must be
+     * frequent enough to keep seeking fast, but must not fill the file by themselves.
      */
     private boolean isFullStateDue() {
         return isFullStateOwed
@@ -211,9 +215,9 @@ public final class Recorder implements AutoCloseable {
     }
 
     /**
-     * Returns a sufficient size limit if the full state takes too much of the current limit, and otherwise empty. The
-     * caller should then end the recording, because each file would fill up within seconds and replace the previous
-     * one. The recorder stops rotating files in that case.
+     * Returns a sufficient size limit if one copy of the full state (all keys and node statuses) takes too much of the
+     * current limit, and otherwise empty. The caller should then end the recording, because each file would fill up
+     * within seconds and replace the previous one. The recorder stops rotating files in that case.
      */
     public OptionalLong neededBytes() {
         return fullStateBytes > limitBytes / MIN_FULL_STATES_IN_LIMIT
@@ -221,7 +225,7 @@ public final class Recorder implements AutoCloseable {
                 : OptionalLong.empty();
     }
 
-    /** Returns the size of both files together. */
+    /** Returns the size of the current file and the rotated older file together. */
     public long bytes() {
         return written + rotatedBytes;
     }

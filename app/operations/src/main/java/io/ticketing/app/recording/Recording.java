@@ -27,15 +27,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Recording implements AutoCloseable {
     private static final long NANOS_PER_MILLI = 1_000_000L;
-    /** The blocks that are searched for the nodes. Every observed node sends a signal within the first second. */
+    /**
+     * The number of blocks at the start of the file that are searched for the recorded nodes. Every recorded node has
+     * an entry within the first second.
+     */
     private static final int FIRST_BLOCKS = 2;
-    /** The blocks that are searched for the first snapshot. Connecting to a cluster can take several seconds. */
+    /**
+     * The number of blocks at the start of the file that are searched for the first snapshot of the keys. Connecting to
+     * a cluster can take several seconds.
+     */
     private static final int BLOCKS_BEFORE_KEYS = 10;
 
     private final Path path;
     private final FileChannel file;
     private final RecordingIndex index;
-    /** Loaded lazily, because the first blocks may also contain many keys. */
+    /**
+     * The addresses of the recorded nodes. They are loaded lazily, because the first blocks of the file may also
+     * contain many keys.
+     */
     private volatile @Nullable List<HostPort> nodes;
 
     private Recording(Path path, FileChannel file, RecordingIndex index) {
@@ -96,7 +105,9 @@ public final class Recording implements AutoCloseable {
         return startNanos() + (wallMillis - startWallMillis()) * NANOS_PER_MILLI;
     }
 
-    /** Passes all entries to the reader in order, skipping the blocks that only repeat the known state. */
+    /**
+     * Passes all entries to the reader in order, skipping the blocks that only hold a periodic copy of the full state.
+     */
     public void forEach(Consumer<SignalEntry> reader) {
         RecordingCursor cursor = new RecordingCursor(this, 0);
         for (var next = cursor.peek(); next.isPresent(); next = cursor.peek()) {
@@ -106,8 +117,8 @@ public final class Recording implements AutoCloseable {
     }
 
     /**
-     * Passes the entries to the reader in reverse order until it returns false, skipping the blocks that only repeat
-     * the known state.
+     * Passes the entries to the reader in reverse order until it returns false, skipping the blocks that only hold a
+     * periodic copy of the full state.
      */
     public void newestFirst(Predicate<SignalEntry> reader) {
         var _ = IntStream.iterate(blocks() - 1, block -> block >= 0, block -> block - 1)
@@ -116,7 +127,7 @@ public final class Recording implements AutoCloseable {
     }
 
     /**
-     * Returns a cursor that starts at a full-state block at or before this instant.
+     * Returns a cursor that starts at a block with a copy of the full state, at or before this instant.
      *
      * @param historyNanos how long before the instant the cursor should start, if possible
      * @param maxBytes the approximate limit on the bytes between the cursor's start and the instant
@@ -143,7 +154,8 @@ public final class Recording implements AutoCloseable {
     }
 
     /**
-     * Returns the instant of the first snapshot, or the start of the recording if the first blocks contain no snapshot.
+     * Returns the instant of the first snapshot of the keys, or the start of the recording if the first blocks contain
+     * no snapshot.
      */
     public long firstKeysNanos() {
         return IntStream.range(0, Math.min(BLOCKS_BEFORE_KEYS, blocks()))
@@ -166,7 +178,7 @@ public final class Recording implements AutoCloseable {
         }
     }
 
-    /** Returns the observer addresses of the nodes that were observed from the start. */
+    /** Returns the addresses of the observer (monitoring) ports of the nodes that were recorded from the start. */
     public List<HostPort> nodes() {
         List<HostPort> known = nodes;
         if (known == null) {

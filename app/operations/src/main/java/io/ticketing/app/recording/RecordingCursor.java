@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Iterates over a recording's entries, starting at a block that needs no earlier data. Later full-state blocks are
- * skipped, except for the first one after damage. This class is not thread-safe.
+ * Iterates over a recording's entries, starting at a block that needs no earlier data. Later blocks that hold a copy of
+ * the full state are skipped, except for the first one after damage. This class is not thread-safe.
  */
 public final class RecordingCursor {
     private final Recording recording;

@@ -14,7 +14,7 @@ public sealed interface RecordingStatus {
      *
      * @param sinceNanos the local monotonic instant at which it started
      * @param bytes the current size on disk
-     * @param limitBytes the size limit for both files together
+     * @param limitBytes the size limit for the current file and the rotated older file together
      * @param missedEvents the number of events that were dropped while the disk could not be written
      * @param problem why writing currently fails, or empty; new signals are buffered in the meantime
      */
@@ -39,7 +39,7 @@ public sealed interface RecordingStatus {
         record OtherServer() implements Reason {}
 
         /**
-         * The keys take so much of the size limit that too little is left for changes.
+         * A copy of all keys takes so much of the recording's size limit that too little is left for changes.
          *
          * @param neededBytes a limit that would be sufficient
          */

@@ -14,9 +14,10 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Tracks the state of the console's target and, during a recording, buffers the signals that wait to be written. When
- * the buffer overflows, its events are counted as missed and its contents are replaced by the current state. This class
- * is thread-safe.
+ * Tracks the current state of the server or cluster that the console is connected to. During a recording, it also
+ * buffers the received updates (keys, events, statistics and connection changes) until they are written. When the
+ * buffer overflows, its events are counted as missed and its contents are replaced by the current state. This class is
+ * thread-safe.
  */
 public final class SignalBuffer {
     private final LongSupplier nanoTime;
@@ -38,7 +39,10 @@ public final class SignalBuffer {
         this.limit = limit;
     }
 
-    /** Called when a session to a node of this target opens. A new target discards the state of the previous one. */
+    /**
+     * Called when a monitoring session with a node opens. If the node belongs to a different server or cluster than
+     * before, the state of the previous one is discarded.
+     */
     public synchronized void opened(Target next, HostPort node) {
         if (!isTo(next)) {
             target = Optional.of(next);
@@ -51,7 +55,10 @@ public final class SignalBuffer {
         return target.filter(other::equals).isPresent();
     }
 
-    /** Called with each signal of a node's session. */
+    /**
+     * Called with each update that is received from a node. Updates from a server that the console has left are
+     * ignored.
+     */
     public synchronized void onSignal(Target from, HostPort node, Signal signal) {
         if (isTo(from)) {
             known.accept(node, signal);
@@ -90,8 +97,8 @@ public final class SignalBuffer {
     }
 
     /**
-     * Replaces the buffered signals with the current state. That state does not count towards the limit, because a
-     * large table would otherwise overflow the buffer again and again.
+     * Replaces the buffered updates with the current state. That state does not count towards the limit, because a
+     * server with many keys would otherwise overflow the buffer again and again.
      */
     private void shed() {
         long now = nanoTime.getAsLong();
@@ -109,7 +116,8 @@ public final class SignalBuffer {
     }
 
     /**
-     * Starts buffering, beginning with the current state. Returns the target, or empty if the console is not connected.
+     * Starts buffering, beginning with the current state. Returns the server or cluster that is recorded, or empty if
+     * the console is not connected.
      */
     synchronized Optional<Target> begin() {
         end();
@@ -120,7 +128,7 @@ public final class SignalBuffer {
         return target;
     }
 
-    /** Stops buffering and discards the buffered signals. */
+    /** Stops buffering and discards the buffered updates. */
     synchronized void end() {
         isHolding = false;
         held.clear();
@@ -135,7 +143,10 @@ public final class SignalBuffer {
         return next;
     }
 
-    /** Returns whether the console has left the recorded target and all of its signals have been taken. */
+    /**
+     * Returns whether the console has left the recorded server or cluster, and all buffered updates have been taken for
+     * writing.
+     */
     synchronized boolean isOver() {
         return !isHolding && held.isEmpty();
     }

@@ -1,4 +1,7 @@
-/** Writes observer signals to recording files, and reads them back without a server. */
+/**
+ * Writes what the console receives from servers (keys, events, statistics and connection changes) to recording files,
+ * and reads it back without a server.
+ */
 @NullMarked
 package io.ticketing.app.recording;
 

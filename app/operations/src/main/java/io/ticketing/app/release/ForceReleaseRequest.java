@@ -52,12 +52,15 @@ public record ForceReleaseRequest(List<SeenLock> locks, String reason, String co
                         && confirmation.equals(locks.getFirst().key().text()));
     }
 
-    /** Returns a problem if this number of locks exceeds the limit. */
+    /** Returns an error message if this number of locks is more than one force release may contain. */
     public static Optional<Problem> checkLimit(int locks) {
         return locks > MAX_LOCKS ? Optional.of(AppProblem.of("release.limit", locks, MAX_LOCKS)) : Optional.empty();
     }
 
-    /** Returns a pending request entry for each lock, with consecutive ids from {@code firstId}. */
+    /**
+     * Returns an entry for the console's list of requests for each lock, still without an outcome, with consecutive ids
+     * from {@code firstId}.
+     */
     public List<RequestEntry> requests(long firstId, long startedNanos) {
         return IntStream.range(0, locks.size())
                 .mapToObj(i -> RequestEntry.release(

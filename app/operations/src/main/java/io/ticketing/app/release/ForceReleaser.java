@@ -22,9 +22,9 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Force-releases locks. The console and the command line do that only through this class. It checks the server's
- * read-only and production marks, writes each release to the audit file, sends it with the token that the operator saw,
- * and records the outcome.
+ * Force-releases locks. The console and the command line do that only through this class. It checks whether the user
+ * has marked the server as read-only or production, writes each release to the audit file, sends it with the fencing
+ * token that the operator saw, and records the outcome.
  *
  * <p>Releases are sent in batches, so that a long list needs few disk writes and does not flood the server. Call this
  * class on the audit trail's thread; it never blocks that thread to wait for the server.
@@ -54,7 +54,7 @@ public final class ForceReleaser {
         this.thread = thread;
     }
 
-    /** Returns a problem if the server is marked read-only, so that no request may be sent to it. */
+    /** Returns an error message if the server is marked read-only, so that no request may be sent to it. */
     public static Optional<Problem> checkReadOnly(Target target) {
         return target.safeguards().readOnly()
                 ? Optional.of(AppProblem.of("readonly.profile", target.name()))

@@ -8,11 +8,12 @@ import io.ticketing.protocol.WireVersion;
  * Identifies the client of a holder, which is a program with all its connections. Two holders belong to the same client
  * if these records are equal.
  *
- * <p>On wire 0.3, a client is identified by its host and the upper half of the owner, because clients count their
- * owners up from a random base. On wire 0.4, a client is one connection. A holder without an address could be on any
- * host, so it matches only its own grant.
+ * <p>In protocol version 0.3, a client is identified by its host and the upper 32 bits of the owner id, because clients
+ * count their owner ids up from a random base. In version 0.4, a client is one connection. A holder without an address
+ * could be on any host, so it matches only its own grant.
  *
- * @param location the host on wire 0.3, {@code host:port} on wire 0.4, or empty if the server does not know the address
+ * @param location the host in version 0.3, {@code host:port} in version 0.4, or empty if the server does not know the
+ *     address
  * @param number distinguishes clients that have the same {@code location}
  */
 public record HolderClient(String location, long number) {

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Determines which holders are gone. A closed connection alone does not prove that, because a client on wire 0.3 has
- * several connections and replaces those that break. Instances are immutable.
+ * Determines which holders are gone. A closed connection alone does not prove that, because a client that uses protocol
+ * version 0.3 has several connections and replaces those that break. Instances are immutable.
  */
 public final class HolderStates {
     private final Set<HolderClient> stillConnected;
@@ -20,7 +20,8 @@ public final class HolderStates {
 
     /** Examines the holders of these keys. It reads the keys twice, so use a worker thread for a large table. */
     public static HolderStates among(Supplier<Stream<ReportedKey>> keys) {
-        // Filter by owner first, to avoid creating a HolderClient for each of up to a million connected holders.
+        // Filter by the upper half of the owner id first, to avoid creating a HolderClient for each of up to a million
+        // connected holders.
         Set<Long> closed = holders(keys, ObservedHolder.Presence.GONE)
                 .map(HolderClient::ownerBase)
                 .collect(Collectors.toSet());

@@ -12,10 +12,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A lock as an operator saw or specified it. The release always carries this token, so it cannot affect a later holder.
+ * A lock as an operator saw or specified it. The release always carries this fencing token, so it cannot affect a later
+ * holder.
  *
  * @param key the key that the operator acts on
- * @param keys all keys of the grant, because a key set is released as a whole
+ * @param keys all keys of the grant, because keys that were acquired together are released together
  * @param fencingToken the grant's token, unsigned
  */
 public record SeenLock(Key key, KeySet keys, long fencingToken) {
@@ -24,7 +25,10 @@ public record SeenLock(Key key, KeySet keys, long fencingToken) {
         this(key, KeySet.of(key), fencingToken);
     }
 
-    /** Returns the locks on these keys, in order. A key set appears once, and free keys are skipped. */
+    /**
+     * Returns the locks on these keys, in order. A lock that covers several keys appears once, and free keys are
+     * skipped.
+     */
     public static List<SeenLock> allOf(Stream<ReportedKey> keys) {
         return distinct(keys.flatMap(key -> of(key).stream()));
     }
@@ -42,12 +46,12 @@ public record SeenLock(Key key, KeySet keys, long fencingToken) {
         return List.copyOf(byGrant.values());
     }
 
-    /** Returns the key's holder in this state, or empty if the key is not held with this lock's token. */
+    /** Returns the key's holder in this state, or empty if the key is not held with this lock's fencing token. */
     public Optional<ObservedHolder> holderIn(Optional<ReportedKey> state) {
         return state.map(ReportedKey::holder).filter(holder -> holder.fencingToken() == fencingToken);
     }
 
-    /** Returns the keys of the set other than {@link #key}. */
+    /** Returns the keys other than {@link #key} that the same lock covers. */
     public List<Key> otherKeys() {
         return keys.keys().stream().filter(other -> !other.equals(key)).toList();
     }

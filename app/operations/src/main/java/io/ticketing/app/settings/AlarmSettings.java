@@ -15,8 +15,8 @@ import java.util.stream.Stream;
  */
 public record AlarmSettings(List<String> everywhere, List<ServerThresholds> own, boolean quiet) {
     /**
-     * The default thresholds, which suit any application that holds locks for seconds. There is none for T (timeout)
-     * replies, because many clients ask without waiting and expect them.
+     * The default thresholds, which suit any application that holds locks for seconds. There is none for timed-out
+     * acquires, because many clients ask without waiting and expect such timeouts.
      */
     public static final AlarmSettings DEFAULT = new AlarmSettings(
             List.of("waiters>50", "wait>30s", "busy-rate>1%", "expiries>10/min", "leader-changes>1/10min", "node-down"),

@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The connection settings of a saved server or cluster. Addresses are comma-separated, as users write them.
  *
- * @param observer the observer addresses, or empty for the default ports
+ * @param observer the addresses of the observer (monitoring) ports, or empty for the default ports
  * @param tls the TLS mode in the format of {@link TlsText}
- * @param wire "0.3" or "0.4"; any other value means that the wire version is detected
+ * @param wire the protocol version, "0.3" or "0.4"; any other value means that the version is detected
  */
 public record ConnectionSettings(String client, String observer, @Nullable String tls, String wire) {
-    /** The value of {@code wire} that detects the version from the server's first bytes. */
+    /** The value of {@code wire} which means that the protocol version is detected from the server's first bytes. */
     public static final String DETECT = "detect";
 
     /** Applies defaults for the values that are missing in the file. */
@@ -34,8 +34,8 @@ public record ConnectionSettings(String client, String observer, @Nullable Strin
     }
 
     /**
-     * Returns the observer addresses to show in a form. The text is empty if they are the defaults, so that they follow
-     * when the user changes the client address.
+     * Returns the addresses of the observer (monitoring) ports to show in a form. The text is empty if they are the
+     * defaults, so that they follow when the user changes the client address.
      */
     public String observerForForm() {
         return new ConnectForm(client, "", "")
@@ -46,7 +46,7 @@ public record ConnectionSettings(String client, String observer, @Nullable Strin
                 : observer;
     }
 
-    /** Returns the wire version if a specific one was chosen. */
+    /** Returns the protocol version if a specific one was chosen. */
     public Optional<WireVersion> wireVersion() {
         return Arrays.stream(WireVersion.values())
                 .filter(version -> version.label().equals(wire))

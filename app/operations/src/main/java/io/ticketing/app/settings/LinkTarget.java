@@ -9,9 +9,9 @@ public final class LinkTarget {
     private LinkTarget() {}
 
     /**
-     * Returns the saved server with the link's name or addresses, or else a target with the link's addresses. A link
-     * can add a safeguard but never remove one. Returns empty if there is no such saved server and the addresses are
-     * invalid.
+     * Returns the saved server with the link's name or addresses, or else an unsaved server with the link's addresses.
+     * A link can mark the server as read-only, but can never remove a read-only or production mark. Returns empty if
+     * there is no such saved server and the addresses are invalid.
      */
     public static Optional<Target> of(ProfileLink link, Profiles saved) {
         return saved.named(link.address())

@@ -39,7 +39,10 @@ final class Migrations {
         return file.has("layout") || file.findValue("access") != null ? 3 : 1;
     }
 
-    /** Upgrades to version 2, which added TLS and marks. A server without them uses plain text and is not marked. */
+    /**
+     * Upgrades to version 2, which added TLS and the production and read-only marks. A server without them uses plain
+     * text and is not marked.
+     */
     private static void marks(ObjectNode file) {
         // Nothing to convert: the missing fields already have that meaning.
     }

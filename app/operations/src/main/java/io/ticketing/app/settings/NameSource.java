@@ -8,11 +8,11 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The sources of the names for one server.
+ * Where the console gets service and host names for the keys and clients of one server.
  *
  * @param client the server's comma-separated client addresses
  * @param observer the server's observer addresses, which identify it in a recording
- * @param file the path of the name table, or empty if there is none
+ * @param file the path of the file that maps key prefixes and addresses to services, or empty if there is none
  * @param reverseLookup whether reverse DNS lookups of the server's clients are allowed
  */
 public record NameSource(String client, String observer, String file, boolean reverseLookup) {
@@ -23,7 +23,10 @@ public record NameSource(String client, String observer, String file, boolean re
         file = Objects.requireNonNullElse(file, "");
     }
 
-    /** Returns whether this source belongs to the target. One matching node is enough to identify a cluster. */
+    /**
+     * Returns whether these name settings belong to the given server or cluster. One matching node is enough to
+     * identify a cluster.
+     */
     boolean isOf(Target target) {
         return hasAny(client, target.clients()) || hasAny(observer, target.observers());
     }
@@ -33,7 +36,7 @@ public record NameSource(String client, String observer, String file, boolean re
                 .anyMatch(one -> addresses.stream().map(HostPort::toString).anyMatch(one.strip()::equalsIgnoreCase));
     }
 
-    /** Returns a copy that uses the name table in this file. */
+    /** Returns a copy that reads service names from this file. */
     public NameSource with(Path next) {
         return new NameSource(client, observer, next.toAbsolutePath().toString(), reverseLookup);
     }

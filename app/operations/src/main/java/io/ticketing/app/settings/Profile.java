@@ -39,14 +39,14 @@ public record Profile(
         tokens = tokens == null ? TokenStorage.NONE : tokens;
     }
 
-    /** Creates a profile for this target that has never been used. */
+    /** Creates a profile, which has never been used yet, for this server or cluster. */
     public static Profile of(Target target, String folder, ProfileMarks marks, TokenStorage tokens) {
         return new Profile(target.name(), folder, ConnectionSettings.of(target), marks, tokens, null, null);
     }
 
     /**
-     * Returns the target without tokens, or empty if the client addresses were edited to be invalid. Invalid observer
-     * addresses are replaced by the defaults.
+     * Returns the server or cluster to connect to, without its tokens, or empty if the client addresses were edited to
+     * be invalid. Invalid observer addresses are replaced by the defaults.
      */
     public Optional<Target> target() {
         ConnectForm form = new ConnectForm(client(), settings.observer(), name);
@@ -83,7 +83,7 @@ public record Profile(
 
     /**
      * Returns this profile if these are its client addresses. Otherwise returns a new profile for these addresses, with
-     * this profile's connection settings and marks.
+     * this profile's connection settings and its colour, production and read-only marks.
      */
     Profile at(List<HostPort> named) {
         if (normalized(clients()).equals(normalized(named))) {
@@ -118,14 +118,17 @@ public record Profile(
                 name, folder, settings, marks, tokens == TokenStorage.NONE ? tokens : TokenStorage.ASKED, null, null);
     }
 
-    /** Returns a copy that is safe to import: it has no personal parts and does not use insecure TLS. */
+    /**
+     * Returns a copy that is safe to import: it has no token storage, time of last use or layout, and does not use
+     * insecure TLS.
+     */
     Profile asImported() {
         return new Profile(name, folder, settings.withTlsVerification(), marks, tokens, null, null).forExport();
     }
 
     /**
-     * Returns this imported profile as a replacement for the local profile with the same addresses. No safeguard of the
-     * local profile is removed.
+     * Returns this imported profile as a replacement for the local profile with the same addresses. The result keeps
+     * the local profile's production and read-only marks.
      */
     Profile importedOver(Profile ours) {
         return new Profile(
@@ -139,8 +142,9 @@ public record Profile(
     }
 
     /**
-     * Returns this imported profile restricted by a local profile that shares some of its addresses. The restriction is
-     * needed because either profile may be chosen when a user names those addresses.
+     * Returns this imported profile with the observer addresses of a local profile that shares some of its client
+     * addresses, and with that profile's TLS mode unless the import is safer. This is needed because either profile may
+     * be chosen when a user names those addresses.
      */
     Profile importedBeside(Profile ours) {
         return new Profile(name, folder, settings.importedOver(ours.settings), marks, tokens, used, layout);
@@ -161,7 +165,7 @@ public record Profile(
                 layout == null ? earlier.layout : layout);
     }
 
-    /** Returns a copy that also has the safeguards of all these profiles. */
+    /** Returns a copy that is also marked as production or read-only if any of these profiles is. */
     Profile withSafeguardsOf(List<Profile> others) {
         return with(others.stream().map(Profile::marks).reduce(marks, ProfileMarks::withSafeguardsOf));
     }

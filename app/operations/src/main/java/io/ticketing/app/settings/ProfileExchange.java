@@ -21,7 +21,10 @@ public final class ProfileExchange {
         /** The profiles were read successfully. */
         record Found(List<Profile> profiles) implements Read {}
 
-        /** The file is of another kind, is damaged, or is from a newer version. The problem says which. */
+        /**
+         * The file is of another kind, is damaged, or is from a newer version. {@code problem} is the message that
+         * explains which.
+         */
         record Unreadable(Problem problem) implements Read {}
     }
 

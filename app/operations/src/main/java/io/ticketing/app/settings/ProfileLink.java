@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  * A link that opens a server in the console:
  * {@code ticketing://HOST:PORT?nodes=HOST:PORT,...&observer=HOST:PORT,...&name=TEXT&tls=system&readonly=yes&key=KEY&at=INSTANT},
  * or {@code ticketing://NAME} for a saved profile. Links are untrusted, so a link carries no secret and can neither
- * turn certificate verification off nor remove a safeguard.
+ * turn certificate verification off nor remove a production or read-only mark.
  *
  * <p>A URL can have only one host, so the other nodes of a cluster are listed in {@code nodes}. Links that list all
  * nodes before the question mark are not valid URLs, but are accepted too.
@@ -60,7 +60,7 @@ public record ProfileLink(
         /** The text is a valid link. */
         record Link(ProfileLink link) implements Parsed {}
 
-        /** The text is not a valid link. The problem says why. */
+        /** The text is not a valid link. {@code problem} is the message that explains why. */
         record Bad(Problem problem) implements Parsed {}
     }
 

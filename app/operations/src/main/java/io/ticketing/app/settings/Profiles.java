@@ -47,8 +47,8 @@ public record Profiles(@JsonValue List<Profile> all) {
     }
 
     /**
-     * Returns the profile that has all of the target's client addresses. The target may name only some nodes of a
-     * cluster.
+     * Returns the profile that has all client addresses of the given server or cluster, which may list only some of a
+     * cluster's nodes.
      */
     public Optional<Profile> of(Target target) {
         return smallestWith(target.clients(), all);
@@ -68,7 +68,8 @@ public record Profiles(@JsonValue List<Profile> all) {
     /**
      * Returns the saved settings for client addresses that the user gave in a command, a link or the form. That is the
      * profile with exactly these addresses, or else a new profile with the connection settings of one that shares some
-     * of them. The result has the safeguards of every profile that shares an address. Returns empty if none does.
+     * of them. The result has the production and read-only marks of every profile that shares an address. Returns empty
+     * if none does.
      */
     public Optional<Profile> settingsFor(List<HostPort> named) {
         List<Profile> sharing = sharing(named);
@@ -77,14 +78,14 @@ public record Profiles(@JsonValue List<Profile> all) {
                 .map(profile -> profile.at(named).withSafeguardsOf(sharing));
     }
 
-    /** Returns the combined safeguards of all profiles that have any of these client addresses. */
+    /** Returns the combined production and read-only marks of all profiles that have any of these client addresses. */
     public Safeguards safeguardsOf(List<HostPort> addresses) {
         return sharing(addresses).stream()
                 .map(profile -> profile.marks().safeguards())
                 .reduce(Safeguards.NONE, Safeguards::and);
     }
 
-    /** Returns the profile with the safeguards of all profiles that share an address with it. */
+    /** Returns the profile with the production and read-only marks of all profiles that share an address with it. */
     public Profile withAllMarks(Profile profile) {
         return profile.withSafeguardsOf(sharing(profile.clients()));
     }
@@ -94,8 +95,8 @@ public record Profiles(@JsonValue List<Profile> all) {
     }
 
     /**
-     * Returns the target with the {@linkplain #settingsFor saved settings} and the saved name for its addresses, or unchanged
-     * if none are saved.
+     * Returns the given server or cluster with the {@linkplain #settingsFor saved settings} and the saved name for its
+     * addresses, or unchanged if none are saved.
      */
     public Target resolve(Target named) {
         Target target = settingsFor(named.clients()).flatMap(Profile::target).orElse(named);
@@ -130,7 +131,7 @@ public record Profiles(@JsonValue List<Profile> all) {
      * Merges a form's profile with the changes that were saved for the same server since the form was filled in.
      *
      * @param filled the profile that the form was filled from; null if the form was typed from scratch, in which case
-     *     it cannot remove a mark
+     *     it cannot remove a production or read-only mark
      */
     public Profile updated(Profile form, @Nullable Profile filled) {
         return at(form.client())
@@ -149,7 +150,7 @@ public record Profiles(@JsonValue List<Profile> all) {
         return without(earlier).with(next);
     }
 
-    /** Returns whether {@link #withImported} would stay within the limit. */
+    /** Returns whether importing these profiles would keep the number of profiles within {@link #MAX}. */
     public boolean hasRoomFor(List<Profile> more) {
         return Stream.concat(all.stream(), more.stream())
                         .map(Profile::client)

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Looks up the thresholds for a server in the user's settings. This class is thread-safe. */
+/** Looks up the alarm thresholds for a server in the user's settings. This class is thread-safe. */
 public final class SavedThresholds {
     private SavedThresholds() {}
 
     /**
-     * Returns the thresholds from the file, the defaults if the file does not exist, or empty if it cannot be read. A
-     * damaged file is not moved.
+     * Returns a server's alarm thresholds from the settings file, the defaults if the file does not exist, or empty if
+     * it cannot be read. A damaged file is left in place, not renamed.
      */
     public static Optional<List<Threshold>> of(Target target, SettingsFile file) {
         return Files.exists(file.path())

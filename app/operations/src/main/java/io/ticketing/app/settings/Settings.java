@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param settings the language, the zoom level and the animation setting
  * @param history how many events are kept in memory and on disk
  * @param alarms the thresholds that raise alarms
- * @param names the sources of the names for each server
+ * @param names where the service and host names for each server's keys and clients come from
  */
 public record Settings(
         int version,
@@ -191,7 +191,10 @@ public record Settings(
         return new Settings(version, profiles, theme, layout, settings, history, next, names);
     }
 
-    /** Returns the sources of this server's names. By default there is no file and no reverse lookup. */
+    /**
+     * Returns where the service and host names for this server's keys and clients come from. By default there is no
+     * file of names and no reverse DNS lookup.
+     */
     public NameSource namesOf(Target target) {
         return names.stream()
                 .filter(source -> source.isOf(target))
@@ -199,7 +202,9 @@ public record Settings(
                 .orElseGet(() -> new NameSource(target.clientText(), target.observerText(), "", false));
     }
 
-    /** Returns a copy with this change to the sources of the server's names. */
+    /**
+     * Returns a copy with this change to where the service and host names for the server's keys and clients come from.
+     */
     public Settings withNames(Target target, UnaryOperator<NameSource> change) {
         NameSource was = namesOf(target);
         List<NameSource> next = Stream.concat(

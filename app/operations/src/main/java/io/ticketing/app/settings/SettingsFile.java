@@ -58,8 +58,8 @@ public final class SettingsFile {
         record Read(Settings settings) implements Loaded {}
 
         /**
-         * The file cannot be used as it is. The problem says which settings are used instead and what happened to the
-         * file.
+         * The file cannot be used as it is. The message in {@code problem} explains which settings are used instead and
+         * what happened to the file.
          */
         record Unreadable(Settings settings, Problem problem) implements Loaded {}
     }
@@ -83,8 +83,8 @@ public final class SettingsFile {
     }
 
     /**
-     * Loads only the profiles from a file of a newer version. The file is not moved, because the newer console and the
-     * command line still read it.
+     * Loads only the profiles from a file of a newer version. The file is not renamed as a damaged one would be,
+     * because the newer console and the command line still read it.
      */
     private Loaded ofNewerVersion(ObjectNode file) {
         try {
@@ -96,21 +96,25 @@ public final class SettingsFile {
 
     /**
      * Reads only the saved servers, even if other settings are invalid. Returns no servers if the file does not exist.
-     * A damaged file is not moved.
+     * A damaged file is left in place, not renamed.
      *
-     * @throws IOException with a message for the user, if the servers' marks cannot be determined
+     * @throws IOException with a message for the user, if the servers' production and read-only marks cannot be
+     *     determined
      */
     public Profiles profiles() throws IOException {
         return Files.exists(path) ? profiles(parse(path)) : Profiles.NONE;
     }
 
-    /** Returns the path of this server's names file, if it has one. A damaged settings file is not moved. */
+    /**
+     * Returns the path of the file that maps this server's keys and clients to services, if it has one. A damaged
+     * settings file is left in place, not renamed.
+     */
     public Optional<String> namesFileOf(Target target) throws IOException {
         if (!Files.exists(path)) {
             return Optional.empty();
         }
         ObjectNode file = parse(path);
-        // Most users have no names, so spare their commands the time of deserializing all settings.
+        // Most users have configured no service names, so spare their commands the time of deserializing all settings.
         return file.path("names").isEmpty()
                 ? Optional.empty()
                 : Optional.of(SettingsJson.read(file, Settings.class)
@@ -131,8 +135,8 @@ public final class SettingsFile {
     }
 
     /**
-     * Returns whether the marks are where this version expects them. If a newer version stores them elsewhere, the
-     * server must not appear unmarked.
+     * Returns whether a saved server's address and its production and read-only marks are where this version expects
+     * them. If a newer version stores them elsewhere, the server must not appear unmarked.
      */
     private static boolean hasMarksInPlace(JsonNode profile) {
         return profile.at("/access/client").isString()
@@ -142,7 +146,7 @@ public final class SettingsFile {
 
     /**
      * Reads the settings, or returns empty if the file is missing, damaged or from a newer version. A damaged file is
-     * not moved.
+     * left in place, not renamed.
      */
     Optional<Settings> tryRead() {
         try {
@@ -182,8 +186,8 @@ public final class SettingsFile {
         }
 
         Optional<Settings> backup = new SettingsFile(WholeFile.backupOf(path)).tryRead();
-        // Restore the backup at once, so that the command line sees the marks. A failure is reported at the next
-        // change.
+        // Restore the backup at once, so that the command line sees the servers' production and read-only marks. A
+        // failure to save is reported at the next change.
         backup.ifPresent(this::save);
         return backup.map(
                         settings -> new Loaded.Unreadable(settings, AppProblem.of("settings.aside.backup", why, aside)))
@@ -191,7 +195,7 @@ public final class SettingsFile {
                         () -> new Loaded.Unreadable(Settings.DEFAULT, AppProblem.of("settings.aside.new", why, aside)));
     }
 
-    /** Overwrites the file with these settings. Returns the problem if that fails; the old file is then intact. */
+    /** Overwrites the file with these settings. Returns the error if that fails; the old file is then intact. */
     public Optional<Problem> save(Settings settings) {
         return write(() -> settings);
     }

@@ -10,14 +10,14 @@ import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Merges settings three ways, value by value: a value that we changed is kept, and every other value is taken from
- * theirs. It works on the JSON form, so a new setting needs no code here.
+ * Merges settings three ways, value by value: a value that was changed locally is kept, and every other value is taken
+ * from the other version. The merge works on the JSON form, so a new setting needs no code here.
  */
 final class SettingsMerge {
     private SettingsMerge() {}
 
     /**
-     * Merges our and their changes.
+     * Merges the local changes ({@code ours}) with those that another console has saved ({@code theirs}).
      *
      * @param base the value from which {@code ours} was derived
      */
@@ -36,7 +36,7 @@ final class SettingsMerge {
         if (ours instanceof ArrayNode array && theirs.isArray()) {
             return array.arrayNode().addAll(mergeParts(base, ours, theirs).values());
         }
-        // If both sides added the same server, keep a mark that either side has set.
+        // If both sides added the same server, keep a flag, such as read-only, that either side has set.
         return base.isMissingNode() && theirs.equals(BooleanNode.TRUE) ? theirs : ours;
     }
 
@@ -53,8 +53,8 @@ final class SettingsMerge {
     }
 
     /**
-     * Returns the children of a node by identity. In a list, an item that belongs to a server is identified by its
-     * client addresses, and any other item by its value.
+     * Returns the children of a JSON node, keyed so that the same child can be found in each version. In a list, an
+     * item that belongs to a server is identified by its client addresses, and any other item by its value.
      */
     private static Map<String, JsonNode> parts(JsonNode whole) {
         Map<String, JsonNode> parts = new LinkedHashMap<>();

@@ -50,8 +50,8 @@ public final class SettingsStore implements AutoCloseable {
     }
 
     /**
-     * Returns the default names file of a server, which is used until the operator chooses one. It is next to the
-     * settings.
+     * Returns the default path of the file that maps a server's keys and clients to services. The path is used until
+     * the operator chooses another, and is in a folder next to the settings.
      */
     public Path defaultNamesFile(Target target) {
         return file.path()
