@@ -25,7 +25,7 @@ final class WindowsArguments {
             return fromJava;
         }
         List<String> line = commandLine();
-        // The command line of an installed package's launcher contains no main class.
+        // If the launcher of an installed package started this process, the command line contains no main class.
         int first = System.getProperty("jpackage.app-path") != null ? 1 : line.indexOf(Main.class.getName()) + 1;
         List<String> typed = line.subList(first, line.size());
         Charset codePage = Charset.forName(System.getProperty("sun.jnu.encoding"));

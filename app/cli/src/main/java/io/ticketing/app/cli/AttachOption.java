@@ -42,8 +42,8 @@ final class AttachOption extends CommandPart {
     }
 
     /**
-     * Returns the cluster, with the TLS settings and the production or read-only marks that the console has saved for
-     * it.
+     * Returns the cluster's addresses with the settings that the console has saved for it: TLS, and whether it is
+     * marked as production or read-only.
      */
     Target target() {
         List<Endpoint> nodes = ClientAddressList.byConvention(clients, spec.commandLine());

@@ -31,7 +31,7 @@ abstract class BaseCommand extends CommandPart implements Callable<Integer> {
         return new TokenOption(spec);
     }
 
-    /** Returns the values given for this command's {@link SettingOptions}. */
+    /** Returns the server settings that were given as options of this command. */
     final ServerFlags serverFlags() {
         return SettingOptions.given(spec);
     }

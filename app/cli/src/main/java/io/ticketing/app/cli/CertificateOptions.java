@@ -9,7 +9,7 @@ import io.ticketing.tls.ClientTls;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The options for the TLS certificate of a cluster's nodes and for the authority that signed it. */
+/** The options for the TLS certificate of a cluster's nodes and for the certificate authority that signed it. */
 final class CertificateOptions extends SettingOptions {
     private static final List<Setting<?>> ROWS =
             List.of(ServerSettings.TLS_CERTIFICATE, ServerSettings.TLS_KEY, ServerSettings.RAFT_TLS_CA);
@@ -19,8 +19,8 @@ final class CertificateOptions extends SettingOptions {
     }
 
     /**
-     * Returns a plan in which the nodes get these flags and their clients trust the nodes' certificate. The nodes
-     * inherit the environment, so variables need not be passed on.
+     * Returns a cluster configuration in which the nodes get these flags and their clients trust the nodes'
+     * certificate. The nodes inherit the environment, so variables need not be passed on.
      */
     static ClusterPlan applyTo(ClusterPlan plan, ServerFlags flags) {
         ClientTls clients = SettingValues.of(flags, System.getenv())

@@ -70,9 +70,10 @@ final class CommandAudit {
     }
 
     /**
-     * Force-releases locks through {@link ForceReleaser}, which applies the safeguards, and waits for the results.
+     * Force-releases locks and waits for the results. {@link ForceReleaser} enforces the restrictions on production and
+     * read-only servers.
      *
-     * @param marked the server, with the production and read-only marks of all its nodes
+     * @param marked the server, which counts as production or read-only if any of its nodes is marked as such
      */
     List<ReleaseResult> forceRelease(Target marked, TicketingClient client, ForceReleaseRequest request) {
         List<RequestEntry> requests = request.requests(lastId + 1, 0);

@@ -36,7 +36,10 @@ public final class CommandLines {
         return describe(TicketingCommand.COMMANDS);
     }
 
-    /** Builds the command line from command classes or from their {@link #summary summaries}. */
+    /**
+     * Builds the command line from a list whose elements are command classes or {@link #summary summaries} (only a name
+     * and a description).
+     */
     private static CommandLine describe(List<?> commands) {
         CommandLine program = new CommandLine(new TicketingCommand());
         // Picocli applies a command's model transformer only if the command has its own CommandLine.
@@ -56,7 +59,7 @@ public final class CommandLines {
     /**
      * Returns the commands that are needed to parse these arguments. Building the options of all commands takes longer
      * than running one, so usually only the called command is returned. If all commands may have to be listed, those
-     * that no argument names are returned as summaries.
+     * that no argument names are returned with only their name and description.
      */
     private static List<?> commandsNeededFor(List<String> arguments) {
         for (Class<?> command : TicketingCommand.COMMANDS) {

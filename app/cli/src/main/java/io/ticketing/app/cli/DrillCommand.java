@@ -59,8 +59,9 @@ final class DrillCommand extends BaseCommand {
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(90);
 
     /**
-     * The cluster name under which the console lists these results. It differs from the name of the console's own local
-     * cluster, whose results are not comparable because it uses another wire and a steady load.
+     * The cluster name under which the console lists this command's results. It differs from the name of the console's
+     * own local cluster, whose results are not comparable because that cluster uses another protocol version and a
+     * lighter load.
      */
     private static final String LOCAL_NAME = "ticketing drill";
 

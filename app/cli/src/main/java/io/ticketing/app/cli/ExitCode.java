@@ -32,7 +32,7 @@ public enum ExitCode {
     BROKEN(10),
     /** A drill or a check found a violation of the lock service's guarantees. */
     VIOLATED(11),
-    /** A watched threshold was exceeded, or a diagnosis has a critical finding or a warning. */
+    /** A watched threshold was exceeded, or the diagnosis reported a critical problem or a warning. */
     ALARM(12),
     /**
      * A drill or a check found no violation but could not check everything, or the locks copied from a server may be

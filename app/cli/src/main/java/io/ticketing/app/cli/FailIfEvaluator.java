@@ -60,8 +60,8 @@ final class FailIfEvaluator {
     }
 
     /**
-     * Returns whether the server has been unobservable for too long. With the threshold node-down it never has, because
-     * an unreachable server then raises an alarm.
+     * Returns whether the server has been unobservable for too long. The result is always false if the threshold
+     * {@code node-down} is watched, because an unreachable server then raises an alarm.
      */
     private boolean isUnseen(ConsoleState state, ClockReading now) {
         long unseenNanos = now.nanos() - seenNanos;

@@ -103,14 +103,18 @@ final class FilterOption extends CommandPart {
                 1_000);
     }
 
-    /** Warns about each given option that affects only a table of keys, for output that is not such a table. */
+    /**
+     * Warns about each given option that affects only a table of keys. Call it when the command prints something else,
+     * such as events.
+     */
     void warnWithoutTable(String printed) {
         warnIfGiven(printed, "--contended", "--expired");
         warnWithoutOrder(printed);
     }
 
     /**
-     * Warns about each given option that takes effect only in {@link #apply}, for output that does not use that method.
+     * Warns that {@code --gone}, {@code --first} and {@code --sort} have no effect, if they are given. Call it for
+     * output that does not go through {@link #apply}.
      */
     void warnWithoutOrder(String printed) {
         warnIfGiven(printed, "--gone", "--first", "--sort");
@@ -145,8 +149,8 @@ final class FilterOption extends CommandPart {
     }
 
     /**
-     * Returns the filter that a server would apply for the {@link #subscription} at this instant. A recording needs it,
-     * because it contains all keys.
+     * Returns the filter that a live server would apply for these options at this instant. Replaying a recording needs
+     * this filter, because a recording contains all keys.
      */
     Predicate<ReportedKey> subscribedAt(long nanos) {
         String beginning = prefix();
@@ -161,7 +165,9 @@ final class FilterOption extends CommandPart {
         return key -> passes.test(key.key()) && isWantedHolder.test(key);
     }
 
-    /** Returns the predicate for {@code --filter}. It matches nothing while the filter has a {@link #problem}. */
+    /**
+     * Returns the predicate for {@code --filter}. It matches nothing while the filter is an invalid regular expression.
+     */
     Predicate<Key> keyMatcher() {
         if (filter.isEmpty()) {
             return _ -> true;

@@ -22,7 +22,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Prints findings as paragraphs for people, or as one JSON object a line. */
+/**
+ * Prints findings (the problems that the diagnosis has detected) as paragraphs for people, or as one JSON object a
+ * line.
+ */
 final class FindingPrinter {
     private static final int MAX_JSON_KEYS = 100;
     private static final int MAX_CONTACTS = 3;
@@ -44,10 +47,10 @@ final class FindingPrinter {
     }
 
     /**
-     * Prints the active findings, and then those that have ended.
+     * Prints the diagnosed problems that are active, and then those that have ended.
      *
-     * @param commands returns the lines to print below an active finding; they are not wrapped, so that they can be
-     *     copied
+     * @param commands returns the suggested command lines to print below an active problem; they are not wrapped, so
+     *     that they can be copied
      */
     void printMoment(Function<Finding, List<String>> commands) {
         if (out.isJson()) {
@@ -68,7 +71,7 @@ final class FindingPrinter {
         printScope();
     }
 
-    /** Prints these findings of a whole recording, in the given order. */
+    /** Prints these problems, which were diagnosed over a whole recording, in the given order. */
     void printWhole(List<Finding> findings) {
         if (out.isJson()) {
             findings.forEach(this::printJson);
@@ -165,7 +168,10 @@ final class FindingPrinter {
         out.document(object);
     }
 
-    /** Adds the service's fields, named in the same way as {@link NamedFields} names them in tables. */
+    /**
+     * Adds JSON fields for the application that a key or client belongs to, such as its name and team. The fields are
+     * named as {@link NamedFields} names them in tables.
+     */
     private static void putService(Map<String, Object> object, String field, Optional<Service> service) {
         object.put(field + "Service", service.map(Service::name).orElse(""));
         object.put(field + "Team", service.map(Service::team).orElse(""));

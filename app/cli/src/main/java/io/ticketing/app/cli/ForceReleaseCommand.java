@@ -170,8 +170,8 @@ final class ForceReleaseCommand extends BaseCommand {
         // Read the client token first, so that a failure is reported before the user is asked to confirm.
         ClientOptions client = server.clientOptions();
         lookup = server.names();
-        // The server always sends a key whose queue is watched, so the filter can be narrow enough to exclude nearly
-        // all other keys.
+        // The server always sends a key whose queue is subscribed to, so the filter can be narrow enough to exclude
+        // nearly all other keys.
         ObserverSubscription subscription = new ObserverSubscription(
                 key.text(), true, false, 0, KeyOrder.KEY_ORDER_KEY, Set.of(key), false, false, 1_000);
         try (ObservedTable observed = ObservedTable.at(server.observedTarget(), subscription)) {
@@ -182,7 +182,7 @@ final class ForceReleaseCommand extends BaseCommand {
             if (observed.isFromFollower()) {
                 warn(observed.problem());
             }
-            // The queue arrives shortly after the snapshot.
+            // The key's list of waiters arrives shortly after the first snapshot of the keys.
             Optional<ReportedKey> seen =
                     observed.key(key, 1, now -> now.isEmpty() || now.get().waiters() == 0 || hasQueue(now.get()));
             ObservedHolder holder = seen.map(ReportedKey::holder).orElse(null);
@@ -246,7 +246,7 @@ final class ForceReleaseCommand extends BaseCommand {
         return holder.address().isEmpty() ? "a client of unknown address" : lookup.client(holder.address());
     }
 
-    /** Formats the key, or all keys of the set that it was granted with. */
+    /** Formats the key or, if it was granted together with other keys, all keys of that grant. */
     private static String formatKeys(ReportedKey seen) {
         return seen.grantedKeys().keys().stream().map(Key::toString).collect(Collectors.joining(" + "));
     }

@@ -46,7 +46,8 @@ final class ForceReleaseRun {
     }
 
     /**
-     * Builds the order. A script that runs with {@code --yes} has named every token, which counts as its confirmation.
+     * Builds the request. A script that runs with {@code --yes} has named every fencing token, which counts as its
+     * confirmation.
      */
     private ForceReleaseRequest order(List<SeenLock> locks) {
         return new ForceReleaseRequest(
@@ -65,8 +66,9 @@ final class ForceReleaseRun {
     }
 
     /**
-     * Returns options that reach the leader. It keeps the typed addresses if they include the leader and differ from
-     * those that the nodes advertise, because they may be the only route, such as a tunnel.
+     * Returns client options that reach the leader. The addresses that the user typed are kept if they include the
+     * leader and differ from those that the nodes advertise, because the leader may be reachable only through them, for
+     * example through a tunnel.
      */
     private ClientOptions toLeader(ClientOptions typed) {
         boolean hasLeader = typed.addresses().size() >= observed.nodes().all().size()

@@ -32,8 +32,8 @@ final class KeyArgument extends CommandPart {
     }
 
     /**
-     * Returns {@code code} unchanged. If the key was not held and looks as if it was copied from a table, it first
-     * suggests {@code --escaped}.
+     * Returns {@code code} unchanged. If the key was not held and seems to contain escape sequences copied from a
+     * printed table, it first suggests {@code --escaped}.
      */
     ExitCode withEscapeHint(ExitCode code) {
         if (code == ExitCode.NOT_CURRENT && !hasCodePoint()) {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Lays out {@link KeyColumns} as lines of a terminal. */
+/** Formats a table of keys, with the columns of {@link KeyColumns}, as lines for a terminal. */
 final class KeyTable {
     /** The maximum width of the key column. A longer key shifts only the rest of its own line. */
     static final int MAX_KEY_COLUMNS = 80;
@@ -60,8 +60,8 @@ final class KeyTable {
     }
 
     /**
-     * Appends the service and client columns, each only if it fits into the given width. They come last, so that the
-     * other columns keep their positions for scripts.
+     * Appends the columns with the names of the key's application and of the client, each only if it fits into the
+     * given width. They come last, so that the other columns keep their positions for scripts.
      */
     private void addNames(List<ReportedKey> keys, NameLookup lookup, int columns) {
         if (lookup.isEmpty()) {

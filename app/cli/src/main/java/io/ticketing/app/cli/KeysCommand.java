@@ -104,7 +104,10 @@ final class KeysCommand extends BaseCommand {
         }
     }
 
-    /** Applies the key filter to a pattern. A pattern whose stars make it too long to be a key always passes. */
+    /**
+     * Applies the key filter to a key pattern such as {@code order:*}. A pattern whose stars make it too long to be a
+     * key always passes.
+     */
     private static boolean passes(String pattern, Predicate<Key> filter) {
         return Key.problemOf(pattern).isPresent() || filter.test(Key.of(pattern));
     }

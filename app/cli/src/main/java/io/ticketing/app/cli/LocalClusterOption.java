@@ -52,8 +52,8 @@ final class LocalClusterOption extends CommandPart {
     private @Nullable Path directory;
 
     /**
-     * Validates the options and returns the plan. It creates a fingerprint and a temporary directory if none were
-     * given.
+     * Validates the options and returns the cluster's configuration. It creates an identity fingerprint and a temporary
+     * directory if none were given.
      */
     ClusterPlan plan(Optional<IdentityFingerprint> identity) {
         if (nodes != 3 && nodes != 5) {

@@ -114,7 +114,7 @@ final class LockListPrinter {
                 .collect(Collectors.joining(", "));
     }
 
-    /** Prints a line for each lock, and returns the code of the outcome that needs the most attention. */
+    /** Prints a line for each lock, and returns the exit code of the outcome that needs the most attention. */
     ExitCode printResults(Printer out, List<ReleaseResult> results) {
         List<OutcomePrinter.PrintableOutcome> endings =
                 results.stream().map(LockListPrinter::ending).toList();

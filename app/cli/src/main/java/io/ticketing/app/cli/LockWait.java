@@ -31,7 +31,10 @@ final class LockWait {
 
     record NotGranted(AcquireOutcome outcome) implements Result {}
 
-    /** The wait is over, and the one extra attempt after it also got a stale grant. */
+    /**
+     * The wait is over, and the one extra attempt after it also got a grant whose lease may have been mostly used up
+     * before it arrived.
+     */
     record TooLate() implements Result {}
 
     record ShutdownRequested(String message) implements Result {}
@@ -48,7 +51,10 @@ final class LockWait {
         this.shutdownRequested = shutdownRequested;
     }
 
-    /** Acquires the key. After a stale grant it retries for the rest of the wait, or once more if the wait is over. */
+    /**
+     * Acquires the key. If a grant may have used up most of its lease before it arrived, this method releases it and
+     * retries for the rest of the wait, or once more if the wait is over.
+     */
     Result await(AcquireRequest first) {
         long startNanos = System.nanoTime();
         Optional<Result> result = attempt(first);
@@ -66,7 +72,10 @@ final class LockWait {
         return result.get();
     }
 
-    /** Sends one acquire. The result is empty if the grant was stale. */
+    /**
+     * Sends one acquire. The result is empty if the grant was released again because it may have used up most of its
+     * lease before it arrived.
+     */
     private Optional<Result> attempt(AcquireRequest request) {
         Key key = request.keys().first();
         audit.recordAcquire(key, request.waitSeconds(), request.leaseSeconds(), request.owner());
@@ -110,8 +119,8 @@ final class LockWait {
     }
 
     /**
-     * Releases a grant that arrived after a signal. The process will exit with the signal's code, so no script would go
-     * on to release the lock.
+     * Releases a grant that arrived after a signal such as SIGTERM. The process will exit with the signal's code, so no
+     * script would go on to release the lock.
      */
     private ShutdownRequested releaseAtSignal(Key key, AcquireOutcome.Granted grant) {
         boolean isReleased = audit.release(client, key, grant.fencingToken()) instanceof ReleaseOutcome.Released;

@@ -30,8 +30,9 @@ import picocli.CommandLine.Option;
         })
 final class MembersFoundCommand extends NewGenerationCommand {
     /**
-     * The gap left above the highest observed token if the server did not confirm its final state. It is far more than
-     * a server can grant between its last message to an observer and its exit.
+     * How far above the highest observed fencing token the new cluster's tokens start, if the old server did not
+     * confirm its final state. That is far more tokens than a server can grant between its last message to an observer
+     * and its exit.
      */
     private static final long TOKEN_SAFETY_GAP = 1_000_000_000L;
 

@@ -3,15 +3,15 @@ package io.ticketing.app.cli;
 import io.ticketing.app.history.ServerAssessor.HistoryOutcome;
 import java.util.Optional;
 
-/** Formats the warning that a command could not use the server's history. */
+/** Formats the warning that a command could not use the history of past keys and events that the server stores. */
 final class MissingHistoryWarning {
     private static final String INSTEAD = "only its current keys and its latest events were examined.";
 
     private MissingHistoryWarning() {}
 
     /**
-     * Returns the warning. It is empty if the history was read, or if the server was unreachable, which the command
-     * reports itself.
+     * Returns the warning. It is empty if the server's stored history was read, or if the server was unreachable, which
+     * the command reports itself.
      */
     static Optional<String> of(HistoryOutcome history) {
         return switch (history) {

@@ -14,7 +14,7 @@ import java.util.stream.LongStream;
  * offset from the end ({@code -5m}).
  */
 final class MomentArgument {
-    /** How far the end of a server's history may lag behind the present. */
+    /** How far the end of the history that a server stores may lag behind the present. */
     private static final long HISTORY_LAG_MILLIS = 3_000;
 
     private final String typed;
@@ -36,8 +36,8 @@ final class MomentArgument {
     }
 
     /**
-     * Returns how long before {@code nowMillis} the moment was. The caller uses it to request that part of the server's
-     * history.
+     * Returns how long before {@code nowMillis} the given time was. The caller uses the result to request that part of
+     * the server's stored history.
      */
     Duration age(long nowMillis) {
         long ageMillis =
@@ -48,7 +48,10 @@ final class MomentArgument {
         return Duration.ofMillis(ageMillis);
     }
 
-    /** Returns the instant in a server's history, where {@code -5m} counts back from {@code nowMillis}. */
+    /**
+     * Returns the given time as an instant in the history fetched from a server, where {@code -5m} counts back from
+     * {@code nowMillis}.
+     */
     long inHistory(Recording history, long nowMillis) {
         return inside(
                 history,

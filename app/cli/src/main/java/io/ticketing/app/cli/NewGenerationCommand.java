@@ -108,8 +108,8 @@ abstract class NewGenerationCommand extends BaseCommand {
     }
 
     /**
-     * Writes the new generation, whose fencing tokens start above {@code highestToken} and {@code --above}, and prints
-     * the next steps.
+     * Rewrites the node's data so that it is the only member of a restarted cluster (a new "generation"), and prints
+     * the next steps. The new fencing tokens start above {@code highestToken} and {@code --above}.
      */
     final ExitCode begin(
             ClusterConfig node, GenerationBootstrap generation, List<InitialHolder> holders, long highestToken)

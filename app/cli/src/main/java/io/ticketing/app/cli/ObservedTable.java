@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 /**
  * Follows the keys and events of a server, or of a cluster's current leader, in the same way as the console. While no
  * leader can be observed, the keys come from a follower. This class is not thread-safe, and its state advances only
- * while its thread calls a method that waits for signals.
+ * while its thread calls a method that waits for updates from the server.
  */
 final class ObservedTable implements AutoCloseable {
     private static final int MAX_PENDING = 8;
@@ -56,13 +56,16 @@ final class ObservedTable implements AutoCloseable {
     private String problem = "";
     private volatile boolean closed;
 
-    /** A signal that waits to be passed from a session's thread to the store. */
+    /**
+     * An update from a node that waits to be passed from the connection's thread to the command's thread, which applies
+     * it.
+     */
     private record Pending(HostPort node, Signal signal, Consumer<Signal> store) {}
 
     /** A batch of events with the name of the node that sent it. The name is empty for a single server. */
     record EventsOfNode(Signal.Events batch, String node) {}
 
-    /** Starts to observe the target. */
+    /** Starts to observe this server or cluster. */
     ObservedTable(
             Target target,
             ObserverSubscription subscription,
@@ -78,20 +81,20 @@ final class ObservedTable implements AutoCloseable {
                         network.observe(node, wanted, signal -> put(new Pending(node, signal, signals))));
     }
 
-    /** Starts to observe the target over TCP, with its TLS settings and observer token. */
+    /** Starts to observe this server or cluster over TCP, with its TLS settings and observer token. */
     static ObservedTable at(Target target, ObserverSubscription subscription) {
         return new ObservedTable(target, subscription, overTcp(target), System::nanoTime);
     }
 
-    /** Returns the factory with which commands open observer sessions to the nodes of this target. */
+    /** Returns the factory with which commands open monitoring connections to the nodes of this server or cluster. */
     static ObserveOnlyConnections.SessionOpener overTcp(Target target) {
         return (node, subscription, signals) ->
                 ObserverClient.start(target.observerOptions(node, "ticketing command line"), subscription, signals);
     }
 
     /**
-     * Blocks while the queue is full. A slow reader therefore slows down the server, which then coalesces updates and
-     * counts the events that it drops.
+     * Queues an update, and blocks while the queue is full. A slow reader therefore slows down the server's sending;
+     * the server then coalesces updates and counts the events that it drops.
      */
     private void put(Pending signal) {
         try {
@@ -104,7 +107,7 @@ final class ObservedTable implements AutoCloseable {
         }
     }
 
-    /** Replaces the subscription. */
+    /** Changes which keys and events the server is asked to send. */
     void subscribe(ObserverSubscription subscription) {
         watching.subscribe(subscription);
     }
@@ -172,13 +175,15 @@ final class ObservedTable implements AutoCloseable {
         return nodes().link() instanceof Link.Lost || nodes().link() instanceof Link.Refused;
     }
 
-    /** Processes the next signal if one arrives in time, and returns its events if it has any. */
+    /** Processes the next update from the server if one arrives in time, and returns its events if it has any. */
     Optional<EventsOfNode> next(long millis) throws InterruptedException {
         Pending next = pending.poll(millis, TimeUnit.MILLISECONDS);
         return next == null ? Optional.empty() : take(next);
     }
 
-    /** Processes all queued signals. It returns after a tenth of a second even if more keep arriving. */
+    /**
+     * Processes all queued updates from the server. It returns after a tenth of a second even if more keep arriving.
+     */
     void catchUp() throws InterruptedException {
         long end = nanoTime.getAsLong() + CATCH_UP_NANOS;
         while (nanoTime.getAsLong() - end < 0) {

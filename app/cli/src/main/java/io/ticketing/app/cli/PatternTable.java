@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Lays out {@link PatternColumns} as lines of a terminal, without truncating anything. */
+/** Formats a table of key patterns such as {@code order:*} as lines for a terminal, without truncating anything. */
 final class PatternTable {
     private PatternTable() {}
 

@@ -20,8 +20,8 @@ final class PortCheck {
     private PortCheck() {}
 
     /**
-     * Returns a problem if an observer port belongs to another server. The result is empty if the ports match or cannot
-     * be checked.
+     * Returns an error message if an observer port belongs to another server than the client port. The result is empty
+     * if the ports match or cannot be checked.
      *
      * @param mayAsk decides whether a harmless request may be sent to the server with these client addresses
      * @param warnings receives a message if a check is needed but not allowed

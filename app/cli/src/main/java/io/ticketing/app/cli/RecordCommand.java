@@ -60,7 +60,7 @@ final class RecordCommand extends BaseCommand {
     private volatile boolean isStopped;
     private boolean hasConnected;
 
-    /** A signal and the node whose session reported it. */
+    /** An update, such as changed keys or a lost connection, and the node that it concerns. */
     private record Reported(HostPort node, Signal signal) {}
 
     @Override
@@ -92,7 +92,10 @@ final class RecordCommand extends BaseCommand {
         }
     }
 
-    /** Warns if FILE.1 exists. This is not an error, because scripts may delete only FILE before each run. */
+    /**
+     * Warns if FILE.1, the rotated part of an earlier recording, exists. This is not an error, because scripts may
+     * delete only FILE before each run.
+     */
     private void warnOfOlderHalf() {
         Path older = Recorder.rotatedPathOf(file);
         if (Files.exists(older)) {
@@ -117,7 +120,8 @@ final class RecordCommand extends BaseCommand {
 
     /**
      * Observes the server in the same way as the console, so that the recording contains what the console would have
-     * shown. The file is closed before the sessions, because closing them may outlast the time allowed for shutdown.
+     * shown. The file is closed before the connections, because closing the connections may outlast the time allowed
+     * for shutdown.
      */
     private ExitCode record(Recorder recorder, Target target) throws InterruptedException, IOException {
         BlockingQueue<Reported> reports = new ArrayBlockingQueue<>(MAX_PENDING);
@@ -138,8 +142,8 @@ final class RecordCommand extends BaseCommand {
     }
 
     /**
-     * Blocks while the queue is full. A slow disk therefore slows down the server, which then coalesces updates and
-     * counts the events that it drops.
+     * Queues an update, and blocks while the queue is full. A slow disk therefore slows down the server's sending; the
+     * server then coalesces updates and counts the events that it drops.
      */
     private static void put(BlockingQueue<Reported> reports, Reported report) {
         try {
@@ -186,7 +190,7 @@ final class RecordCommand extends BaseCommand {
                         + Math.ceilDiv(neededBytes, BYTES_PER_MEBIBYTE) + " or more.");
     }
 
-    /** Records only the signals that are queued now, because more keep arriving while the sessions are open. */
+    /** Records only the updates that are queued now, because more keep arriving while the connections are open. */
     private void takeRest(BlockingQueue<Reported> reports, Recorder recorder) throws IOException {
         List<Reported> rest = new ArrayList<>();
         reports.drainTo(rest);

@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Builds the {@code force-release} commands that a finding suggests. Each command includes the fencing token and asks
- * for confirmation.
+ * Builds the {@code force-release} commands that the diagnosis suggests for a problem. Each command includes the
+ * fencing token and asks for confirmation.
  */
 final class ReleaseHint {
     private static final int MAX_COMMANDS = 5;
@@ -24,7 +24,7 @@ final class ReleaseHint {
     private ReleaseHint() {}
 
     /**
-     * Returns command lines for a POSIX shell, or none if the finding suggests no release.
+     * Returns command lines for a POSIX shell, or none if the diagnosis suggests no release for this problem.
      *
      * @param serverArguments the options that select the server and configure the connection
      */
@@ -34,7 +34,8 @@ final class ReleaseHint {
         }
         List<ReportedKey> keys =
                 release.keys().stream().filter(key -> key.holder() != null).toList();
-        // Only a dead holder loses all its keys. With other findings the holder is alive and may need its other keys.
+        // Suggest releasing all of a client's keys only if that client is dead. With other problems the holder is alive
+        // and may need its other keys.
         if (finding.kind() == FindingKind.DEAD_HOLDER && keys.size() > 1 && areOfOneClient(keys)) {
             return List.of(command(keys.getFirst(), List.of("--same-client"), serverArguments));
         }

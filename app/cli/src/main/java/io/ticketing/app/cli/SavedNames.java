@@ -13,15 +13,15 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Loads the table of names that the console has saved for a server. Commands make no DNS lookups, because those would
- * delay their output.
+ * Loads the table that maps keys and addresses to application and host names, as the console has saved it for a server.
+ * Commands make no DNS lookups, because those would delay their output.
  */
 final class SavedNames {
     private SavedNames() {}
 
     /**
-     * Returns the names that can be read. An invalid file does not stop the command; its errors are passed to
-     * {@code warn}.
+     * Returns the application and host names that can be read from the saved file. An invalid file does not stop the
+     * command; its errors are passed to {@code warn}.
      */
     static NameLookup of(Target target, Consumer<String> warn) {
         return SettingsFile.ofCurrentUser()

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A server profile saved by the console. Its tokens are loaded from where the console stores them. */
+/** A server profile saved by the console. Its authentication tokens are loaded from where the console stores them. */
 final class SavedServer {
     private final Profile profile;
     private final Target target;
@@ -54,7 +54,7 @@ final class SavedServer {
                         "The profile " + profile.name() + " has no valid addresses. Save it again in the console."));
     }
 
-    /** Returns the addresses and connection settings, without tokens. */
+    /** Returns the addresses and connection settings, without authentication tokens. */
     Target target() {
         return target;
     }

@@ -16,8 +16,8 @@ final class SavedServerLookup {
     private SavedServerLookup() {}
 
     /**
-     * Returns the typed addresses with the saved TLS settings, wire and safeguards, if the console has saved this
-     * server.
+     * Returns the addresses that the user typed, with the saved TLS settings, protocol version and production or
+     * read-only restrictions, if the console has saved this server.
      *
      * @param typed the server as the options describe it; its TLS options override the saved ones
      * @param named all client addresses that were given; {@code typed} may contain only some of them
@@ -43,7 +43,10 @@ final class SavedServerLookup {
         }
     }
 
-    /** Returns false if the settings file is unreadable, and so might hide a read-only or production mark. */
+    /**
+     * Returns false if the settings file is unreadable. It is then unknown whether the user has marked a server as
+     * read-only or production.
+     */
     static boolean areMarksKnown() {
         Optional<SettingsFile> settings = SettingsFile.ofCurrentUser();
         try {
@@ -57,8 +60,8 @@ final class SavedServerLookup {
     }
 
     /**
-     * Throws if the settings file is unreadable, and so might hide a read-only or production mark. Call it before
-     * sending a request.
+     * Throws if the settings file is unreadable, because it is then unknown whether the user has marked the server as
+     * read-only or production. Call this method before sending a request.
      */
     static void requireReadableMarks(Function<String, RuntimeException> wrong) {
         SettingsFile.ofCurrentUser().ifPresent(settings -> profiles(settings, wrong));

@@ -118,7 +118,8 @@ final class ServeCommand extends BaseCommand {
         return switch (outcome) {
             case StartOutcome.Failed(String problem, boolean isTransient) -> {
                 reportError(problem);
-                // The service definitions give up at USAGE and restart the server at any other failure.
+                // Our service definitions, such as the systemd unit, do not restart the server after the exit code
+                // USAGE, but do after any other failure.
                 yield isTransient ? ExitCode.BROKEN : ExitCode.USAGE;
             }
             case StartOutcome.Started(TicketingServer server) -> serve(server);
@@ -165,8 +166,8 @@ final class ServeCommand extends BaseCommand {
     }
 
     /**
-     * Closes the server and halts. The last line repeats the reason, because closing may log many lines after the first
-     * report.
+     * Closes the server and halts the JVM. The last log line repeats the reason for stopping, because closing may log
+     * many lines after the first report.
      */
     private void stop(TicketingServer server, ExitCode code, String lastWords) {
         try {

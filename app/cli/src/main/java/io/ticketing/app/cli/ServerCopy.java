@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 
 /**
  * Keeps a copy of a single server's locks up to date until that server stops. See the final state in
- * {@code docs/observer.md}. Signals must arrive on one thread; any thread may wait for the results.
+ * {@code docs/observer.md}. Updates from the server must arrive on one thread; any thread may wait for the results.
  */
 final class ServerCopy implements Consumer<Signal> {
     private final CompletableFuture<Optional<String>> begun = new CompletableFuture<>();
@@ -105,8 +105,8 @@ final class ServerCopy implements Consumer<Signal> {
 
     private void read(NodeFigures figures) {
         highestToken = Math.max(highestToken, figures.getHighestToken());
-        // Statistics are sent regardless of the subscription. Only the empty delta before them proves that no frame of
-        // this subscription was dropped.
+        // A stopping server sends its last statistics to every observer. The copy is complete only if an empty list of
+        // changed keys came just before them, which proves that no update for this subscription was dropped.
         if (figures.getRole() == Role.ROLE_STOPPED && followsEmptyDelta) {
             end(Optional.empty());
         }
@@ -118,8 +118,9 @@ final class ServerCopy implements Consumer<Signal> {
     }
 
     /**
-     * Returns the grants without duplicates, since each key of a set reports the whole set. In an incomplete copy a set
-     * may overlap a later grant; that set has ended and is left out.
+     * Returns the grants without duplicates, since a grant of several keys is reported with each of its keys. In an
+     * incomplete copy, such a grant may share a key with a later grant; the earlier grant has then ended and is left
+     * out.
      */
     private List<InitialHolder> holders() {
         List<InitialHolder> grants = keys.all().values().stream()

@@ -88,7 +88,7 @@ final class ServerOption extends CommandPart {
                         usageError("The console has saved no server with the name \"" + name + "\" on this machine."));
     }
 
-    /** Returns the server without its tokens. */
+    /** Returns the server's addresses and settings, without its authentication tokens. */
     Target target() {
         return saved().map(SavedServer::target).orElseGet(this::named);
     }
@@ -122,7 +122,7 @@ final class ServerOption extends CommandPart {
         }
     }
 
-    /** Reads the server's saved table of names from disk. */
+    /** Reads from disk the saved table that maps this server's keys and clients to application and host names. */
     NameLookup names() {
         return SavedNames.of(target(), this::warn);
     }
@@ -131,7 +131,10 @@ final class ServerOption extends CommandPart {
         return NettyTicketingClient.open(clientOptions());
     }
 
-    /** Returns the server without tokens, with its own safeguards and those saved for these nodes of its cluster. */
+    /**
+     * Returns the server without authentication tokens. It counts as production or read-only if it, or any of these
+     * nodes of its cluster, is saved as such.
+     */
     Target markedTarget(List<HostPort> nodes) {
         return target().with(safeguardsOf(nodes));
     }

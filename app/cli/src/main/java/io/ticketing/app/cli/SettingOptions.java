@@ -18,8 +18,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * A picocli model transformer that adds options for rows of {@link ServerSettings} to a command. The server validates
- * their values.
+ * A picocli model transformer that adds an option to a command for each of the given {@link ServerSettings}. The server
+ * validates their values.
  */
 abstract class SettingOptions implements CommandLine.IModelTransformer {
     private final List<Setting<?>> settings = new ArrayList<>();

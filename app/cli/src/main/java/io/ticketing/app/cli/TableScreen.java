@@ -60,9 +60,9 @@ final class TableScreen implements AutoCloseable {
     }
 
     /**
-     * Switches to raw mode and the alternate screen. Ctrl-Z is read as a key, because as a signal it would stop an
-     * enclosing script at once, and the shell would get the terminal before it is restored. The modes are set first,
-     * because that stops a background job before it draws anything.
+     * Switches to raw mode and the alternate screen. Ctrl-Z is read as a keystroke, because as a signal it would stop
+     * an enclosing script at once, and the shell would get the terminal before the terminal is restored. The terminal
+     * modes are set first, because setting them stops a background job before it draws anything.
      */
     private void take() {
         terminal.enterRawMode();
@@ -82,8 +82,8 @@ final class TableScreen implements AutoCloseable {
     }
 
     /**
-     * Suspends the whole job, as the terminal would at Ctrl-Z. The shell that sends the signal is suspended too, so
-     * waiting for it ends after fg.
+     * Suspends the whole shell job, as the terminal would at Ctrl-Z. The child process that sends the signal is
+     * suspended too, so the wait for it ends only when the user resumes the job with {@code fg}.
      */
     private void suspend() throws InterruptedException {
         restoreTerminal();
@@ -135,7 +135,7 @@ final class TableScreen implements AutoCloseable {
     }
 
     /**
-     * Returns the key that is pressed within the timeout, if any. After the screen has been restored, the result is
+     * Returns the keystroke that arrives within the timeout, if any. After the screen has been restored, the result is
      * always empty.
      */
     OptionalInt pressed(long millis) throws IOException, InterruptedException {

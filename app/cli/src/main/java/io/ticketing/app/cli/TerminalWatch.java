@@ -78,8 +78,8 @@ final class TerminalWatch {
     private void waitForFrame(TableScreen screen) throws InterruptedException, IOException {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(FRAME_MILLIS);
         while (!quit && System.nanoTime() - end < 0) {
-            // Process all queued signals at once: polling the keyboard takes a tenth of a second, and nodes report more
-            // often than that.
+            // Process all queued updates from the server at once: polling the keyboard takes a tenth of a second, and
+            // nodes report more often than that.
             observed.catchUp();
             OptionalInt pressed = screen.pressed(1);
             if (pressed.isPresent()) {

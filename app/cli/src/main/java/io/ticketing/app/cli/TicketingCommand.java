@@ -10,8 +10,8 @@ import picocli.CommandLine.Option;
  *
  * <p>To add a command, write a subclass of {@link BaseCommand} and add it to {@link #COMMANDS}. Its {@code @Command}
  * annotation holds the name, the description and, in {@code footer}, the examples. Its {@code run()} method prints with
- * {@code words().line} and reports usage errors with {@code throw wrong(message)}. The help, the man page and the shell
- * completions are generated from the annotations.
+ * {@code textOut().line} and reports usage errors with {@code throw usageError(message)}. The help, the man page and
+ * the shell completions are generated from the annotations.
  */
 @CommandLine.Command(
         name = "ticketing",

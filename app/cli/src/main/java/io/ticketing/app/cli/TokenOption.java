@@ -16,8 +16,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /**
- * Reads the client and observer tokens from the environment or from files. A token is never passed as an argument,
- * because other users could see it in the process list.
+ * Reads the authentication tokens for the client and observer ports from the environment or from files. A token is
+ * never passed as an argument, because other users could see it in the process list.
  */
 final class TokenOption extends CommandPart {
     @Option(
@@ -40,7 +40,9 @@ final class TokenOption extends CommandPart {
         this.spec = command;
     }
 
-    /** Returns both tokens and the identity fingerprint, for the console. */
+    /**
+     * Returns the client and observer authentication tokens and the cluster's identity fingerprint, for the console.
+     */
     ConsoleSecrets consoleSecrets() {
         return new ConsoleSecrets(new Tokens(clientToken(), observerToken()), identity());
     }

@@ -4,7 +4,9 @@ import io.ticketing.app.words.UnsignedText;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Parses a fencing token or an owner: an unsigned 64-bit number, in decimal or in hexadecimal with the prefix 0x. */
+/**
+ * Parses a fencing token or an owner id: an unsigned 64-bit number, in decimal or in hexadecimal with the prefix 0x.
+ */
 final class UnsignedArgument implements ITypeConverter<Long> {
     @Override
     public Long convert(String text) {

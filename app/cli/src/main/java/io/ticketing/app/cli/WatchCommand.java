@@ -71,8 +71,8 @@ final class WatchCommand extends BaseCommand {
             return failIf();
         }
         boolean asLines = events || json || csv || !StandardStreams.isTerminal();
-        // Printing events needs no keys, only the snapshot that marks the server as live. Contended keys make the
-        // smallest snapshot.
+        // Printing events needs no keys, but the server counts as connected only once a snapshot of keys has arrived.
+        // Asking only for keys with waiters makes that snapshot smallest.
         ObserverSubscription wanted =
                 asLines ? filter.subscription(true).withContendedOnly() : filter.subscription(false);
         try (ObservedTable observed = ObservedTable.at(server.observedTarget(), wanted)) {
@@ -111,7 +111,7 @@ final class WatchCommand extends BaseCommand {
 
     private ExitCode watch(Store store, FailIfEvaluator judge) throws InterruptedException {
         Target target = server.observedTarget();
-        // No threshold depends on the state of a key without waiters.
+        // Subscribe only to keys with waiters, because no alarm threshold depends on the state of other keys.
         ObserverSubscription wanted = ObserverSubscription.EVERYTHING.withContendedOnly();
         try (ObserveOnlyConnections _ =
                 new ObserveOnlyConnections(store, target, wanted, ObservedTable.overTcp(target))) {

@@ -43,7 +43,10 @@ final class WatchTimer {
         return ExitCode.NO_CONNECTION;
     }
 
-    /** Returns whether the time is up. Call it several times a second, because it also detects when the time starts. */
+    /**
+     * Returns whether the time is up. Call this method several times a second, because it also starts the timer once
+     * the server is observed or found unreachable.
+     */
     boolean isOver(Nodes nodes, long nowNanos) {
         hasSeen |= nodes.link().isLive() || nodes.link() instanceof Link.NoLeader;
         if (nowNanos - startNanos < 0

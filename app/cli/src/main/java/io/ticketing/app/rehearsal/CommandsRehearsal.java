@@ -21,9 +21,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The training run for the JVM's AOT cache of the short commands. It runs them against an embedded server. Java loads
- * all classes of a cache at every start, so these commands start faster with their own cache than with that of the full
- * {@link Rehearsal}. They write an audit file, so run this class with a separate home directory.
+ * The training run for the JVM's AOT cache of the short-lived commands, such as {@code acquire}. It runs them against
+ * an embedded server. Java loads all classes of a cache at every start, so these commands start faster with their own
+ * cache than with that of the full {@link Rehearsal}. They write an audit file, so run this class with a separate home
+ * directory.
  */
 public final class CommandsRehearsal {
     private CommandsRehearsal() {}
@@ -35,7 +36,7 @@ public final class CommandsRehearsal {
     }
 
     /**
-     * Runs each short command at least once.
+     * Runs each short-lived command at least once.
      *
      * @throws IOException with the error output of a command that failed
      */
@@ -57,7 +58,7 @@ public final class CommandsRehearsal {
     }
 
     private static void use(String server, String observer) throws IOException {
-        // The keys are free, but without a wait a busy machine would have only two seconds to connect.
+        // The keys are free, but without --wait a busy machine would have only two seconds to connect.
         String wait = "--wait=60";
         String token = output("acquire", server, wait, "--lease", "600", "first");
         output("acquire", server, wait, "--json", "--lease", "600", "second");

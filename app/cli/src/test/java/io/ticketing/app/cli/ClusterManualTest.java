@@ -39,7 +39,7 @@ final class ClusterManualTest {
     void openTheShell() throws IOException, InterruptedException {
         shell = new ManualShell(directory);
         shell.run(ManualShell.blocksUnder(PRACTICE).getFirst());
-        // Skip the wait for the longest lease, because the test checks that the locks survive.
+        // Skip the manual's wait for all leases to expire, because the test checks that the locks survive.
         shell.run("longest_lease=0");
         locks = new HeldLocks(shell.peers());
     }
@@ -234,8 +234,8 @@ final class ClusterManualTest {
     }
 
     /**
-     * Makes the newest node the leader before checking the locks, because that node must have received them from the
-     * others.
+     * Makes the newest node the leader before checking the locks, because that node must have received the locks from
+     * the other nodes.
      */
     private void assertThreeMembersWithAllLocks() throws IOException {
         assertMembersAndLetTheLastLead(3);

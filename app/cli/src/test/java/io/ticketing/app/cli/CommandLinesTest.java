@@ -281,8 +281,8 @@ class CommandLinesTest {
     }
 
     /**
-     * Leaves closed ports to connect to. They are not chosen by the system, which could give them to another test's
-     * server.
+     * Replaces the server with a stopped one, so that its addresses refuse connections. Its ports are not chosen by the
+     * operating system, which could give them to another test's server.
      */
     private void leaveClosedPorts() {
         server.close();

@@ -59,7 +59,10 @@ record Example(String source, String variables, List<String> arguments, String j
         return all;
     }
 
-    /** Returns the distinct examples that can be run, without mere mentions and calls of {@code --help}. */
+    /**
+     * Returns the distinct examples that can be run. Calls of {@code --help} and mere mentions of a command's name are
+     * left out.
+     */
     static Stream<Example> runnable() throws IOException {
         Set<String> seen = new HashSet<>();
         return all().stream()

@@ -57,7 +57,7 @@ final class ExampleNodes implements AutoCloseable {
         };
     }
 
-    /** Returns the configuration of a single server on the ports of this slot. */
+    /** Returns the configuration of a single server on the ports of the node with this index. */
     ServerConfig single(int slot) {
         return new ServerConfig(
                 List.of(new Listener(plan.wire(), plan.client(slot))),

@@ -92,7 +92,10 @@ class ExamplesTest extends ExampleFixture {
         }
     }
 
-    /** Acquires the key that the example names. The acquiring command exits at once, so the holder counts as gone. */
+    /**
+     * Acquires the key that the example names. The acquiring command exits at once, so the holder counts as
+     * disconnected, as {@code --gone} requires.
+     */
     private void holdItsKey(Target target) throws IOException {
         String key = arguments.get(1).startsWith("--") ? "shard:007" : arguments.get(1);
         String token = new RunningCommand("acquire", key, "--lease", "240", "-s", target.clientText())

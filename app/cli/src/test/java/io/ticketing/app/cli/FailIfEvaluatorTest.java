@@ -26,7 +26,7 @@ class FailIfEvaluatorTest {
                 seconds);
     }
 
-    /** Steps until there is an exit code, or until this much virtual time has passed. */
+    /** Calls the evaluator repeatedly until it returns an exit code, or until this much virtual time has passed. */
     private Optional<ExitCode> steps(FailIfEvaluator judge, double seconds) {
         long end = server.now + Math.round(seconds * SECOND);
         Optional<ExitCode> ended = judge.step(server.state(), server.moment());

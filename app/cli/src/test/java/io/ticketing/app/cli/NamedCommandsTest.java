@@ -19,7 +19,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests commands on a machine where the console has saved a table of names for the server. */
+/**
+ * Tests commands on a machine where the console has saved a table that maps the server's keys and clients to
+ * application and host names.
+ */
 class NamedCommandsTest extends ShellWithServer {
     @TempDir
     private Path folder;

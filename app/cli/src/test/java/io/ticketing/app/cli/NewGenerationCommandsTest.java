@@ -301,7 +301,10 @@ final class NewGenerationCommandsTest {
         assertThatThrownBy(this::written).hasMessageContaining("no data");
     }
 
-    /** Reads the owner from the server's table, because wire 0.4 does not transmit the owner of a request. */
+    /**
+     * Reads the owner id from the server's lock table, because protocol version 0.4 does not transmit the owner id of a
+     * request.
+     */
     private static long ownerAt(TicketingServer server, String key) {
         return CompletableFuture.supplyAsync(() -> server.loop().state().view(Key.of(key)), server.loop())
                 .join()

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests what commands observe of scripted nodes, in virtual time. */
+/** Tests what commands observe of a cluster whose nodes are scripted fakes, in virtual time. */
 class ObservedClusterTest {
     private static final Key KEY = Key.of("order:42");
     private static final ReportedKey COPY = Observations.held(KEY, 7, 1, "a:1");

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 class ObservedTableTest {
     private static final int ROUNDS = 2_000;
-    /** Each round has two requests and their two outcomes. */
+    /** Each round causes four events: two requests and their two outcomes. */
     private static final long EVENTS = 4L * ROUNDS;
 
     @AutoClose

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the examples that pipe into jq, with data that each filter matches. */
 class PipeExamplesTest extends ExampleFixture {
-    /** The server allows only one key, so it refuses a second one by row A5. */
+    /** The server allows only one key, so it refuses a second one as busy (rule A5 of the specification). */
     @AutoClose
     private final TicketingServer server = start(ServerConfig.sandbox().withLimits(new LockLimits(1, 1, 1, 100, 100)));
 

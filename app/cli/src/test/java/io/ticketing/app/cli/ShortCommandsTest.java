@@ -11,7 +11,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks the settings that make the short commands start quickly. {@code ./bench start} measures the times. */
+/**
+ * Checks the settings that make short-lived commands, such as {@code acquire}, start quickly. {@code ./bench start}
+ * measures the times.
+ */
 class ShortCommandsTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath();
 

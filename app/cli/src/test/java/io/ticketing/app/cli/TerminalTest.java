@@ -34,7 +34,7 @@ class TerminalTest extends ShellWithServer {
                 "TERM=xterm-256color exec script -qfc 'stty rows 24 cols 160; PS1=ready: exec dash -i' /dev/null");
     }
 
-    /** Types the keys, waits until the output contains all expected texts, and returns that output. */
+    /** Sends the keystrokes, waits until the output contains all expected texts, and returns that output. */
     private String type(Process terminal, String keys, String... expected) throws IOException {
         int before = shell.output().length();
         terminal.getOutputStream().write(keys.getBytes(StandardCharsets.UTF_8));

@@ -74,7 +74,7 @@ class TokenFilesTest {
         assertThat(onServer("acquire", "k", "--wait", "60")).isZero();
         assertThat(onServer("force-release", "k", "--yes", "--token", "2")).isZero();
         assertThat(err.toString()).isEmpty();
-        // This runs last, because on a busy machine it may report that the server is silent.
+        // Run watch last, because on a busy machine it may report that the server is silent.
         assertThat(onServer("watch", "--events", "--seconds", "1")).isZero();
         assertNoSecretShows();
     }

@@ -54,7 +54,8 @@ final class TutorialTest {
                 .forEach(blocks::add);
 
         Terminal cluster = startTheCluster();
-        // ConsoleExamplesTest runs the optional console, and PythonClient has installed the same version of the client.
+        // These two blocks are not run here. ConsoleExamplesTest runs the optional console, and PythonClient has
+        // installed the same version of the client.
         assertThat(next("sh")).startsWith("./ticketing console");
         assertThat(next("sh")).endsWith(Files.readString(Path.of("../../resources/demo/python/requirements.txt")));
         String program = next("python");

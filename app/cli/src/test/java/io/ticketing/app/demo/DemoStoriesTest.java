@@ -33,10 +33,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Plays the demo's stories in parallel and in real time, observes each as the console does, and prints the findings.
+ * Runs all demo scripts in parallel and in real time, observes each as the console does, and prints the problems that
+ * the diagnosis reports.
  */
 class DemoStoriesTest {
-    /** The timeout for a finding. The slowest story, the leak, needs less than half of it on an idle machine. */
+    /**
+     * How long the diagnosis may take to report a problem. The slowest demo, the leak, needs less than half of this
+     * time on an idle machine.
+     */
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final Deque<AutoCloseable> running = new ArrayDeque<>();
@@ -78,7 +82,7 @@ class DemoStoriesTest {
                     List<Finding> now = standing.get();
                     assertThat(now).as(story.label()).isNotEmpty();
                     assertThat(now.getFirst().kind().id()).as(story.label()).isEqualTo(story.label());
-                    // A default threshold produces only a notice.
+                    // Exceeding a default alarm threshold is reported only as a notice, not as a warning.
                     assertThat(now.getFirst()
                                     .severity()
                                     .isAtLeast(story == Story.THRESHOLD ? Severity.NOTICE : Severity.WARNING))

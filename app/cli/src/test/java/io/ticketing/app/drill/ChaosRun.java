@@ -34,8 +34,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Runs three node processes and a load, for tests that inject faults into nodes. It records every call and return of
- * the workers, and checks that client history at the end.
+ * Runs three node processes and lock traffic, for tests that inject faults into nodes. It records every request and
+ * reply of the workers, and checks them against the lock guarantees at the end.
  */
 final class ChaosRun implements AutoCloseable {
     static final int LEASE_SECONDS = 2;
@@ -192,7 +192,7 @@ final class ChaosRun implements AutoCloseable {
         }
     }
 
-    /** Waits until these processes have exited, and returns the exit of the last one. */
+    /** Waits until these nodes' processes have exited, and returns the exit code and final output of the last one. */
     End awaitEnd(int... slots) {
         End last = new End(0, List.of());
         for (int slot : slots) {
@@ -212,7 +212,10 @@ final class ChaosRun implements AutoCloseable {
         return loads.stream().mapToLong(Load::grants).sum();
     }
 
-    /** Stops the load, checks its client history, and starts a new load once no earlier lock is held. */
+    /**
+     * Stops the load, checks its requests and replies against the lock guarantees, and starts a new load once no
+     * earlier lock is held.
+     */
     void checkHistoryAndContinue() throws InterruptedException {
         checkHistory();
         loads.clear();
@@ -221,7 +224,7 @@ final class ChaosRun implements AutoCloseable {
         awaitGrants();
     }
 
-    /** Stops the load and checks its client history. */
+    /** Stops the load and checks its requests and replies against the lock guarantees. */
     History checkHistory() {
         loads.forEach(Load::close);
         History history = Histories.joined(loads.stream().map(Load::history).toList());

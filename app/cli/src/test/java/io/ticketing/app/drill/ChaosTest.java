@@ -20,8 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Injects one fault after another for {@code -Dticketing.chaos.minutes}: into one node, into two at once, or a power
- * cut of all. {@code -Dticketing.chaos.seed} determines the faults and their lengths. The client history is checked
- * every minute.
+ * cut of all. {@code -Dticketing.chaos.seed} determines the faults and their lengths. The clients' requests and replies
+ * are checked against the lock guarantees every minute.
  */
 @Tag("failures")
 final class ChaosTest {
@@ -62,7 +62,7 @@ final class ChaosTest {
         }
     }
 
-    /** Chooses the next faults, keyed by slot. */
+    /** Chooses the next faults, keyed by the index of the node. */
     private Map<Integer, NodeFault> next() {
         Map<Integer, NodeFault> faults = new LinkedHashMap<>();
         int kind = random.nextInt(10);
@@ -72,7 +72,7 @@ final class ChaosTest {
         int first = random.nextInt(NODES);
         faults.put(first, anyFault());
         if (kind < 4) {
-            // Never empty a second node: data that two of three nodes have lost cannot be recovered.
+            // Never wipe the data of a second node: data that two of three nodes have lost cannot be recovered.
             NodeFault second = anyFault();
             faults.put((first + 1) % NODES, second == NodeFault.EMPTIED ? NodeFault.KILLED : second);
         }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Runs short drills on real processes. It prints the times and asserts only correctness. */
+/** Runs short failover drills on real processes. It prints the measured times and asserts only correctness. */
 final class DrillTest {
     @TempDir
     private Path directory;

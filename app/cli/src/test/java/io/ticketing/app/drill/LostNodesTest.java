@@ -85,7 +85,7 @@ final class LostNodesTest {
         chaos.awaitGrants();
     }
 
-    /** Asserts that the kept key is still held. Its lease is far longer than the test on every node's clock. */
+    /** Asserts that the key "kept" is still held. Its lease is far longer than the test on every node's clock. */
     private static void isStillHeld(NettyTicketingClient client, long token) {
         assertThat(client.acquire(new AcquireRequest(KEPT, 0, 200, 8)).join())
                 .isInstanceOf(AcquireOutcome.TimedOut.class);

@@ -12,8 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Pauses a leader for longer than a lease while requests are on their way to it, and then resumes it. It does not yet
- * know that another node leads, and its replies must still be consistent with those of the new leader.
+ * Pauses a leader for longer than a lease while requests are on their way to it, and then resumes it. The resumed node
+ * does not yet know that another node leads, and its replies must still be consistent with those of the new leader.
  */
 @Tag("clusters")
 final class PausedLeaderTest {

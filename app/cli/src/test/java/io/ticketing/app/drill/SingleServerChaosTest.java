@@ -26,9 +26,9 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Injects one fault after another into a single server with a data directory, under load on both wires. It uses the
- * same properties for minutes and seed as {@link ChaosTest}. Tokens are consecutive, so a lost grant shows up as a
- * duplicate token.
+ * Injects one fault after another into a single server with a data directory, under load on both protocol versions. It
+ * uses the same properties for minutes and seed as {@link ChaosTest}. Fencing tokens are consecutive, so a grant that
+ * the server forgot shows up as a duplicate token.
  */
 @Tag("failures")
 final class SingleServerChaosTest {
@@ -68,7 +68,7 @@ final class SingleServerChaosTest {
                         NettyTicketingClient.open(ClientOptions.to(wire04).withoutRetry());
                 Locks witness = Locks.connect(wire03.toString())) {
             for (int round = 0; System.nanoTime() < end; round++) {
-                // Each round has its own keys, so that its client history can be checked separately.
+                // Each round has its own keys, so that its requests and replies can be checked separately.
                 for (NettyTicketingClient client : List.of(client03, client04)) {
                     loads.add(new Load(WORK, client, random, round + "-", _ -> {}));
                     loads.getLast().start();
@@ -99,7 +99,7 @@ final class SingleServerChaosTest {
             TimeUnit.MILLISECONDS.sleep(random.nextBoolean() ? 0 : random.nextInt(100));
             inflict(fault, millis);
             awaitGrants();
-            // After a long outage, the witness reconnects later than the workers.
+            // After a long outage, the client that holds the key "witness" reconnects later than the workers.
             Optional<HeldLock> second = await().atMost(PATIENCE)
                     .ignoreException(LockException.class)
                     .until(() -> witness.tryAcquire("witness", Duration.ZERO, Duration.ofHours(1)), _ -> true);

@@ -73,7 +73,7 @@ public final class UnflushedWrites {
 
     private static int undo(Path link) throws IOException {
         String notes = Files.readString(undoOf(link));
-        // An incomplete last line belongs to a write that never began.
+        // An incomplete last line of the undo log belongs to a write that never began.
         List<String> writes =
                 notes.substring(0, notes.lastIndexOf('\n') + 1).lines().toList();
         try (RandomAccessFile file = new RandomAccessFile(link.toFile(), "rw")) {
@@ -135,8 +135,8 @@ public final class UnflushedWrites {
     }
 
     /**
-     * Saves the bytes that a write will replace. It must not write through a channel, because that would call it
-     * recursively.
+     * Saves the bytes that a write will replace. This method must not write through a channel, because the hook would
+     * then call it recursively.
      */
     synchronized void beforeWrite(FileChannel channel, @Nullable String path, ByteBuffer bytes, long position)
             throws IOException {

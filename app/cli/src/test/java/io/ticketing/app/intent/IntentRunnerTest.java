@@ -35,7 +35,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.testfx.framework.junit5.Start;
 
-/** Tests intents against a real server over TCP, with other clients besides the console. */
+/**
+ * Tests the console's user actions ("intents"), such as connect and acquire, against a real server over TCP that also
+ * has other clients.
+ */
 class IntentRunnerTest {
     private static final Key KEY = Key.of("order:2026-1042");
 

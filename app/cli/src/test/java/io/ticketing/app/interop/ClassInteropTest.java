@@ -62,7 +62,7 @@ class ClassInteropTest {
         await().untilAsserted(() -> assertThat(inLine()).containsExactlyInAnyOrderElementsOf(learners.keySet()));
         List<String> order = inLine();
 
-        // This is the space that a window of 1280 by 800 leaves for the stage.
+        // This is the space that a window of 1280 by 800 leaves for the picture of the lock and the learners.
         DrawingBuilder builder = new DrawingBuilder(1_190, 505, 11);
         StageRenderer.draw(builder, stage());
         List<DrawingElement> marks = builder.build().elements();

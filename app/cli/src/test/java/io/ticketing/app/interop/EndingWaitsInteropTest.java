@@ -23,8 +23,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests waits that time out, because the published crate 0.4.0 closes a connection on which a reply is late. The crate
- * uses the real clock, so the machine must not stall.
+ * Tests waits that time out, because the published Rust client 0.4.0 closes a connection on which a reply is late. That
+ * client uses the real clock, so the machine must not stall.
  */
 @Tag("failures")
 final class EndingWaitsInteropTest {

@@ -19,11 +19,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests slow handshakes, because the published crate 0.4.0 never reconnects after anything that it takes for a refusal.
+ * Tests slow handshakes, because the published Rust client 0.4.0 never reconnects after anything that it takes for a
+ * refusal.
  */
 @Tag("failures")
 final class SlowHandshakeInteropTest {
-    /** The number of connections that the crate opens to a single server. */
+    /** The number of connections that the published Rust client opens to a single server. */
     private static final int CONNECTIONS = 2;
 
     @ParameterizedTest

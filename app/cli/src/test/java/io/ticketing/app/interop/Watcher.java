@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Observes a run, counting its grants and tracking the current keys. */
+/** Observes a server during a test, counting its grants and tracking its current keys. */
 final class Watcher implements AutoCloseable {
     private final AtomicLong grants = new AtomicLong();
     private final AtomicLong missed = new AtomicLong();

@@ -3,7 +3,8 @@ package io.ticketing.app.demo;
 import java.io.IOException;
 
 /**
- * The light, healthy load that runs alongside an incident: three web servers that take about ten short locks a second.
+ * Generates light, healthy lock traffic alongside a demo's incident: three simulated web servers that take about ten
+ * short locks a second.
  */
 final class BackgroundShopLoad {
     private static final int TEAM = 1;

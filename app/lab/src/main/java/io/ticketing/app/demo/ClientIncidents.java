@@ -9,7 +9,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The demo's incidents that clients cause. Each lasts until the demo ends or an operator releases the blocking lock.
+ * The demo's scripted incidents in which clients misbehave. Each lasts until the demo ends or an operator releases the
+ * blocking lock.
  */
 final class ClientIncidents {
     /** The seconds of normal work before an incident begins. */
@@ -122,7 +123,7 @@ final class ClientIncidents {
         }
     }
 
-    /** Sends 100 threads after one key. The demo's server allows only 64 waiters for a key. */
+    /** Makes 100 threads compete for one key, although the demo's server allows only 64 waiters for a key. */
     static void capacity(StoryRun play) throws IOException {
         for (int i = 0; i < 4; i++) {
             Worker mailer = play.worker(10, i);
@@ -132,7 +133,10 @@ final class ClientIncidents {
         }
     }
 
-    /** Lets keys expire on purpose. That is healthy, but it exceeds the default threshold {@code expiries>10/min}. */
+    /**
+     * Lets leases expire on purpose. That is healthy, but it exceeds the default alarm threshold
+     * {@code expiries>10/min}.
+     */
     static void threshold(StoryRun play) throws IOException {
         Worker notifier = play.worker(12, 0);
         play.repeat(0, 500, () -> notifier.acquire("notified:user-" + play.between(1, 100_000), 0, 2));

@@ -7,8 +7,9 @@ import java.nio.file.Path;
 import java.util.Objects;
 
 /**
- * The recording of the story {@code replicas-differ}. Real nodes differ only after a bug or damaged memory, so the recording comes
- * from the tests' generator, in which one simulated node reports wrong checksums. {@code DemoRecordingTest} writes it.
+ * Provides the bundled recording that the demo {@code replicas-differ} replays. Real nodes differ only after a bug or
+ * damaged memory, so the recording comes from a simulation in the tests, in which one node reports wrong checksums.
+ * {@code DemoRecordingTest} writes the file.
  */
 public final class DemoRecording {
     private DemoRecording() {}

@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sandbox that plays a story as its load. The story decides whether the embedded server or a local cluster is
- * started. This class is not thread-safe.
+ * Starts a throwaway lock service and runs a demo script (a "story") against it. The script decides whether that
+ * service is an embedded server or a local cluster. This class is not thread-safe.
  */
 public final class DemoSandbox implements Sandbox {
     private static final int NODES = 3;
@@ -67,7 +67,7 @@ public final class DemoSandbox implements Sandbox {
         return embedded.startCluster(nodes);
     }
 
-    /** Returns the lab that runs the local cluster. */
+    /** Returns the object that starts the local cluster and injects faults into it. */
     public LocalLab lab() {
         return embedded.lab();
     }

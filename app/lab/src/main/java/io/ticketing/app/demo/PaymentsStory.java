@@ -47,21 +47,21 @@ public final class PaymentsStory implements AutoCloseable {
     private int second;
     private int orders;
 
-    /** Prepares the story for the server that listens for wire 0.3 at this address. */
+    /** Prepares the scripted incident for the server at this address, which must speak protocol version 0.3. */
     public PaymentsStory(HostPort server) {
         this.server = server;
         this.shop = new Worker();
     }
 
-    /** Plays the story in real time on its own thread, until it is closed. */
+    /** Runs the scripted incident in real time on its own thread, until this object is closed. */
     public PaymentsStory playInRealTime() {
         var _ = clock.scheduleAtFixedRate(this::playSecond, 0, 1, TimeUnit.SECONDS);
         return this;
     }
 
     /**
-     * Plays the next second of the story, starting with second 0. When it returns, only the requests that have to wait
-     * are still unanswered.
+     * Runs the next second of the scripted incident, starting with second 0. When this method returns, only the
+     * requests that wait for a held key are still unanswered.
      */
     public void playSecond() {
         takeOrders();
@@ -98,8 +98,8 @@ public final class PaymentsStory implements AutoCloseable {
 
     private void dieWhileHolding() {
         Worker dying = new Worker();
-        // Acquire twice, because a client that takes one key and disconnects looks like a command that holds the key on
-        // purpose.
+        // Acquire twice. Otherwise the diagnosis would mistake this crash for "ticketing acquire", which takes one key
+        // and disconnects on purpose.
         dying.hold(REFUNDS);
         dying.releaseAll().join();
         dying.hold(REFUNDS);
@@ -124,7 +124,7 @@ public final class PaymentsStory implements AutoCloseable {
         clients.forEach(TicketingClient::close);
     }
 
-    /** A simulated process with its own connection and owner. */
+    /** A simulated client process with its own connection and owner id. */
     private final class Worker {
         private final TicketingClient client;
         private final long owner = random.nextLong();

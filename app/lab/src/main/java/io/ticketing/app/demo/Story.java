@@ -5,7 +5,10 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The stories of the demo. Except for the first two, each story causes the kind of finding that has the same name. */
+/**
+ * The scripts that the demo can run, called stories. Except for the first two, each script causes the problem that the
+ * diagnosis reports under the same name.
+ */
 public enum Story {
     EVERYDAY(Backend.SERVER, play -> play.closeLater(DemoLoad.start(play.server()))),
     PAYMENTS(Backend.SERVER, play -> play.closeLater(new PaymentsStory(play.server()).playInRealTime())),
@@ -27,22 +30,22 @@ public enum Story {
 
     private final Backend backend;
 
-    @SuppressWarnings("ImmutableEnumChecker") // The scripts are functions without state.
+    @SuppressWarnings("ImmutableEnumChecker") // The scripts are stateless functions, so the enum is immutable.
     private final Script script;
 
-    /** What a story runs on. */
+    /** The kind of lock service that a demo script runs against. */
     enum Backend {
         /** The embedded server. */
         SERVER,
-        /** The embedded server, with the healthy load of {@link BackgroundShopLoad}. */
+        /** The embedded server, with light, healthy lock traffic in the background ({@link BackgroundShopLoad}). */
         SERVER_WITH_SHOP,
-        /** A local cluster of three processes, which has its own light load. */
+        /** A local cluster of three processes, which generates its own light lock traffic. */
         CLUSTER,
-        /** No server runs. See {@link DemoRecording}. */
+        /** No server runs. The demo replays a bundled recording ({@link DemoRecording}). */
         RECORDING
     }
 
-    /** Starts a story's clients and threads, and returns at once. */
+    /** Starts the clients and threads of a demo script, and returns at once. */
     private interface Script {
         void begin(StoryRun play) throws IOException;
     }
@@ -52,24 +55,24 @@ public enum Story {
         this.script = script;
     }
 
-    /** Returns the story with this {@link #label}, ignoring case. */
+    /** Returns the demo script with this command-line name, ignoring case. */
     public static Optional<Story> byLabel(String label) {
         return Arrays.stream(values())
                 .filter(story -> story.label().equalsIgnoreCase(label))
                 .findFirst();
     }
 
-    /** Returns the story's name on the command line, such as {@code hot-key}. */
+    /** Returns the name of this demo script on the command line, such as {@code hot-key}. */
     public String label() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Returns whether the story runs on a local cluster, which takes a few seconds to start. */
+    /** Returns whether this demo script runs on a local cluster, which takes a few seconds to start. */
     public boolean needsCluster() {
         return backend == Backend.CLUSTER;
     }
 
-    /** Returns whether the story is replayed from the {@link DemoRecording} instead of running in a sandbox. */
+    /** Returns whether this demo replays a bundled recording instead of running against a live server. */
     public boolean isRecorded() {
         return backend == Backend.RECORDING;
     }

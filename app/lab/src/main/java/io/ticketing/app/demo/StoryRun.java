@@ -14,7 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One run of a story, with its server, its clients and their threads. Closing it stops the clients but not the server.
+ * One run of a demo script, with its server, its simulated clients and their threads. Closing the run stops the clients
+ * but not the server.
  */
 final class StoryRun implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StoryRun.class);
@@ -26,7 +27,7 @@ final class StoryRun implements AutoCloseable {
     private final Random random = new Random(20_261_226L);
     private Target target;
 
-    /** An action that a story runs on one of its threads. */
+    /** An action that a demo script runs on one of its threads. */
     interface Step {
         void run() throws IOException, InterruptedException;
     }
@@ -46,14 +47,14 @@ final class StoryRun implements AutoCloseable {
         return server;
     }
 
-    /** Returns the target that the console should connect to. */
+    /** Returns the addresses that the console should connect to. */
     Target target() {
         return target;
     }
 
     /**
-     * Routes the console's observer connection through a tunnel that the story can close. Call it before the story's
-     * script returns.
+     * Routes the console's monitoring connection through a TCP proxy, which the demo script can close to simulate a
+     * broken tunnel. Call this method before the script's start method returns.
      */
     Relay tunnel() throws IOException {
         Relay tunnel = closeLater(new Relay(target.observer(), server.host()));

@@ -17,8 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /**
- * A simulated client program in a story, with its own address and owners. Its methods block, and several threads may
- * share it.
+ * A simulated client program in a demo, with its own IP address and owner ids. Its methods block, and several threads
+ * may share it.
  */
 final class Worker implements AutoCloseable {
     private final Relay relay;

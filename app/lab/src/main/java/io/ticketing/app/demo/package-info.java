@@ -1,4 +1,4 @@
-/** The realistic load and the incident stories of the demo and the sandbox. */
+/** Simulated clients for the demo and the sandbox server: realistic lock traffic, and scripted incidents. */
 @NullMarked
 package io.ticketing.app.demo;
 

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Tracks the time spans in which each client of a load was served or rejected. Between spans the client was waiting.
- * Memory use is bounded, and the class is thread-safe.
+ * Tracks, for each load-generating client, the periods in which its requests succeeded and those in which they failed.
+ * Between these periods the client was waiting. Memory use is bounded, and the class is thread-safe.
  */
 public final class ClientSpans implements Consumer<Operation> {
     private static final long JOINED_NANOS = 400_000_000L;
@@ -48,7 +48,8 @@ public final class ClientSpans implements Consumer<Operation> {
     }
 
     /**
-     * Returns whether any client was served without interruption from {@code fromNanos} until about {@code toNanos}.
+     * Returns whether any client's requests succeeded without interruption from {@code fromNanos} until about
+     * {@code toNanos}.
      */
     synchronized boolean wasServed(long fromNanos, long toNanos) {
         return spans.values().stream()

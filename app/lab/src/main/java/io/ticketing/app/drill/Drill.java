@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Runs one drill: it starts a load, injects a fault, continues the load, and measures what the clients saw. Use it from
- * one thread; interrupting that thread stops the drill.
+ * Runs one failover drill: it starts lock traffic, injects a fault into the cluster, keeps the traffic running, and
+ * measures what the clients saw. Use it from one thread; interrupting that thread stops the drill.
  */
 public final class Drill {
     private static final long STEP_MILLIS = 100;
@@ -63,8 +63,8 @@ public final class Drill {
     }
 
     /**
-     * Runs the drill and passes the client history that it checked to {@code checked}. That history is too large to be
-     * part of the result.
+     * Runs the drill and passes the recorded requests and replies, which it has checked for violations, to
+     * {@code checked}. They are too many to be part of the result.
      */
     public DrillResult run(Consumer<History> checked) throws IOException, InterruptedException {
         try (LeaderWatch _ = LeaderWatch.open(observers, observerToken, cluster.tls(), nodes);
@@ -80,7 +80,10 @@ public final class Drill {
         }
     }
 
-    /** Wraps a result of this drill in the record that is stored, under this cluster name. */
+    /**
+     * Adds the time, the servers' version, this cluster name and the drill's parameters to a result, so that the result
+     * can be stored.
+     */
     public DrillRecord recordOf(DrillResult result, String clusterName) {
         return new DrillRecord(
                 System.currentTimeMillis(),
@@ -123,8 +126,8 @@ public final class Drill {
     }
 
     /**
-     * Throws if the drill was stopped. A stopped drill does not wait for the last replies, so its client history may be
-     * incomplete.
+     * Throws if the drill was stopped. A stopped drill does not wait for the last replies, so its record of requests
+     * and replies may be incomplete.
      */
     private static void endIfStopped() throws InterruptedException {
         if (Thread.interrupted()) {

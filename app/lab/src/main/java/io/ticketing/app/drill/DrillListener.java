@@ -10,8 +10,8 @@ public interface DrillListener {
     void onProgress(DrillProgress progress);
 
     /**
-     * Asks the operator to perform a step. The drill waits until it observes the step or {@link Drills#confirmStep} is called.
-     * An empty value means that it has stopped waiting.
+     * Asks the operator to perform a manual step, such as stopping the leader. The drill waits until it observes the
+     * step or {@link Drills#confirmStep} is called. An empty value means that the drill has stopped waiting.
      */
     void onPrompt(Optional<DrillStep> step);
 

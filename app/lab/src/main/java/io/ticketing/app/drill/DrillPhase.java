@@ -12,7 +12,7 @@ public enum DrillPhase {
     FAULT("load during the fault"),
     /** The load runs after the fault was undone. */
     UNDONE("load after the fault was undone"),
-    /** The load has stopped, and the replies are being checked. */
+    /** The load has stopped, and the replies are being checked for violations of the lock guarantees. */
     CHECKING("checking every reply");
 
     private final String description;

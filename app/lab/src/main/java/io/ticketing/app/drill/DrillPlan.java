@@ -48,7 +48,8 @@ public record DrillPlan(
     }
 
     /**
-     * Returns a copy with at most twenty grants a second for each worker, which is light enough to run for a long time.
+     * Returns a copy in which each worker gets at most twenty grants a second, which is light enough to run for a long
+     * time.
      */
     DrillPlan light() {
         return new DrillPlan(

@@ -13,8 +13,8 @@ import java.util.OptionalDouble;
 public record DrillRecord(long wallMillis, String release, Setup setup, boolean combined, DrillResult result) {
     private static final int BASELINE_RUNS = 5;
     /**
-     * An outage is a regression only if it exceeds the baseline by both this factor and {@link #REGRESSION_MILLIS},
-     * because election timeouts are random and short outages are mostly noise.
+     * An outage is a regression only if it exceeds the median of earlier drills by both this factor and
+     * {@link #REGRESSION_MILLIS}, because election timeouts are random and short outages are mostly noise.
      */
     private static final double REGRESSION_FACTOR = 1.5;
 
@@ -47,8 +47,8 @@ public record DrillRecord(long wallMillis, String release, Setup setup, boolean 
     }
 
     /**
-     * Returns whether the results are comparable. Cutting off clients never is, because clients then wait as long as
-     * the cut lasts, however well the cluster works.
+     * Returns whether the two results are comparable. Drills that cut clients off from a node are never comparable,
+     * because the clients then wait as long as the cut lasts, however well the cluster works.
      */
     private boolean isLike(DrillRecord other) {
         Injection mine = result.injection();

@@ -18,8 +18,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 
 /**
- * Converts a {@link DrillRecord} to and from JSON. Problems keep their codes, so that a report can later be written in
- * any language.
+ * Converts a stored drill result to and from JSON. The descriptions of violations are stored with their message codes,
+ * so that a report can later be written in any language.
  */
 final class DrillRecordJson {
     private static final JsonMapper JSON = JsonMapper.builder()
@@ -31,8 +31,8 @@ final class DrillRecordJson {
             .build();
 
     /**
-     * The stored form of a violation. The record component of {@link Violation} holds only the English sentence, not
-     * the problem.
+     * The stored form of a violation, with a translatable message. {@link Violation} cannot be stored directly, because
+     * its record component holds only the English sentence.
      */
     private record StoredViolation(Violation.Rule rule, Problem problem, List<Operation> evidence) {
         static StoredViolation of(Violation violation) {

@@ -65,7 +65,8 @@ public final class DrillReportFormatter {
         lines.add(violationLine("releaseslost", result, Rule.HELD_BY_NOBODY));
         lines.add(violationLine("others", result, Rule.RELEASED_UNGRANTED, Rule.RELEASED_TWICE, Rule.NO_ORDER));
         lines.add(line("checked", checked(result)));
-        // A fault injected with a click in the console is not announced, so it has no test queue.
+        // The order of waiters is known only if the drill queued test waiters before the fault. A fault injected with a
+        // click in the console comes without warning, so it has none.
         if (!result.queueBefore().isEmpty()) {
             lines.add(line("before", owners(result.queueBefore())));
             lines.add(line("after", order(result)));

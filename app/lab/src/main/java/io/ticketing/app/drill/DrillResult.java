@@ -48,7 +48,7 @@ public record DrillResult(
         List<Integer> grantsPerTenth,
         int faultTenth,
         OptionalInt undoneTenth) {
-    /** Returns the verdict of the check. */
+    /** Returns whether the replies violated a lock guarantee, were all correct, or could not all be checked. */
     public DrillVerdict soundness() {
         if (!violations.isEmpty()) {
             return DrillVerdict.WRONG;
@@ -56,7 +56,10 @@ public record DrillResult(
         return unchecked.isEmpty() ? DrillVerdict.SOUND : DrillVerdict.UNCHECKED;
     }
 
-    /** Returns whether the test queue survived the fault, so that the order of its grants is known. */
+    /**
+     * Returns whether the test waiters, which the drill queued on one key before the fault, were still waiting after
+     * it. Only then is the order of their grants known.
+     */
     public boolean isOrderKnown() {
         return !queueAfter.isEmpty();
     }

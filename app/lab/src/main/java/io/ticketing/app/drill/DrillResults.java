@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 
 /**
- * Stores the latest 200 drill results. Each result has its own file, so that several consoles and commands can share
- * the directory. This class is thread-safe.
+ * Stores the results of the latest 200 failover drills. Each result has its own file, so that several consoles and
+ * commands can share the directory. This class is thread-safe.
  */
 public final class DrillResults {
     static final int MAX_RESULTS = 200;
@@ -45,8 +45,8 @@ public final class DrillResults {
     }
 
     /**
-     * Loads the results from the directory next to this settings file, and saves new results there. Neither has to
-     * exist yet.
+     * Loads the results from the directory {@code drills} next to this settings file, and saves new results there.
+     * Neither the file nor the directory has to exist yet.
      */
     public synchronized void storeNextTo(Path settings) {
         folder = Optional.of(settings.resolveSibling("drills"));

@@ -62,8 +62,8 @@ public final class DrillRunner implements Drills {
             throw new ProblemException(refusal.get());
         }
         DrillPlan full = DrillPlan.of(request.fault(), request.workers(), request.keys(), request.afterSeconds());
-        // Use a light load unless the drill is automatic: an operator can take minutes, and an external cluster has
-        // real work to do.
+        // Use a light load unless the drill injects the fault itself, into the local cluster. An operator can take
+        // minutes, and an external cluster has real work to do.
         boolean isAutomatic = local.isPresent() && request.fault() != Fault.BY_HAND;
         DrillPlan plan = isAutomatic ? full : full.light();
         return isAutomatic ? inLab(local.get(), cluster, plan, listener) : withOperator(cluster, plan, listener);

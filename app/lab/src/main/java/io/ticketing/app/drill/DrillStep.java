@@ -1,6 +1,10 @@
 package io.ticketing.app.drill;
 
-/** A step that the operator is asked to perform on the node at this slot. */
+/**
+ * A manual step that a drill asks the operator to perform on a node.
+ *
+ * @param slot the node's index in the cluster
+ */
 public record DrillStep(Kind kind, int slot) {
     public enum Kind {
         /** The operator confirms the transfer of leadership away from the node. */

@@ -3,7 +3,7 @@ package io.ticketing.app.drill;
 import java.util.Collection;
 import java.util.Comparator;
 
-/** The verdict of checking a drill's client history, ordered from best to worst. */
+/** The result of checking the replies in a drill against the lock guarantees, ordered from best to worst. */
 public enum DrillVerdict {
     /** Everything was checked, and no violation was found. */
     SOUND,

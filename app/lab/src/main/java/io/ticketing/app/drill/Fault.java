@@ -35,7 +35,7 @@ public enum Fault {
         this.label = label;
     }
 
-    /** Returns whether the fault needs a network that can be cut. */
+    /** Returns whether the fault cuts network traffic, for which the cluster must run behind proxies. */
     public boolean isCut() {
         return switch (this) {
             case CUT, CUT_PEERS, CUT_SENDING, CUT_HEARING, CUT_CLIENTS -> true;
@@ -43,7 +43,10 @@ public enum Fault {
         };
     }
 
-    /** Returns whether the fault needs a {@code FaultyDisk}. */
+    /**
+     * Returns whether the fault makes a disk slow or full, for which the node must run with the {@code FaultyDisk}
+     * agent.
+     */
     public boolean isDiskFault() {
         return this == SLOW_DISK || this == FULL_DISK;
     }

@@ -4,9 +4,10 @@ import java.util.Arrays;
 import java.util.stream.LongStream;
 
 /**
- * Stores the times of grants in bounded memory. When it is full, it drops times whose neighbours are at most one grain
- * apart, and doubles the grain if necessary. Every gap longer than the grain therefore keeps its exact start and end.
- * Use it from one thread at a time.
+ * Stores the times of lock grants in bounded memory. When the store is full, it drops each time whose two neighbours
+ * are within a resolution of each other, and doubles that resolution ({@code grainNanos}) if necessary. Every pause
+ * between grants that is longer than the resolution therefore keeps its exact start and end. Use it from one thread at
+ * a time.
  */
 final class GrantTimestamps {
     private static final long FIRST_GRAIN_NANOS = 500_000;
@@ -36,7 +37,10 @@ final class GrantTimestamps {
         times[count++] = atNanos;
     }
 
-    /** Drops at least half of the times, so that this is rarely needed. The grain grows only if necessary. */
+    /**
+     * Drops at least half of the stored times, so that thinning is rarely needed. The resolution becomes coarser only
+     * if necessary.
+     */
     private void thinOut() {
         Arrays.sort(times, 0, count);
         dropWithinGrain();

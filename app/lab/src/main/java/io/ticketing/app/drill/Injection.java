@@ -8,7 +8,7 @@ package io.ticketing.app.drill;
  * @param onLeader whether that node was the leader
  */
 public record Injection(Fault fault, int slot, long atNanos, boolean onLeader) {
-    /** Creates a fault that was injected into the leader. */
+    /** Describes a fault that was injected into the leader. */
     public Injection(Fault fault, int slot, long atNanos) {
         this(fault, slot, atNanos, true);
     }

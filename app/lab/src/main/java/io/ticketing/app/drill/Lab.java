@@ -9,7 +9,7 @@ public interface Lab {
 
     /**
      * Injects a fault into a node and measures what clients see. The fault lasts until it is undone. The exception is
-     * {@link Fault#SIGTERM}, which restarts the node and ends all its faults.
+     * {@link Fault#SIGTERM}, which restarts the node and ends all the node's faults.
      */
     void inject(Fault fault, int slot);
 

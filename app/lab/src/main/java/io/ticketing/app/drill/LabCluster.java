@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The lab's running cluster, with its steady load and its faults. This class is thread-safe. Methods other than
- * {@link #status} may block for seconds.
+ * A running local cluster into which faults can be injected, together with the light lock traffic that measures their
+ * effect. This class is thread-safe. Methods other than {@link #status} may block for seconds.
  */
 final class LabCluster implements FaultInjector, AutoCloseable {
     private static final long TICK_MILLIS = 100;
@@ -35,7 +35,7 @@ final class LabCluster implements FaultInjector, AutoCloseable {
     private boolean isClosed;
     private volatile LabStatus status = LabStatus.NONE;
 
-    /** Starts the steady load on nodes that are already serving. Closing this object stops the nodes. */
+    /** Starts light, continuous lock traffic on nodes that are already serving. Closing this object stops the nodes. */
     LabCluster(TemporaryCluster processes, DrillResults results) {
         this.processes = processes;
         this.plan = processes.cluster().plan();
@@ -107,7 +107,7 @@ final class LabCluster implements FaultInjector, AutoCloseable {
         }
     }
 
-    /** See {@link Lab#inject}. */
+    /** Injects a fault into a node and measures what clients see, as described at {@link Lab#inject}. */
     synchronized void injectAndMeasure(Fault fault, int slot) {
         attempt(() -> {
             if (!faultsOf(slot).contains(Fault.SIGKILL) && !faultsOf(slot).contains(fault)) {

@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * An immutable snapshot of the state of the {@link Lab}.
+ * An immutable snapshot of the local cluster's faults and their effect on clients.
  *
- * @param observers the observer addresses of the nodes in slot order; empty while there is no cluster
- * @param faults the active faults by slot; a process that has exited for any reason has {@link Fault#SIGKILL}
+ * @param observers the nodes' monitoring addresses in slot order; empty while there is no cluster
+ * @param faults the active faults of each node; a process that has exited for any reason has {@link Fault#SIGKILL}
  * @param injections the most recent faults, oldest first
- * @param clients the recent spans of each client of the steady load
+ * @param clients for each load-generating client, the recent periods in which its requests succeeded or failed
  * @param problem why the last attempt to inject or undo a fault failed
  */
 public record LabStatus(

@@ -50,7 +50,7 @@ final class LeaderLog implements LeaderWatch.Listener {
         }
     }
 
-    /** Returns the slot of the most recent leader. Call {@link #awaitLeader} first. */
+    /** Returns the index of the node that most recently became the leader. Call {@link #awaitLeader} first. */
     synchronized int leader() {
         return leaders.getLast().slot();
     }

@@ -1,4 +1,8 @@
 package io.ticketing.app.drill;
 
-/** The first report of a node that it is the leader in this term. */
+/**
+ * The first report from a node that it is the leader in this term.
+ *
+ * @param slot the node's index in the cluster
+ */
 public record LeaderSighting(int slot, long term, long atNanos) {}

@@ -23,8 +23,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * The workers of a drill, which acquire and release keys and record every attempt. The client never retries on its own,
- * so the recorded history contains exactly the requests that were sent.
+ * Generates the lock traffic of a drill. Worker threads acquire and release keys and record every attempt. The client
+ * never retries on its own, so the record contains exactly the requests that were sent.
  */
 final class Load implements AutoCloseable {
     private static final int KEPT_OPERATIONS = 2_000_000;
@@ -51,7 +51,7 @@ final class Load implements AutoCloseable {
     private volatile boolean ending;
 
     /**
-     * Creates a load with untagged keys.
+     * Creates the workers, with no extra tag in the names of their keys.
      *
      * @param client a client that never retries on its own
      */
@@ -60,10 +60,11 @@ final class Load implements AutoCloseable {
     }
 
     /**
-     * Creates a load without starting it.
+     * Creates the workers without starting them.
      *
-     * @param keyTag a part of every key, which separates loads that overlap in time but are checked individually
-     * @param watcher receives each operation when it is called and again when it returns
+     * @param keyTag a text that is inserted into every key, which separates loads that overlap in time but are checked
+     *     individually
+     * @param watcher receives each operation when its request is sent and again when its reply arrives
      */
     Load(DrillPlan plan, TicketingClient client, Random random, String keyTag, Consumer<Operation> watcher) {
         this.keyTag = keyTag;
@@ -80,8 +81,8 @@ final class Load implements AutoCloseable {
             work(i, plan.retries(), (worker, turn) -> "drill-" + keyTag + (worker + turn) % plan.keys());
         }
         for (int i = 0; i < FRESH_KEY_WORKERS; i++) {
-            // These workers never retry. A retry would wait behind its own lost grant, which would look like an outage
-            // of the cluster.
+            // These workers never retry. If a grant's reply was lost, a retry would wait behind that grant, which would
+            // look like an outage of the cluster.
             work(plan.workers() + i, false, (worker, turn) -> FRESH_KEYS + keyTag + worker + "-" + turn);
         }
     }
@@ -193,12 +194,12 @@ final class Load implements AutoCloseable {
         return grants.get();
     }
 
-    /** Returns the client history so far, up to the limit of stored operations. */
+    /** Returns the requests and replies recorded so far, up to the limit of stored operations. */
     History history() {
         return kept.history();
     }
 
-    /** Returns the statistics of all operations. Read them only after the load has stopped. */
+    /** Returns the statistics of all requests and replies. Read the statistics only after the load has stopped. */
     OperationCounts counts() {
         return counts;
     }

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
-/** Implements {@link Lab} with processes on this machine. This class is thread-safe. */
+/** Starts a cluster as processes on this machine, and injects faults into it on request. This class is thread-safe. */
 public final class LocalLab implements Lab, AutoCloseable {
     /** The name of the cluster in the console's top bar and in stored results. */
     static final String NAME = "Local cluster";
@@ -21,14 +21,14 @@ public final class LocalLab implements Lab, AutoCloseable {
     private final Executor clicks = new SerialExecutor("lab");
     private volatile Optional<LabCluster> running = Optional.empty();
 
-    /** Creates a lab that has no cluster yet. */
+    /** Creates an instance without starting a cluster. */
     public LocalLab(DrillResults results) {
         this.results = results;
     }
 
     /**
-     * Starts 3 or 5 nodes, unless a cluster of that size is running, and waits until they serve. They use wire 0.3,
-     * whose clients need no identity fingerprint.
+     * Starts 3 or 5 nodes, unless a cluster of that size is running, and waits until they serve. They use protocol
+     * version 0.3, whose clients need not know the cluster's identity fingerprint.
      *
      * @throws IOException with a message for the user; no node is left running
      */

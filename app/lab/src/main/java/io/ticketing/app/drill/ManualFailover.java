@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Guides a manual failover. It asks the operator to stop the leader and later to restart it, and detects each step
- * through the nodes' observer ports. This class is thread-safe.
+ * Guides a manual failover. It asks the operator to stop the leader and later to restart that node, and detects each
+ * step in the nodes' status reports. This class is thread-safe.
  */
 final class ManualFailover implements FaultInjector, LeaderWatch.Listener {
     /** A node counts as stopped after this much silence. Nodes report twenty times a second. */
@@ -38,7 +38,7 @@ final class ManualFailover implements FaultInjector, LeaderWatch.Listener {
     /**
      * Creates the injector.
      *
-     * @param confirmations released when the operator confirms a step that cannot be observed from here
+     * @param confirmations gets a permit when the operator confirms a step that cannot be observed from here
      */
     ManualFailover(Consumer<Optional<DrillStep>> ask, Semaphore confirmations) {
         this.ask = ask;
@@ -84,7 +84,8 @@ final class ManualFailover implements FaultInjector, LeaderWatch.Listener {
     }
 
     /**
-     * Asks for a step and waits for it. Returns the report that showed the step, or empty if the operator confirmed it.
+     * Asks the operator for a manual step and waits for it. Returns the node's status report that showed the step was
+     * done, or empty if the operator confirmed the step instead.
      */
     private Optional<LastReport> await(DrillStep.Kind kind, Predicate<LastReport> isDone) throws InterruptedException {
         confirmations.drainPermits();

@@ -12,10 +12,10 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
- * Computes a drill's result from its recorded operations. It has no side effects.
+ * Computes a drill's result from its recorded requests and replies. It has no side effects.
  *
- * @param history the client history to check
- * @param counts the statistics of all operations, which may be more than the history contains
+ * @param history the requests and replies to check for violations
+ * @param counts the statistics of all operations, which may be more than {@code history} contains
  * @param undoneNanos when the fault was undone, or the end of the drill if it was not
  */
 record Measurements(
@@ -66,14 +66,14 @@ record Measurements(
         return isUndone() ? longest(counts.grants(), undoneNanos, endNanos).millis() : 0;
     }
 
-    /** Returns the longest gap, starting the search at the last grant before the fault. */
+    /** Returns the longest period without a grant, starting the search at the last grant before the fault. */
     private Gap sinceFault(GrantTimestamps grants, long untilNanos) {
         return longest(grants, grants.lastUpTo(injection.atNanos(), counts.startNanos()), untilNanos);
     }
 
     /**
-     * Returns the longest gap that began between these instants. The gap after the last grant lasts until the end of
-     * the drill.
+     * Returns the longest period without a grant that began between these instants. The period after the last grant
+     * lasts until the end of the drill.
      */
     private Gap longest(GrantTimestamps grants, long fromNanos, long untilNanos) {
         Gap longest = new Gap(fromNanos, fromNanos);
@@ -99,9 +99,10 @@ record Measurements(
     }
 
     /**
-     * Counts the keys that a lost grant kept locked for a whole lease. Other keys are idle for almost as long, because
-     * all workers end up queueing for the locked key, so a key counts only if a worker waited at least half a lease for
-     * it. After an outage of half a lease or more, the two cases cannot be distinguished and the result is empty.
+     * Counts the keys that stayed locked for a whole lease because the reply to their grant was lost. Other keys are
+     * idle for almost as long, because all workers end up queueing for the locked key, so a key counts only if a worker
+     * waited at least half a lease for it. After an outage of half a lease or more, locked and idle keys cannot be
+     * distinguished, and the result is empty.
      */
     private OptionalInt lockedKeys(Map<String, Double> keyOutages, double outageMillis) {
         double leaseMillis = counts.leaseNanos() / NANOS_PER_MILLI;

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Collects a drill's statistics from every operation, including those beyond the limit of the stored client history.
- * Pass operations one at a time, and read the statistics after the last one.
+ * Collects a drill's statistics from every operation (a request and its reply), even if there are too many operations
+ * to store them all. Pass operations one at a time, and read the statistics after the last one.
  */
 final class OperationCounts implements Consumer<Operation> {
     private static final int KEPT_TIMES = 1_000_000;
@@ -41,7 +41,7 @@ final class OperationCounts implements Consumer<Operation> {
         this.timesOfAKey = Math.max(MIN_TIMES_OF_A_KEY, KEPT_TIMES / keys);
     }
 
-    /** Counts the operation if it has returned. */
+    /** Counts the operation if it is complete, and ignores one that is still waiting for its reply. */
     @Override
     public void accept(Operation operation) {
         if (operation.returnNanos() != Operation.OPEN) {

@@ -27,7 +27,7 @@ final class QueueProbe {
     static final Duration BETWEEN = Duration.ofMillis(20);
 
     private static final int WAITERS = 5;
-    /** The longest lease that both wires support, because a manual fault can take a while. */
+    /** The longest lease that both protocol versions support, because an operator can take a while to cause a fault. */
     private static final int LEASE_SECONDS = WireLimits.MAX_LEASE_SECONDS;
 
     private static final int TIMEOUT_SECONDS = 60;
@@ -41,8 +41,8 @@ final class QueueProbe {
     private long heldToken;
 
     /**
-     * The owners in the order of their requests and in the order of their grants. {@code granted} is empty if the queue
-     * did not last until the end.
+     * The test waiters, in the order of their requests and in the order of their grants. {@code granted} is empty if
+     * the queue did not last until the end of the drill.
      */
     record Order(List<String> asked, List<String> granted) {}
 
@@ -88,8 +88,8 @@ final class QueueProbe {
     }
 
     /**
-     * Releases the key and waits until all waiters have had it. If the lease has already expired, the order is reported
-     * as unknown, because it may date from before the fault.
+     * Releases the key and waits until each test waiter has been granted it. If this probe's lease has already expired,
+     * the order of the grants is reported as unknown, because they may have happened before the fault.
      */
     Order serve() {
         if (waiting.isEmpty() || !releaseKey()) {

@@ -8,8 +8,9 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A light, endless load that measures each fault as a drill does. It runs in rounds that use separate keys, so that
- * each round has a complete client history that is short enough to check. Use it from one thread at a time.
+ * Generates light, endless lock traffic and measures how each injected fault affects it. The traffic runs in rounds
+ * that use separate keys, so that the requests and replies of each round are complete and few enough to check for
+ * violations. Use it from one thread at a time.
  */
 final class SteadyLoad implements AutoCloseable {
     static final DrillPlan PLAN =
@@ -67,7 +68,10 @@ final class SteadyLoad implements AutoCloseable {
         return spans;
     }
 
-    /** Ends the round once clients are served again after a fault, or after two minutes. */
+    /**
+     * Starts a new round of traffic and measures the old one, once clients are served again after a fault or after two
+     * minutes.
+     */
     void tick(long nowNanos) {
         Injection fault = measuring;
         long ageNanos = nowNanos - (fault == null ? load.counts().startNanos() : fault.atNanos());

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * Checks whether all nodes follow one leader and have applied what that leader had committed at its first report. Only
- * then can the cluster tolerate the planned loss of a node. This class is thread-safe.
+ * Checks whether all nodes follow one leader and have applied the log entries that this leader had committed at its
+ * first status report. Only then can the cluster tolerate the planned loss of a node. This class is thread-safe.
  */
 final class CaughtUpCheck implements LeaderWatch.Listener {
     private final CountDownLatch caughtUp = new CountDownLatch(1);

@@ -16,18 +16,19 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The configuration of a local cluster. Client ports start at the first port. The ports of a second wire are 10 higher,
- * observer ports 100 higher and Raft ports 200 higher. If the network can be cut, proxies take the client ports and the
- * nodes listen 300 higher.
+ * The configuration of a cluster that runs on this machine. Client ports start at the first port. The ports of a second
+ * protocol version are 10 higher, observer ports 100 higher and Raft ports 200 higher. If the network can be cut,
+ * proxies take the client ports and the nodes listen 300 higher.
  *
  * @param size the number of nodes, 3 or 5
- * @param wires one or both wires, each with its own ports; the first wire starts at {@code firstPort}
- * @param firstPort the client port of slot 0
+ * @param wires one or both client protocol versions, each with its own ports; those of the first start at
+ *     {@code firstPort}
+ * @param firstPort the client port of the first node
  * @param directory the directory that contains each node's data and log file
  * @param tls the TLS settings with which this process connects to the nodes
  * @param nodeFlags additional arguments for every node
  * @param cuttable whether traffic goes through proxies that can cut it
- * @param options the options of the nodes' listeners for wire 0.3
+ * @param options the options of the nodes' listeners for protocol version 0.3
  */
 public record ClusterPlan(
         int size,
@@ -39,7 +40,7 @@ public record ClusterPlan(
         List<String> nodeFlags,
         boolean cuttable,
         Listener.Options options) {
-    /** The largest distance between the first port and any other port of a plan. */
+    /** The largest distance between a local cluster's first port and any of its other ports. */
     public static final int HIGHEST_OFFSET = 314;
 
     private static final String HOST = "127.0.0.1";
@@ -49,7 +50,7 @@ public record ClusterPlan(
     /**
      * Copies the lists.
      *
-     * @throws IllegalArgumentException if there is no wire
+     * @throws IllegalArgumentException if no protocol version is given
      */
     public ClusterPlan {
         wires = List.copyOf(wires);
@@ -59,7 +60,7 @@ public record ClusterPlan(
         }
     }
 
-    /** Creates a plan without TLS, proxies or extra flags. */
+    /** Creates a configuration without TLS, proxies or extra flags. */
     public ClusterPlan(
             int size, List<WireVersion> wires, int firstPort, Path directory, IdentityFingerprint fingerprint) {
         this(
@@ -79,18 +80,18 @@ public record ClusterPlan(
         return new ClusterPlan(size, wires, firstPort, directory, fingerprint, choice, flags, cuttable, options);
     }
 
-    /** Returns a copy whose network can be cut. */
+    /** Returns a copy in which traffic goes through proxies, so that it can be cut. */
     public ClusterPlan withCuts() {
         return new ClusterPlan(size, wires, firstPort, directory, fingerprint, tls, nodeFlags, true, options);
     }
 
-    /** Returns a copy with these options on every listener for wire 0.3. */
+    /** Returns a copy with these options on every listener for protocol version 0.3. */
     public ClusterPlan withOptions(Listener.Options listenerOptions) {
         return new ClusterPlan(
                 size, wires, firstPort, directory, fingerprint, tls, nodeFlags, cuttable, listenerOptions);
     }
 
-    /** Returns the first wire. */
+    /** Returns the first of the configured protocol versions. */
     public WireVersion wire() {
         return wires.getFirst();
     }
@@ -99,7 +100,7 @@ public record ClusterPlan(
         return IntStream.range(0, size);
     }
 
-    /** Returns the node's client address for the first wire. */
+    /** Returns the node's client address for the first configured protocol version. */
     public HostPort client(int slot) {
         return client(wire(), slot);
     }
@@ -108,17 +109,20 @@ public record ClusterPlan(
         return new HostPort(HOST, firstPort + NEXT_WIRE_OFFSET * wires.indexOf(spoken) + slot);
     }
 
-    /** Returns the client addresses for the first wire, in slot order. */
+    /** Returns the client addresses of all nodes in order, for the first configured protocol version. */
     public List<HostPort> clients() {
         return clients(wire());
     }
 
-    /** Returns the client addresses for this wire, in slot order. */
+    /** Returns the client addresses of all nodes in order, for this protocol version. */
     public List<HostPort> clients(WireVersion spoken) {
         return slots().mapToObj(slot -> client(spoken, slot)).toList();
     }
 
-    /** Returns the options with which a client of the first wire reaches all nodes. They contain no token. */
+    /**
+     * Returns the options with which a client reaches all nodes, using the first configured protocol version. The
+     * options contain no authentication token.
+     */
     public ClientOptions clientOptions() {
         return ClientOptions.to(client(0))
                 .withAddresses(clients())
@@ -127,7 +131,8 @@ public record ClusterPlan(
     }
 
     /**
-     * Returns the address at which the node itself listens for this wire, which is behind the proxy if there is one.
+     * Returns the address at which the node itself listens for this protocol version. If there is a proxy, clients
+     * connect to the proxy instead.
      */
     HostPort listener(WireVersion spoken, int slot) {
         HostPort client = client(spoken, slot);
@@ -138,7 +143,7 @@ public record ClusterPlan(
         return client(slot).observerByConvention();
     }
 
-    /** Returns the observer addresses in slot order. */
+    /** Returns the addresses of the nodes' observer (monitoring) ports, in node order. */
     public List<HostPort> observers() {
         return slots().mapToObj(this::observer).toList();
     }
@@ -164,19 +169,19 @@ public record ClusterPlan(
         return directory.resolve("node-" + slot + ".log");
     }
 
-    /** Returns a value of {@code --peers} for each wire. */
+    /** Returns a value of {@code --peers} for each configured protocol version. */
     public List<String> peers() {
         return wires.stream()
                 .map(spoken -> spoken.label() + "=" + addressList(spoken))
                 .toList();
     }
 
-    /** Returns the client addresses for the first wire, separated by commas. */
+    /** Returns the client addresses for the first configured protocol version, separated by commas. */
     public String addressList() {
         return addressList(wire());
     }
 
-    /** Returns the client addresses for this wire, separated by commas. */
+    /** Returns the client addresses for this protocol version, separated by commas. */
     public String addressList(WireVersion spoken) {
         return clients(spoken).stream().map(HostPort::toString).collect(Collectors.joining(","));
     }
@@ -187,7 +192,8 @@ public record ClusterPlan(
                 new ArrayList<>(List.of("serve", "--self", client(slot).toString()));
         peers().forEach(list -> arguments.addAll(List.of("--peers", list)));
         arguments.addAll(List.of("--data-dir", directory.resolve("node-" + slot).toString(), "--stop-with-stdin"));
-        // Small tokens are easier to read aloud, and such a cluster is never restored from a backup.
+        // Small fencing tokens are easier to read aloud. They are safe here, because a local cluster is never restored
+        // from a backup.
         arguments.add("--consecutive-tokens");
         if (cuttable || !options.equals(Listener.Options.SPECIFICATION)) {
             for (WireVersion spoken : wires) {

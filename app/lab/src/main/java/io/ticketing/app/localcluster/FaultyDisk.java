@@ -28,14 +28,17 @@ public final class FaultyDisk {
     private final Path slow;
     private final Path full;
 
-    /** Creates a disk whose agent jar and marker files are in this directory. */
+    /**
+     * Creates a simulated disk whose agent jar is in this directory, along with the marker files that switch its faults
+     * on.
+     */
     FaultyDisk(Path folder) {
         this.folder = folder;
         this.slow = folder.resolve("slow");
         this.full = folder.resolve("full");
     }
 
-    /** Writes the agent jar, clears both faults, and returns the JVM flag that loads the agent. */
+    /** Writes the agent jar, makes the disk neither slow nor full, and returns the JVM flag that loads the agent. */
     String prepare() throws IOException {
         Path jar = Files.createDirectories(folder).resolve("agent.jar");
         FileChannelHook.writeAgentJar(jar, FaultyDisk.class);
@@ -75,8 +78,8 @@ public final class FaultyDisk {
     }
 
     /**
-     * Emits code that tests whether the marker exists. The code uses only JDK classes, because the JDK's file channel
-     * cannot load application classes.
+     * Emits bytecode that tests whether the marker file exists. The bytecode uses only JDK classes, because the JDK's
+     * file channel cannot load application classes.
      */
     private static CodeBuilder exists(Path marker, CodeBuilder code) {
         ClassDesc file = ClassDesc.of("java.io.File");

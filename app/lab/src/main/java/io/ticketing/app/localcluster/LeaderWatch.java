@@ -12,7 +12,7 @@ import io.ticketing.tls.ClientTls;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Watches the observer port of every node to find out which node leads. */
+/** Subscribes to the status reports of every node to find out which node is the leader. */
 public final class LeaderWatch implements AutoCloseable {
     private static final ObserverSubscription FIGURES = ObserverSubscription.figuresOnly(50);
 
@@ -34,7 +34,10 @@ public final class LeaderWatch implements AutoCloseable {
         /** Called with each status report of a node, by one thread at a time. */
         default void onStatus(int slot, NodeFigures node, long atNanos) {}
 
-        /** Called with a node's version when it is connected. It may be called on any thread. */
+        /**
+         * Called with a node's software version when the connection to that node is established. It may be called on
+         * any thread.
+         */
         default void onVersion(int slot, String release) {}
     }
 

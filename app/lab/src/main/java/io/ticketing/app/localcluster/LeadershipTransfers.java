@@ -66,9 +66,10 @@ public final class LeadershipTransfers {
     }
 
     /**
-     * Moves leadership from the node at this slot to the next follower that responds. It first locates the leader, and
-     * returns the {@link System#nanoTime()} at which it then sent the request.
+     * Moves leadership from the node at this slot to the next follower that responds. It first locates the leader and
+     * then sends the transfer request.
      *
+     * @return the {@link System#nanoTime()} at which the request was sent
      * @throws IOException with a message for the user, if the transfer failed
      */
     public long transferFrom(int leaderSlot) throws IOException {

@@ -74,12 +74,15 @@ public final class LocalCluster implements AutoCloseable {
         nodes.forEach(node -> node.reachOthersVia(laid.detours(node.slot())));
     }
 
-    /** Returns the network that can be cut. It is empty before the start, and if the plan is not cuttable. */
+    /**
+     * Returns the proxies at which traffic can be cut. The result is empty before the start, and if the cluster is
+     * configured without proxies.
+     */
     public Optional<LocalNetwork> network() {
         return network;
     }
 
-    /** Returns the addresses of the plan that are already in use. */
+    /** Returns the addresses that the cluster needs but that are already in use. */
     static List<HostPort> taken(ClusterPlan plan) {
         return plan.addresses().filter(LocalCluster::isTaken).toList();
     }

@@ -36,7 +36,7 @@ public final class LocalNetwork implements AutoCloseable {
     private LocalNetwork() {}
 
     /**
-     * Opens all proxies for the plan, with nothing cut.
+     * Opens all proxies for this cluster configuration, with no traffic cut.
      *
      * @throws IOException with a message for the user, if a port cannot be bound
      */

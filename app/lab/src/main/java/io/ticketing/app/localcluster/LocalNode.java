@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The process of one node, which can be restarted after it exits. The node also stops when this process dies for any
- * reason, because its standard input is a pipe from this process and it stops when that pipe closes. This class is
- * thread-safe.
+ * The operating system process of one node, which can be restarted after it exits. The node also stops if the parent
+ * process dies for any reason, because the node's standard input is a pipe from the parent and the node stops when that
+ * pipe closes. This class is thread-safe.
  */
 public final class LocalNode {
     private static final Logger LOG = LoggerFactory.getLogger(LocalNode.class);
@@ -60,7 +60,10 @@ public final class LocalNode {
         disk = Optional.of(faulty);
     }
 
-    /** Returns the node's faulty disk. It is empty unless {@link LocalCluster#useFaultyDisks} was called. */
+    /**
+     * Returns the switches that make the node's disk slow or full. The result is empty unless
+     * {@link LocalCluster#useFaultyDisks} was called.
+     */
     public synchronized Optional<FaultyDisk> disk() {
         return disk;
     }
@@ -114,7 +117,7 @@ public final class LocalNode {
                     StandardOpenOption.CREATE,
                     StandardOpenOption.APPEND);
         } catch (IOException unwritable) {
-            // Keep reading, because on a full disk the node's last lines explain why it exits.
+            // Keep reading the node's output, because on a full disk its last lines explain why it exits.
             LOG.debug("Cannot write {}: {}", plan.logFile(slot), unwritable.toString());
         }
     }

@@ -10,17 +10,21 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Builds the command that runs this program in a child process, with the same JVM, JVM flags and class path. */
+/**
+ * Builds the command that runs this program in a child process, with the same JVM and class path. The child inherits
+ * the JVM flags and the environment, except for the entries listed in {@link #UNINHERITED_FLAGS} and
+ * {@link #NOT_INHERITED}.
+ */
 final class NodeProcessLauncher {
-    /** The main class is given by name, because its module depends on this one. */
+    /** The main class is given by name, because the module that contains it depends on this module. */
     private static final String MAIN_CLASS = "io.ticketing.app.boot.Main";
 
     private static final List<String> NEEDED_FLAGS =
             List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
 
     /**
-     * The JVM flags that a child must not inherit: debugger and agent ports, the writing of a cache, and the console's
-     * delayed JIT compilation.
+     * The prefixes of the JVM flags that a child must not inherit: agents, debugger and JMX ports, the package
+     * launcher's properties, the writing of a start-up cache, and the console's JIT settings.
      */
     private static final List<String> UNINHERITED_FLAGS = List.of(
             "-agentlib:",
@@ -71,7 +75,10 @@ final class NodeProcessLauncher {
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
-    /** Returns the JVM flags for a child, given those of its parent. */
+    /**
+     * Returns the JVM flags for a child process: the flags that it always needs, plus those of its parent that are safe
+     * to inherit.
+     */
     static List<String> flags(List<String> ofParent) {
         return Stream.concat(NEEDED_FLAGS.stream(), ofParent.stream().filter(NodeProcessLauncher::isInheritable))
                 .distinct()

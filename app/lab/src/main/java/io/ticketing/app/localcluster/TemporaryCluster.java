@@ -27,8 +27,8 @@ public final class TemporaryCluster implements AutoCloseable {
     }
 
     /**
-     * Starts a cluster for this wire, with a network and disks that can be made to fail. Clients of wire 0.3 do not
-     * need its identity fingerprint.
+     * Starts a cluster for this protocol version, with a network and disks that can be made to fail. Clients of version
+     * 0.3 need not know the cluster's identity fingerprint.
      *
      * @throws IOException with a message for the user; no node is left running
      */
@@ -47,7 +47,7 @@ public final class TemporaryCluster implements AutoCloseable {
     }
 
     /**
-     * Returns a plan whose ports are currently free, with a new fingerprint.
+     * Returns a cluster configuration whose ports are currently free, with a new random identity fingerprint.
      *
      * @param directory the directory for the nodes' data
      * @throws IOException with a message for the user, if there are no free ports

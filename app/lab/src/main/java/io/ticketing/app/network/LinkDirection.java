@@ -4,8 +4,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * One direction of a link. While it is cut, nothing is read from the sender. The data stays in the sender's buffers and
- * arrives after healing, as on a network that drops packets for a while. This class is thread-safe.
+ * One direction of a proxied network link. While the direction is cut, nothing is read from the sender. The data stays
+ * in the sender's buffers and arrives when the direction is restored, as on a network that drops packets for a while.
+ * This class is thread-safe.
  */
 public final class LinkDirection {
     private final Set<Runnable> waiting = ConcurrentHashMap.newKeySet();

@@ -24,13 +24,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * An embedded server for a classroom, with wire 0.3 and without a client token or TLS. It shares no locks with the
- * sandbox, and its observer port is always on loopback. This class is thread-safe; starting and closing block.
+ * An embedded server for a classroom, which speaks protocol version 0.3 without authentication or TLS. It shares no
+ * locks with the console's sandbox server, and its observer (monitoring) port is always on loopback. This class is
+ * thread-safe; starting and closing block.
  */
 public final class ClassroomServer implements AutoCloseable {
     /**
-     * The limits are small because strangers may reach the server. A queue is never longer than the part of it that
-     * observers receive.
+     * The limits are small because strangers may reach the server. They also keep each queue short enough that
+     * observers receive all its waiters.
      */
     private static final LockLimits LIMITS = new LockLimits(200, 1_000, 1_000, 1_000, 16);
 

@@ -23,7 +23,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Implements the sandbox with a server in this process that listens on loopback. This class is thread-safe. */
+/**
+ * The sandbox: a throwaway lock server for experiments, which runs in this process and listens on loopback. This class
+ * is thread-safe.
+ */
 public final class EmbeddedSandbox implements Sandbox {
 
     private static final int PROBE_MILLIS = 200;
@@ -48,10 +51,10 @@ public final class EmbeddedSandbox implements Sandbox {
     }
 
     /**
-     * Creates a sandbox on a fixed port, so that other programs can find it.
+     * Creates a sandbox server on a fixed port, so that other programs can find it.
      *
-     * @param port the client port, 0..65435; wire 0.4 uses the next port and observers the port 100 higher. Free ports
-     *     are used for 0, or if these are in use.
+     * @param port the client port, 0..65435; protocol version 0.4 uses the next port and observers the port 100 higher.
+     *     Free ports are used for 0, or if these are in use.
      * @param announce receives a line for the terminal with the addresses, once the server listens
      */
     public EmbeddedSandbox(Function<HostPort, AutoCloseable> load, int port, Consumer<String> announce) {
@@ -161,7 +164,7 @@ public final class EmbeddedSandbox implements Sandbox {
         }
     }
 
-    /** Returns the lab that runs the local cluster. */
+    /** Returns the object that starts the local cluster and injects faults into it. */
     public LocalLab lab() {
         return lab;
     }

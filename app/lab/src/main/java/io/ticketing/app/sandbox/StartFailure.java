@@ -14,7 +14,7 @@ final class StartFailure {
 
     private StartFailure() {}
 
-    /** Logs the server's message and returns a problem for the user. */
+    /** Logs the server's message and returns a translatable error message for the user. */
     static Problem on(String host, String sentence) {
         LOG.warn("{}", sentence);
         return AppProblem.of("server.unstarted", host);

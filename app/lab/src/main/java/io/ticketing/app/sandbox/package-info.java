@@ -1,4 +1,4 @@
-/** Servers that run inside this process: the sandbox and the classroom server. */
+/** Lock servers that run inside this process: the sandbox server for experiments, and the classroom server. */
 @NullMarked
 package io.ticketing.app.sandbox;
 

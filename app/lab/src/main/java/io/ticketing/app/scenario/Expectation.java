@@ -5,20 +5,21 @@ import io.ticketing.protocol.MatrixRow;
 import java.util.Optional;
 
 /**
- * An effect that a step is expected to have.
+ * Something that a scenario step is expected to cause, such as a grant or a timeout.
  *
- * @param actor the actor whose request or grant is affected
+ * @param row the rule of the specification that should apply, such as A1
+ * @param actor the scenario's client whose request or grant is affected
  * @param key the affected key, if the scenario names one
  */
 public record Expectation(MatrixRow row, StepOutcome outcome, String actor, Optional<Key> key) {
-    /** Returns whether the effect meets this expectation. */
+    /** Returns whether what actually happened meets this expectation. */
     boolean matches(StepEffect effect) {
         return row == effect.row() && matchesIgnoringRow(effect);
     }
 
     /**
-     * Returns whether the effect meets this expectation, ignoring the row. A real server does not report rows to its
-     * clients.
+     * Returns whether what actually happened meets this expectation, ignoring which rule of the specification (such as
+     * A1) applied. A real server does not report the rule to its clients.
      */
     boolean matchesIgnoringRow(StepEffect effect) {
         return outcome == effect.outcome()

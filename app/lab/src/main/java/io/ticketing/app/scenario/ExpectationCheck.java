@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Compares the actual effects of a step with the expected ones. */
+/** Compares what a scenario step actually caused, such as grants and timeouts, with what the scenario file expects. */
 final class ExpectationCheck {
     private ExpectationCheck() {}
 
-    /** Returns a problem unless the effects are exactly the expected ones, in order. */
+    /** Returns a description of the mismatch, unless the step caused exactly what was expected, in the same order. */
     static Optional<Problem> ordered(List<Expectation> expected, List<StepEffect> got) {
         boolean same = expected.size() == got.size();
         for (int i = 0; same && i < got.size(); i++) {
@@ -20,7 +20,10 @@ final class ExpectationCheck {
         return same ? Optional.empty() : Optional.of(problem(list(expected), list(got)));
     }
 
-    /** Returns a problem unless the replies are the expected ones, ignoring their order and rows. */
+    /**
+     * Returns a description of the mismatch, unless the replies are the expected ones. Their order is ignored, and so
+     * is the rule of the specification (such as A1) that produced each.
+     */
     static Optional<Problem> replies(List<Expectation> expected, List<StepEffect> got) {
         List<Expectation> open = new ArrayList<>(repliesOf(expected));
         List<StepEffect> replies =
@@ -41,7 +44,7 @@ final class ExpectationCheck {
         return expected.stream().filter(one -> one.outcome().isReply()).toList();
     }
 
-    /** Returns a problem unless the key's state is the one that the step expects. */
+    /** Returns a description of the mismatch, unless the key's state is the one that the step expects. */
     static Optional<Problem> check(Step.Check step, Optional<ScenarioKey> picture) {
         String holder = picture.map(ScenarioKey::holder).orElse(Step.Check.NOBODY);
         List<String> waiters = picture.map(ScenarioKey::waiters).orElse(List.of());

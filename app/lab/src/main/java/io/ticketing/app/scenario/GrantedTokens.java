@@ -10,9 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Tracks the fencing tokens granted to each actor in a run, and the names that steps gave to them. */
+/**
+ * Tracks the fencing tokens granted to each client in a scenario run, and the names that steps gave to those tokens.
+ */
 final class GrantedTokens {
-    /** The problem for a step that needs a token before one has been granted. */
+    /** The error message for a step that needs a fencing token before one has been granted. */
     static final Problem NONE_YET = AppProblem.of("scenario.notyet");
 
     private record Entry(String actor, KeySet keys, long token) {}
@@ -23,15 +25,15 @@ final class GrantedTokens {
     private long highest;
 
     /**
-     * Sets or clears the name for the token that this request will get. Clearing matters because the request may equal
-     * one from the actor's earlier connection.
+     * Sets or clears the name for the fencing token that this request will get. Clearing matters because the request
+     * may equal one from the same client's earlier connection.
      */
     void expect(SentRequest request, Optional<String> name) {
         names.remove(request);
         name.ifPresent(given -> names.put(request, given));
     }
 
-    /** Records a grant. Returns a problem if its token is not higher than the previous one. */
+    /** Records a grant. Returns an error message if its fencing token is not higher than the previous one. */
     Optional<Problem> grant(StepEffect grant) {
         granted.add(new Entry(grant.actor(), grant.keys(), grant.fencingToken()));
         String name = grant.asked() == null ? null : names.get(grant.asked());

@@ -12,7 +12,10 @@ import java.util.function.BinaryOperator;
 final class ProtectedResources {
     private final Map<String, Long> highest = new HashMap<>();
 
-    /** Performs the step's write. The result is empty if the step has no token yet. */
+    /**
+     * Performs the step's write to a simulated resource. The result is empty if the fencing token that the step needs
+     * has not been granted yet.
+     */
     Optional<WriteResult> write(Step.Write step, GrantedTokens tokens) {
         OptionalLong token = tokens.tokenFor(step);
         if (token.isEmpty()) {

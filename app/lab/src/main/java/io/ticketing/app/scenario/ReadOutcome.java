@@ -7,6 +7,6 @@ public sealed interface ReadOutcome {
     /** The scenario is valid and can be run. */
     record Valid(Scenario scenario) implements ReadOutcome {}
 
-    /** The file has at least one problem. */
+    /** The file has at least one error. */
     record Unreadable(List<ScenarioProblem> problems) implements ReadOutcome {}
 }

@@ -59,8 +59,8 @@ public final class RealServerCheck {
     }
 
     /**
-     * Returns whether the replies are the expected ones for ten different timings of the expiry sweep, because a run
-     * can start at any point between two sweeps of a single server.
+     * Returns whether the replies are the expected ones for ten different timings of the server's periodic sweep for
+     * expired keys, because a run can start at any point between two sweeps of a single server.
      */
     private static boolean repliesAlways(Scenario scenario, boolean cluster) {
         return LongStream.rangeClosed(1, 10)

@@ -3,7 +3,7 @@ package io.ticketing.app.scenario;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Numbers the requests on each actor's connection upwards from 1, as wire 0.4 requires. */
+/** Numbers the requests on each scenario client's connection upwards from 1, as protocol version 0.4 requires. */
 final class RequestNumbers {
     private final Map<String, Long> last = new HashMap<>();
 
@@ -25,7 +25,7 @@ final class RequestNumbers {
         return last.merge(actor, 1L, Long::sum);
     }
 
-    /** Resets the numbering, so that the actor's next connection starts at 1. */
+    /** Resets the numbering, so that the requests on this client's next connection start at 1. */
     void forget(String actor) {
         last.remove(actor);
     }

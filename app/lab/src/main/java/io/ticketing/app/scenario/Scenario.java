@@ -6,16 +6,18 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A scripted sequence of requests to a lock table, with their expected effects.
+ * A scripted sequence of requests to a lock table, with their expected outcomes.
  *
  * @param source the file name, for messages
- * @param rows the rows of the matrix that the scenario demonstrates; at least one step expects each of them
+ * @param rows the rules of the specification, such as A1, that the scenario demonstrates; at least one step expects
+ *     each of them
  * @param explanation the introduction; may be empty
  * @param summary the lesson shown at the end; may be empty
- * @param cluster whether a leader commits expiry, instead of the next request or the sweep detecting it
+ * @param cluster whether leases expire as in a cluster, at their deadline, instead of at the next request or periodic
+ *     sweep
  * @param limits the limits of the lock table
  * @param ownLimits whether the file sets limits
- * @param actors the clients in order, each with its own connection and owner
+ * @param actors the names of the clients in order, each with its own connection and owner id
  * @param steps the steps with repeats expanded; empty if the user adds steps interactively
  */
 public record Scenario(
@@ -51,7 +53,7 @@ public record Scenario(
         return steps.isEmpty();
     }
 
-    /** Returns the owner that an actor uses if a step names none. */
+    /** Returns the owner id that this client sends if a step names none. */
     public long ownerOf(String actor) {
         return 1_001L + actors.indexOf(actor);
     }

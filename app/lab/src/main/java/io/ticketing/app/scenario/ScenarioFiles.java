@@ -98,7 +98,7 @@ public final class ScenarioFiles {
                 .collect(Collectors.toUnmodifiableMap(i -> lines.get(2 * i), i -> lines.get(2 * i + 1)));
     }
 
-    /** Returns the scenarios that demonstrate a row or rule of the specification, sorted by name. */
+    /** Returns the scenarios that demonstrate a rule of the specification (all except the lessons), sorted by name. */
     public static List<Scenario> ofSpecification() {
         return readAll(names().stream().filter(name -> !name.startsWith(LESSON)));
     }

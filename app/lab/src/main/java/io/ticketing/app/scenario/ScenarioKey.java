@@ -4,14 +4,14 @@ import io.ticketing.protocol.Key;
 import java.util.List;
 
 /**
- * The state of a registered key at one instant.
+ * The state of one key in a scenario's lock table at one instant.
  *
- * @param holder the holding actor, or {@link Step.Check#NOBODY} if the key is reserved for a waiter
+ * @param holder the name of the holding client, or {@link Step.Check#NOBODY} if the key is reserved for a waiter
  * @param fencingToken the unsigned token; 0 without a holder
  * @param leaseNanos the granted lease; 0 without a holder
  * @param leaseLeftNanos the remaining lease; 0 if it has expired or there is no holder
  * @param expired whether the lease has ended but the server has not yet removed the holder
- * @param waiters the waiting actors in queue order
+ * @param waiters the names of the waiting clients in queue order
  */
 public record ScenarioKey(
         Key key,

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.snakeyaml.engine.v2.nodes.Node;
 
-/** Collects up to 20 problems of one scenario file. */
+/** Collects up to 20 errors in one scenario file. */
 final class ScenarioProblems {
     private static final int MAX = 20;
 

@@ -72,7 +72,8 @@ public final class ScenarioReader {
             int line = notYaml.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
             problems.add(line, AppProblem.of("scenario.yaml.line", notYaml.getProblem()));
         } catch (YamlEngineException | NumberFormatException | StackOverflowError notYaml) {
-            // The parser throws the last two for an escape outside the Unicode range and for very deep nesting.
+            // The parser throws NumberFormatException for an escape outside the Unicode range, and StackOverflowError
+            // for very deep nesting.
             problems.ofFile(AppProblem.of("scenario.yaml", Problem.from(notYaml)));
         }
         return Optional.empty();

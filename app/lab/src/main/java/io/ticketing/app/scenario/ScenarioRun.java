@@ -28,7 +28,10 @@ public final class ScenarioRun {
         this(scenario, scenario.cluster(), InMemoryLockLoop.SWEEP_EVERY_NANOS);
     }
 
-    /** Creates a run on a cluster or on a single server whose first sweep comes after {@code sweepNanos}. */
+    /**
+     * Creates a run that simulates a cluster, or a single server whose first periodic sweep for expired keys comes
+     * after {@code sweepNanos}.
+     */
     ScenarioRun(Scenario scenario, boolean cluster, long sweepNanos) {
         this.scenario = scenario;
         this.server = new VirtualServer(scenario.limits(), cluster, sweepNanos);
@@ -93,7 +96,10 @@ public final class ScenarioRun {
         return scenario.isOpen() ? Optional.empty() : ExpectationCheck.ordered(step.expected(), happened);
     }
 
-    /** The request or write that a step made, and any problem found before its effects are compared. */
+    /**
+     * The request or write that a step made, and any error found before the step's outcomes are compared with the
+     * expected ones.
+     */
     private record StepResult(@Nullable SentRequest asked, @Nullable WriteResult written, Optional<Problem> problem) {
         static final StepResult WELL = new StepResult(null, null, Optional.empty());
 

@@ -26,9 +26,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a scenario on a real server in real time, with one client for each actor. It uses only keys under its own
- * prefix. It compares replies but not rows, which clients cannot see, and it skips the steps that check a key's state.
- * Closing it releases the locks that it still holds. This class is not thread-safe.
+ * Runs a scenario on a real server in real time, with one connection for each of the scenario's clients. It uses only
+ * keys under its own prefix. It compares only the replies, because clients cannot see which rule of the specification
+ * applied, and it skips the steps that check a key's state. Closing it releases the locks that it still holds. This
+ * class is not thread-safe.
  */
 public final class ServerRun implements AutoCloseable {
     private static final long SETTLE_MILLIS = 250;
@@ -58,7 +59,7 @@ public final class ServerRun implements AutoCloseable {
      * Prepares a run.
      *
      * @param prefix the prefix that is added to every key
-     * @param connect opens a client for an actor
+     * @param connect opens a connection for the scenario's client with the given name
      * @param maxSeconds the time limit for all steps together
      */
     public ServerRun(
@@ -88,8 +89,8 @@ public final class ServerRun implements AutoCloseable {
     }
 
     /**
-     * Connects all actors first, so that a slow handshake uses up neither a step's time nor a lease. An actor that is
-     * still not connected fails at its first step.
+     * Connects all the scenario's clients first, so that a slow handshake uses up neither a step's time nor a lease. A
+     * client that is still not connected fails at its first step.
      */
     private void connectActors() throws InterruptedException {
         List<TicketingClient> all =
@@ -230,7 +231,7 @@ public final class ServerRun implements AutoCloseable {
         return open.stream().anyMatch(asked -> asked.actor().equals(actor) && !answered.contains(asked));
     }
 
-    /** Closes the actor's client and discards its open requests, without reporting their outcomes. */
+    /** Closes the named client and discards its open requests, without reporting their outcomes. */
     private void disconnect(String actor) {
         TicketingClient client = clients.remove(actor);
         if (client != null) {
@@ -275,8 +276,8 @@ public final class ServerRun implements AutoCloseable {
     @Override
     public void close() {
         try (TicketingClient cleaner = connect.apply("cleaner")) {
-            // Disconnecting the waiters first would not be enough: the server may process the release before it
-            // notices, and grant them the key.
+            // Disconnecting the waiters first would not be enough: the server may process the release before it notices
+            // the disconnect, and grant the key to a waiter.
             do {
                 releaseHeldLocks(cleaner);
             } while (!open.isEmpty() && !collect(1).isEmpty());

@@ -11,7 +11,7 @@ public sealed interface Step {
     /** Returns the step's line number and explanatory texts. */
     Note note();
 
-    /** Returns all effects that the step must have, in order. */
+    /** Returns everything that the step must cause, such as grants and timeouts, in order. */
     List<Expectation> expected();
 
     /**
@@ -26,7 +26,8 @@ public sealed interface Step {
     /**
      * Acquires a lock.
      *
-     * @param owner the unsigned owner; if empty, the actor's default owner is used
+     * @param actor the name of the client that sends the request
+     * @param owner the unsigned owner id; if empty, the client's default is used
      * @param waitSeconds the wait, 0..65535
      * @param leaseSeconds the lease, 1..65535
      * @param as a name by which later steps can refer to the granted token
@@ -50,15 +51,15 @@ public sealed interface Step {
      * Advances the time.
      *
      * @param lateTimers whether the server's timers have not fired yet when the step ends
-     * @param paused the actor whose program is paused from now until its next step
+     * @param paused the client whose program is paused from now until its next step
      */
     record Pass(Note note, long millis, boolean lateTimers, Optional<String> paused, List<Expectation> expected)
             implements Step {}
 
-    /** Advances the time until every request of the actor is answered. */
+    /** Advances the time until every request of the named client is answered. */
     record Await(Note note, String actor, List<Expectation> expected) implements Step {}
 
-    /** Closes the actor's connection. The actor may connect again later. */
+    /** Closes the named client's connection. The client may connect again later. */
     record Disconnect(Note note, String actor, List<Expectation> expected) implements Step {}
 
     /**
@@ -73,7 +74,7 @@ public sealed interface Step {
         }
     }
 
-    /** Checks the state of a key. Empty components are not checked. */
+    /** Checks the state of a key. An empty {@code Optional} means that this property is not checked. */
     record Check(Note note, Key key, Optional<String> holder, Optional<List<String>> waiters, Optional<Boolean> expired)
             implements Step {
         /** The holder name that a scenario uses for a key without a holder. */

@@ -5,12 +5,13 @@ import io.ticketing.protocol.MatrixRow;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One effect of a step.
+ * One thing that a scenario step caused, such as a grant, a timeout or an expiry.
  *
- * @param row the row of the matrix; null on a real server, which does not report rows to clients
- * @param actor the actor whose request or grant is affected
- * @param asked the request that is answered or queued; null if the effect belongs to no request
- * @param owner the unsigned owner
+ * @param row the rule of the specification that applied, such as A1; null on a real server, which does not report it to
+ *     clients
+ * @param actor the scenario's client whose request or grant is affected
+ * @param asked the request that is answered or queued; null if no request is involved
+ * @param owner the unsigned owner id
  * @param fencingToken the unsigned token that was granted, released, offered or expired; 0 for none
  */
 public record StepEffect(
@@ -21,7 +22,7 @@ public record StepEffect(
         KeySet keys,
         long owner,
         long fencingToken) {
-    /** Formats the effect like a matching expectation. */
+    /** Formats this outcome as an expectation is written in a scenario file, such as {@code A1 granted ada}. */
     @Override
     public String toString() {
         return (row == null ? "" : row + " ") + outcome.word() + " " + actor;

@@ -9,15 +9,15 @@ import java.util.Optional;
 public enum StepOutcome {
     /** The request is waiting and has no reply yet. */
     QUEUED,
-    /** The server replied A. */
+    /** The server granted the lock (reply A). */
     GRANTED,
-    /** The server replied T. */
+    /** The wait ended without a grant (reply T). */
     TIMED_OUT,
-    /** The server replied B. */
+    /** The server refused the request because a limit was reached (reply B). */
     BUSY,
-    /** The server replied R. */
+    /** The server released the lock (reply R). */
     RELEASED,
-    /** The server replied N. */
+    /** The server released nothing, because the request did not match a current grant (reply N). */
     NOT_CURRENT,
     /** A lease ended, and the holder lost the key. */
     EXPIRED,

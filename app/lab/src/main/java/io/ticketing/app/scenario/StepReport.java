@@ -6,15 +6,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of running one step.
+ * The result of running one step of a scenario.
  *
  * @param atNanos when the step ended, measured from the start of the scenario
  * @param asked the request that the step sent; null if it sent none
  * @param written the result of the step's write; null if it made none, and on a real server
- * @param effects the effects in order, including replies to earlier requests
- * @param before the registered keys before the step, in byte order; empty on a real server
- * @param after the registered keys after the step, in the same form
- * @param mismatch the difference between the expected and the actual effects; empty if there is none
+ * @param effects what the step caused, in order, including replies to earlier requests
+ * @param before the keys in the lock table before the step, in byte order; empty on a real server
+ * @param after the keys in the lock table after the step, in the same form
+ * @param mismatch the difference between what was expected and what happened; empty if there is none
  */
 public record StepReport(
         Step step,

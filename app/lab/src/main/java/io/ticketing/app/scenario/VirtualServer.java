@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A lock table with a server's timers, on a virtual clock. This class is not thread-safe.
  *
- * <p>A single server wakes the table at its next deadline and sweeps every five seconds; a leader commits the expiry of
- * a key at its deadline. See the rules on when expiry is processed in {@code docs/matrix.md}.
+ * <p>A single server wakes the table at its next deadline and sweeps it for expired keys every five seconds; a leader
+ * commits the expiry of a key at its deadline. See the rules on when expiry is processed in {@code docs/matrix.md}.
  */
 final class VirtualServer {
     private final boolean cluster;
@@ -34,7 +34,10 @@ final class VirtualServer {
     private long connectionNumbers;
     private long correlations;
 
-    /** Creates a server whose first sweep comes after {@code sweepNanos}. A cluster's leader has no periodic sweep. */
+    /**
+     * Creates a server whose first periodic sweep for expired keys comes after {@code sweepNanos}. A cluster's leader
+     * has no periodic sweep.
+     */
     VirtualServer(LockLimits limits, boolean cluster, long sweepNanos) {
         this.cluster = cluster;
         this.nextSweepNanos = sweepNanos;
@@ -45,7 +48,7 @@ final class VirtualServer {
         return nowNanos;
     }
 
-    /** Returns the effects since the previous call. */
+    /** Returns the grants, timeouts and other outcomes since the previous call. */
     List<StepEffect> drain() {
         List<StepEffect> drained = List.copyOf(happened);
         happened = new ArrayList<>();
@@ -109,12 +112,12 @@ final class VirtualServer {
         return cluster ? table.nextDeadlineNanos() : Math.min(table.nextDeadlineNanos(), nextSweepNanos);
     }
 
-    /** Returns whether this actor has an unanswered request. */
+    /** Returns whether the client with this name has an unanswered request. */
     boolean awaitsReply(String actor) {
         return requests.values().stream().anyMatch(asked -> asked.actor().equals(actor));
     }
 
-    /** Returns the registered keys in byte order. */
+    /** Returns the state of every key in the lock table, in byte order. */
     List<ScenarioKey> keyStates() {
         return table.keys().stream()
                 .sorted()
@@ -163,7 +166,8 @@ final class VirtualServer {
                 SentRequest asked = requests.remove(dropped.requester().correlation());
                 add(dropped, StepOutcome.DROPPED, asked, dropped.owner(), 0);
             }
-            // A lapse changes nothing that a client was promised, and grants are always delivered here.
+            // A lease that expires without waiters (Lapsed) changes nothing that a client was promised. GrantReturned
+            // cannot occur, because grants are always delivered here.
             case Effect.Lapsed _, Effect.GrantReturned _ -> {}
         }
     }

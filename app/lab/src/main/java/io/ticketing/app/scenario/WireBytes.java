@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes a scenario's requests and replies for both wires. A message that a wire cannot express is left out. See
- * {@code docs/wire.md}.
+ * Encodes a scenario's requests and replies in both versions of the client protocol. A message that a version cannot
+ * express is left out. See {@code docs/wire.md}.
  */
 public final class WireBytes {
     private static final int MAX_WAIT_SECONDS_04 = 255;
@@ -23,8 +23,7 @@ public final class WireBytes {
     private WireBytes() {}
 
     /**
-     * Returns the frames of one exchange, first for wire 0.3 and then for wire 0.4: the request and the reply, each if
-     * present.
+     * Returns the encoded request and reply, each if present, first for protocol version 0.3 and then for version 0.4.
      */
     public static List<Frame> frames(Optional<SentRequest> asked, Optional<StepEffect> answered) {
         long requestId = asked.map(SentRequest::requestId).orElse(0L);

@@ -20,7 +20,7 @@ import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
-/** Reads the fields of one YAML mapping strictly. Each error is recorded as a problem with its line number. */
+/** Reads the fields of one YAML mapping strictly. Each error is recorded with its line number. */
 final class YamlFields {
     private final Node node;
     private final ScenarioProblems problems;
@@ -31,7 +31,7 @@ final class YamlFields {
         this.problems = problems;
     }
 
-    /** Returns the fields of a mapping. For any other node it records a problem and returns no fields. */
+    /** Returns the fields of a YAML mapping. For any other YAML node it records an error and returns no fields. */
     static YamlFields of(Node node, ScenarioProblems problems) {
         YamlFields fields = new YamlFields(node, problems);
         if (node instanceof MappingNode mapping) {
@@ -67,7 +67,7 @@ final class YamlFields {
         return there.size() == 1 ? Optional.of(there.getFirst()) : Optional.empty();
     }
 
-    /** Records a problem for every field that is not in {@code names}. */
+    /** Records an error for every field that is not in {@code names}. */
     void allowOnly(Collection<String> names) {
         values.forEach((name, value) -> {
             if (!names.contains(name)) {
@@ -155,7 +155,7 @@ final class YamlFields {
         return known.get();
     }
 
-    /** Records a problem at the line of this field's value. */
+    /** Records an error at the line of this field's value. */
     void problem(String name, Problem problem) {
         problems.add(values.getOrDefault(name, node), problem);
     }

@@ -1,4 +1,4 @@
-/** Scenarios: YAML files that send requests to a lock table and state the expected effects of each. */
+/** Scenarios: YAML files that send requests to a lock table and state the expected outcomes of each. */
 @NullMarked
 package io.ticketing.app.scenario;
 

@@ -17,9 +17,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the learners at a classroom server through its observer port. The wire carries no names, so a learner
- * registers one by acquiring the key {@code name:NAME}. Other requests are matched to that name by the upper 32 bits of
- * the owner, which a client keeps for all its requests. This class is thread-safe.
+ * Tracks the learners at a classroom server by observing that server's events. The protocol carries no user names, so a
+ * learner registers one by acquiring the key {@code name:NAME}. Other requests are matched to that name by the upper 32
+ * bits of the owner id, which a client keeps for all its requests. This class is thread-safe.
  */
 public final class ClassRoster {
     /** The key that the learners contend for. */
@@ -53,7 +53,10 @@ public final class ClassRoster {
                 "print(t.release_sync())");
     }
 
-    /** Processes a signal from an observer that is subscribed to all events and to the queue of {@link #KEY}. */
+    /**
+     * Processes an update from the server. The connection that delivers it must be subscribed to all events and to the
+     * queue of {@link #KEY}.
+     */
     public synchronized void onSignal(Signal signal) {
         if (signal instanceof Signal.Snapshot snapshot) {
             contended = null;
@@ -88,7 +91,10 @@ public final class ClassRoster {
         }
     }
 
-    /** Returns the stage at this monotonic instant. A client without a name is shown as a question mark. */
+    /**
+     * Returns what the classroom's picture shows at this monotonic instant: the contended key and the learners. A
+     * client without a name is shown as a question mark.
+     */
     public synchronized StageState stage(long nowNanos) {
         ScenarioKey key = contended == null ? ScenarioKey.unheld(KEY, List.of()) : keyState(contended, nowNanos);
         List<Person> people =

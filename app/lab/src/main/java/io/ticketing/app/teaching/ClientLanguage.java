@@ -34,22 +34,25 @@ public enum ClientLanguage {
         return "write(" + quoted(step.resource()) + (step.fencing() ? ", " + token() : "") + pick(")", ")?;", ");");
     }
 
-    /** Returns an expression that is true after a grant with this unsigned token. */
+    /** Returns example code for an expression that is true after a grant with this unsigned fencing token. */
     public String granted(long token) {
         return token() + " == " + Long.toUnsignedString(token);
     }
 
-    /** Returns the error of an acquire that times out. */
+    /** Returns the error that this language's client reports for an acquire that times out. */
     public String timedOut() {
         return pick("TicketError: timeout", "TicketError::Timeout", "LockException: TIMED_OUT");
     }
 
-    /** Returns the error of an acquire at a full queue, or an empty string if the client retries on its own. */
+    /**
+     * Returns the error that this language's client reports for an acquire at a full queue, or an empty string if the
+     * client retries on its own.
+     */
     public String busy() {
         return pick("", "", "LockException: BUSY");
     }
 
-    /** Returns what a release returns or throws, or an empty string for nothing. */
+    /** Returns what a release returns or throws in this language's client, or an empty string for nothing. */
     public String released(boolean wasCurrent) {
         return wasCurrent ? pick("True", "true", "") : pick("False", "false", "LockException: LOST");
     }

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * An immutable snapshot of the stage, which is the picture of a lock and its clients that learners see.
  *
- * @param clockNanos the server's time since the story or the class began
+ * @param clockNanos the server's time since the scenario or the class began
  * @param key the key shown in the centre
  * @param people all clients, including the holder and the waiters
  */

@@ -14,9 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Derives the stage from the steps of a scenario. It shows the key and the resource that were used last. */
+/**
+ * Derives the teaching picture of a lock and its clients (the "stage") from the steps of a scenario. The picture shows
+ * the key and the resource that were used last.
+ */
 public final class StoryStage {
-    /** The key shown in the centre until a step names one. */
+    /** The key shown in the centre of the picture until a scenario step names one. */
     public static final Key FIRST_KEY = Key.of("order:42");
 
     private final Map<String, Person> people = new LinkedHashMap<>();
@@ -39,7 +42,10 @@ public final class StoryStage {
                 .findFirst();
     }
 
-    /** Returns the stage after these steps, which must start with the scenario's first step. */
+    /**
+     * Returns the picture of the lock and its clients after these steps, which must start with the scenario's first
+     * step.
+     */
     public static StageState after(Scenario scenario, List<StepReport> done) {
         StoryStage stage = new StoryStage(scenario);
         done.forEach(stage::take);

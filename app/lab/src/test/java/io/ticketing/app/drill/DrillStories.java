@@ -34,7 +34,7 @@ public final class DrillStories {
         return kept(wallMillis, result(List.of(), "", faultNanos, outageMillis));
     }
 
-    /** Wraps any result in a stored record. */
+    /** Wraps any result in the record that would be stored for a drill on the local cluster. */
     public static DrillRecord kept(long wallMillis, DrillResult result) {
         return new DrillRecord(
                 wallMillis, "0.1.0", DrillRecord.Setup.of(LocalLab.NAME, 3, SteadyLoad.PLAN), false, result);

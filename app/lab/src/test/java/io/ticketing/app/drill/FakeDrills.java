@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A fake whose drills are controlled by the test. Use it from one thread at a time. */
+/** A fake drill runner, whose progress and results the test controls. Use it from one thread at a time. */
 public final class FakeDrills implements Drills {
     /** The drills that were requested. */
     public final List<DrillRequest> orders = new ArrayList<>();
@@ -20,7 +20,7 @@ public final class FakeDrills implements Drills {
         public void onEnd(DrillOutcome outcome) {}
     };
 
-    /** The fake lab, which initially has no cluster. */
+    /** The fake controls of the local cluster. Initially no cluster runs. */
     public final FakeLab lab = new FakeLab();
 
     private final DrillResults results = new DrillResults();

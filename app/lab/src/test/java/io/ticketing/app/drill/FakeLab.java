@@ -3,7 +3,10 @@ package io.ticketing.app.drill;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A fake lab that returns the status set by the test and records the calls that it gets. */
+/**
+ * A fake for the controls of the local cluster. It returns the status set by the test and records the calls that it
+ * gets.
+ */
 public final class FakeLab implements Lab {
     public final List<String> asked = new CopyOnWriteArrayList<>();
     public volatile LabStatus status = LabStatus.NONE;

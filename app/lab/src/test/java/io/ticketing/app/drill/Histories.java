@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Merges and checks client histories in tests. */
+/** Merges and checks client histories (recorded requests and replies) in tests. */
 final class Histories {
     private Histories() {}
 
@@ -34,7 +34,10 @@ final class Histories {
         return new History(all, parts.stream().mapToLong(History::missed).sum());
     }
 
-    /** Asserts that the history has no violation. The failure message shows the shortest history that proves one. */
+    /**
+     * Asserts that the recorded requests and replies violate no lock guarantee. The failure message shows the shortest
+     * sequence of operations that proves a violation.
+     */
     static void assertNoViolations(History history) {
         switch (HistoryChecker.STRICT.check(history)) {
             case Verdict.Broken(List<Violation> violations) ->

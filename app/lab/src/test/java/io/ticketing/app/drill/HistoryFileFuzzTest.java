@@ -12,7 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Checks that any client history file is either rejected, or gets a verdict and is unchanged by saving and reloading.
+ * Checks that any file of recorded requests and replies is either rejected, or can be checked for violations and is
+ * unchanged by saving and reloading.
  */
 class HistoryFileFuzzTest extends FuzzTarget {
     private static final String GRANT =

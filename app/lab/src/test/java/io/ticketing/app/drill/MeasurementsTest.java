@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
-/** Tests the measurements of made-up client histories, in virtual time. */
+/** Tests the measurements of a drill on made-up requests and replies, in virtual time. */
 final class MeasurementsTest {
     private static final long MILLI = 1_000_000L;
     private static final long LEASE_NANOS = 3_000 * MILLI;

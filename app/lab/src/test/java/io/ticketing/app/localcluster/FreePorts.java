@@ -9,24 +9,24 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** Finds free ports for a whole cluster among the {@link TestPorts}. */
+/** Finds free ports for a whole cluster, within the range that is reserved for tests ({@link TestPorts}). */
 public final class FreePorts {
     private static final int STEP = 20;
     private static final int STEPS = (TestPorts.COUNT - ClusterPlan.HIGHEST_OFFSET) / STEP;
 
     private FreePorts() {}
 
-    /** Returns a plan for three nodes whose ports are currently free. */
+    /** Returns the configuration of a three-node cluster whose ports are currently free. */
     public static ClusterPlan planOn(WireVersion wire, Path directory) {
         return planOn(List.of(wire), directory);
     }
 
-    /** Returns a plan on free ports, modified by {@code change}. */
+    /** Returns a cluster configuration on free ports, modified by {@code change}. */
     public static ClusterPlan planOn(WireVersion wire, Path directory, UnaryOperator<ClusterPlan> change) {
         return planOn(List.of(wire), directory, change);
     }
 
-    /** Returns a plan on free ports for these wires. */
+    /** Returns a cluster configuration on free ports for these protocol versions. */
     public static ClusterPlan planOn(List<WireVersion> wires, Path directory) {
         return planOn(wires, directory, UnaryOperator.identity());
     }

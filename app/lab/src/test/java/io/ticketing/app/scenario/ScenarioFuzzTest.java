@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Checks that any input either is a playable scenario with a bounded number of steps, or has its problems reported. */
+/** Checks that any input either is a runnable scenario with a bounded number of steps, or has its errors reported. */
 class ScenarioFuzzTest extends FuzzTarget {
     @Override
     protected List<byte[]> examples() throws IOException {

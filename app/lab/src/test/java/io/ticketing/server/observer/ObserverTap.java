@@ -15,9 +15,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * An observer port without sockets or threads. It reads a lock loop with the server's own feed, mirror, ring and
- * translators, and decodes the result into signals with the client's own reader. It serves one observer, on the loop's
- * thread.
+ * Simulates a server's observer (monitoring) port without sockets or threads. It produces statistics, keys and events
+ * with the server's own classes, and decodes them with the client's own decoder. It serves one observer, on the thread
+ * that processes lock requests.
  */
 public final class ObserverTap {
     private final ConnectionNames names = new ConnectionNames();
@@ -32,7 +32,7 @@ public final class ObserverTap {
     private final StatisticsSource figures;
     private long nextEvent = 1;
 
-    /** Starts to watch the loop that this source reads its statistics from. */
+    /** Starts to observe the server whose statistics this source provides. */
     public ObserverTap(StatisticsSource figures) {
         this.figures = figures;
         AbstractLockLoop loop = figures.loop();
@@ -43,7 +43,7 @@ public final class ObserverTap {
         loop.watch(feed);
     }
 
-    /** Returns the node's statistics at the reader's instant. */
+    /** Returns the node's statistics, stamped with the decoder's clock. */
     public Signal figures(MessageDecoder reader) {
         return new Signal.Figures(
                 figures.read()
@@ -53,7 +53,7 @@ public final class ObserverTap {
                 reader.arrivedNanos());
     }
 
-    /** Returns all keys. Later deltas are relative to this snapshot. */
+    /** Returns a snapshot of all keys. Later calls of {@link #delta} return the changes since this snapshot. */
     public Signal snapshot(MessageDecoder reader) {
         feed.activate(KeyScope.ALL);
         read();

@@ -4,8 +4,8 @@ import io.ticketing.protocol.WireVersion;
 import java.util.List;
 
 /**
- * Healthy applications that run alongside a story. They hold locks briefly, on so many keys that two workers seldom
- * contend.
+ * Simulates healthy applications that run alongside the behaviour under test. They hold locks briefly, on so many keys
+ * that two workers seldom contend.
  */
 final class Background {
     private Background() {}

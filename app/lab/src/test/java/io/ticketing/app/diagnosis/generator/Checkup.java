@@ -18,11 +18,17 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 
-/** The warnings and critical findings that were active at each second of a run, the most important first. */
+/**
+ * The warnings and critical problems that the diagnosis reported at each second of a simulated run, the most important
+ * first.
+ */
 record Checkup(List<Look> looks) {
     record Look(long atNanos, List<Finding> standing) {}
 
-    /** Diagnoses a run by feeding its signals to a store, as the console's sessions do. */
+    /**
+     * Diagnoses a simulated run by feeding the servers' updates into the console's state, as the console's connections
+     * do.
+     */
     static Checkup of(Run run) {
         AtomicLong now = new AtomicLong(run.signals().getFirst().atNanos());
         Store store = Store.onCallingThread(now::get);
@@ -63,7 +69,7 @@ record Checkup(List<Look> looks) {
         return new Checkup(looks);
     }
 
-    /** Returns every kind of finding that was active at any time. */
+    /** Returns every kind of problem, such as {@code hot-key}, that the diagnosis reported at any time. */
     Set<String> kinds() {
         return looks.stream()
                 .flatMap(look -> look.standing().stream())

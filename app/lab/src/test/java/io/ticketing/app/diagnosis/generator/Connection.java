@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 /** One connection of a simulated client. Each request gets either its reply or a notice that no reply will come. */
 final class Connection implements ReplySink {
     /**
-     * The server ends a wait this much early, because the published client of wire 0.4 starts its timer before it
-     * sends.
+     * The server ends a wait this much early, because the published client for protocol version 0.4 starts its timer
+     * before it sends.
      */
     private static final long WAIT_MARGIN_NANOS = VirtualTime.SECOND / 4;
 
@@ -118,8 +118,8 @@ final class Connection implements ReplySink {
     }
 
     /**
-     * Handles "moved" and "no leader". A client of wire 0.3 then closes the connection, and a client of wire 0.4 keeps
-     * it.
+     * Handles the replies "moved" and "no leader". A client of protocol version 0.3 then closes the connection, and a
+     * client of version 0.4 keeps it open.
      */
     @Override
     public void notServed(Requester requester, boolean isAcquire, NotServed why) {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.DoubleSupplier;
 
-/** Makes the random choices of a run. Ranges include both ends. */
+/** Makes the random choices of a simulated run. Ranges include both ends. */
 final class Dice {
     private final SplittableRandom random;
 

@@ -9,9 +9,9 @@ import java.util.List;
 enum Fleet {
     OWN_HOSTS,
     ONE_HOST,
-    /** A pre-forking pool: the workers inherit their parent's owner numbers. */
+    /** A pre-forking pool: the workers inherit their parent's counter, and so send the same owner ids. */
     FORKED_ON_ONE_HOST,
-    /** Workers on several machines use the same owner numbers, as after a start from one memory image. */
+    /** Workers on several machines send the same owner ids, as after a start from one memory image. */
     FORKED_ON_SEVERAL_HOSTS,
     THREADS;
 
@@ -21,7 +21,7 @@ enum Fleet {
             ANY.stream().filter(fleet -> fleet != THREADS).toList();
     static final List<Fleet> FORKED = List.of(FORKED_ON_ONE_HOST, FORKED_ON_SEVERAL_HOSTS);
 
-    /** Returns the program of each worker. Threads share one program. */
+    /** Returns the simulated client process of each worker. Workers that are threads share one process. */
     List<Program> start(World world, Dice dice, int workers) {
         return start(world, dice, workers, world.setup().wire());
     }

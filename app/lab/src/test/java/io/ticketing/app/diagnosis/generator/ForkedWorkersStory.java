@@ -3,7 +3,10 @@ package io.ticketing.app.diagnosis.generator;
 import io.ticketing.protocol.WireVersion;
 import java.util.List;
 
-/** Forked workers count through the same owner numbers, so a waiter often has the owner of the holder. All waits are short. */
+/**
+ * Forked workers count through the same owner ids, so a waiter often has the same owner id as the holder. All waits are
+ * short.
+ */
 final class ForkedWorkersStory implements Story {
     @Override
     public Setup adjust(Setup drawn, Dice dice) {
@@ -17,7 +20,7 @@ final class ForkedWorkersStory implements Story {
         double period = workers.size() * hold * dice.between(3, 6);
         Job job = new Job(world.names().among(dice.count(1, 3)), 30, 30, dice.around(hold), () -> 0);
         world.note("hold %.2f s, all at once every %.1f s", hold, period);
-        // A shared timer keeps the workers' owner counters in step.
+        // A shared timer keeps the counters from which the workers take their owner ids in step.
         world.every(() -> period, () -> workers.forEach(worker -> worker.once(job, () -> {})));
     }
 }

@@ -4,7 +4,7 @@ import io.ticketing.server.config.LockLimits;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** More tasks want one key than its queue can hold, so the rest get the reply B. */
+/** More tasks want one key than its queue can hold, so the rest are refused as busy (reply B). */
 final class FullQueueStory implements Story {
     @Override
     public List<String> kinds() {

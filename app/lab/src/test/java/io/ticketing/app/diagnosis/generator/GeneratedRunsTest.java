@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Tests the diagnosis on generated incidents and on healthy loads that look similar. docs/testing.md explains how to
- * choose stories and seeds.
+ * Tests the diagnosis on simulated incidents and on healthy loads that look similar. docs/testing.md explains how to
+ * choose the simulations ("stories") and seeds.
  */
 class GeneratedRunsTest {
     @TempDir
@@ -59,8 +59,9 @@ class GeneratedRunsTest {
     }
 
     /**
-     * Compares the live diagnosis with those of a recording and of a server's history. A recording has the same
-     * signals, so every second must agree. The history is coarser, so only the kinds must agree.
+     * Compares the live diagnosis of a run with the diagnoses of its recording and of the server's stored history. A
+     * recording has the same updates, so every second must agree. The history is coarser, so only the kinds of problem
+     * must agree.
      */
     private void compareSources(Story story, long seed) throws IOException {
         Run run = World.play(story, seed, Sampling.LIVE);
@@ -80,8 +81,8 @@ class GeneratedRunsTest {
     }
 
     /**
-     * Returns the kinds without "unreachable", because a server's history does not record whether an observer could
-     * reach it.
+     * Returns the kinds of problem that were diagnosed, except "unreachable", because a server's stored history does
+     * not record whether an observer could reach the server.
      */
     private static List<String> ofTheServer(Checkup checkup) {
         return checkup.kinds().stream()

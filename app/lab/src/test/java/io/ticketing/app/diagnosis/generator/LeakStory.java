@@ -21,7 +21,8 @@ final class LeakStory implements Story {
         Supplier<String> keys = world.names().fresh();
         double perSecond = dice.scale(3, 100);
         int lease = dice.oneOf(600, 3_600, 3_600, 65_535);
-        // Wire 0.4 limits a lease to 250 s. Keys with such a lease that are never released may be meant to expire.
+        // Protocol version 0.4 limits a lease to 250 s. Keys with such a lease that are never released may be meant to
+        // expire, so the program must release its keys before the leak begins.
         boolean releasedBefore = world.setup().wire() == WireVersion.V0_4 || dice.chance(0.5);
         double leakedShare = releasedBefore && dice.chance(0.3) ? dice.between(0.5, 0.9) : 1;
         world.note(

@@ -14,8 +14,8 @@ final class LeaseOverrunStory implements Story {
     }
 
     /**
-     * Allows "hanging-holder" first, because a slow run with waiters looks like a hanging one until its late release
-     * arrives.
+     * Allows the diagnosis "hanging-holder" to come first, because a slow job with waiters looks like a hanging one
+     * until its late release arrives.
      */
     @Override
     public List<String> forerunners() {
@@ -31,7 +31,8 @@ final class LeaseOverrunStory implements Story {
         Supplier<String> keys = isShared ? () -> key : world.names().fresh();
         double slowShare = dice.between(0.2, 0.6);
         AtomicBoolean isSlow = new AtomicBoolean();
-        // A single server still accepts a late release until its next sweep, unless another client has taken the key.
+        // Unless another client takes the key, a single server accepts a late release until its next sweep for expired
+        // keys. An unshared key is therefore held longer.
         DoubleSupplier hold = () -> isSlow.get() && dice.chance(slowShare)
                 ? lease * dice.between(1.2, 2) + (isShared ? 0 : 4)
                 : lease * dice.between(0.1, 0.5);

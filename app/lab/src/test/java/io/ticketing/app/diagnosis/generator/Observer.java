@@ -16,8 +16,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the signals that a console's sessions would report. Like the console, it requests statistics from every
- * node, but keys and events only from the node that its store has chosen as the source.
+ * Simulates the console's monitoring connections and collects the updates that they would deliver. Like the console, it
+ * requests statistics from every node, but keys and events only from the one node that the console's state has chosen
+ * as the source.
  */
 final class Observer {
     private static final long SILENT_NANOS = 2 * VirtualTime.SECOND;
@@ -38,7 +39,8 @@ final class Observer {
     /**
      * Creates an observer.
      *
-     * @param delays a separate source of randomness, so that the sampling does not change what the clients do
+     * @param delays a separate source of randomness for network delays, so that the way of observing does not change
+     *     what the clients do
      */
     Observer(Service service, VirtualTime time, Sampling sampling, Dice delays) {
         this.service = service;
@@ -86,7 +88,10 @@ final class Observer {
         private long figuresDueNanos;
         private long heartbeatDueNanos;
         private boolean isSilent;
-        /** The store's number for the read of all keys that this session serves, or -1. */
+        /**
+         * The {@code snapshotGeneration} for which this session has delivered a snapshot of all keys, or -1 if it has
+         * not.
+         */
         private int reading = -1;
 
         Session(Node node) {
@@ -145,7 +150,8 @@ final class Observer {
             connected = null;
             isSilent = false;
             reading = -1;
-            // A server's history continues as soon as the server is back. Only a console backs off.
+            // A server resumes recording its own history as soon as it is back. Only a console backs off before
+            // reconnecting.
             nextTryNanos = arrivedNanos + (sampling == Sampling.LIVE ? backoffNanos : 0);
             backoffNanos = Math.min(2 * backoffNanos, 32 * FIRST_BACKOFF_NANOS);
             report(new Signal.Lost(node.observer(), problem, nextTryNanos));

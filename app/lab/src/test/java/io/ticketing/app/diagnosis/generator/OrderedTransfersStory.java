@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Transfers lock two accounts, in one order or, on wire 0.4, as a set. They form chains of waits, but never a cycle. */
+/**
+ * Bank transfers lock two accounts, in a fixed order or, with protocol version 0.4, in one request. They form chains of
+ * waits, but never a cycle.
+ */
 final class OrderedTransfersStory implements Story {
     @Override
     public void play(World world, Dice dice) {

@@ -22,7 +22,10 @@ final class OrphanedGrantStory implements Story {
         return "orphaned-grant-" + wire.label();
     }
 
-    /** Also accepts "hanging-holder" on wire 0.4, which has no owner that would reveal a retry. */
+    /**
+     * Also accepts the diagnosis "hanging-holder" for protocol version 0.4, whose requests have no owner id that would
+     * reveal a retry.
+     */
     @Override
     public List<String> kinds() {
         return wire == WireVersion.V0_3 ? List.of("orphaned-grant") : List.of("orphaned-grant", "hanging-holder");

@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** A client process. It chooses owners and connections, and retries, as the published clients do (docs/wire.md). */
+/**
+ * A simulated client process. It chooses owner ids and connections, and retries requests, as the published clients do
+ * (docs/wire.md).
+ */
 final class Program {
     private static final Ticket KEEP_ALIVE = new Ticket(KeySet.of(Key.of("ticketing:keep-alive")), -1);
     private static final double KEEP_ALIVE_SECONDS = 6;
@@ -29,7 +32,7 @@ final class Program {
     private double backoffSeconds = 0.1;
     private boolean hasExited;
 
-    /** The client libraries, which look different to an observer. */
+    /** The client libraries, whose connections and requests look different to an observer of the server. */
     enum Library {
         /** A published client opens two connections to a single server and alternates between them. */
         PUBLISHED,

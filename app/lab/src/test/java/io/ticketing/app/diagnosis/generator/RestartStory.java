@@ -3,7 +3,10 @@ package io.ticketing.app.diagnosis.generator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** A single server without a data directory restarts while jobs hold locks. Their later releases get the reply N. */
+/**
+ * A single server without a data directory restarts while jobs hold locks. Their later releases are answered with "not
+ * current" (reply N).
+ */
 final class RestartStory implements Story {
     @Override
     public List<String> kinds() {

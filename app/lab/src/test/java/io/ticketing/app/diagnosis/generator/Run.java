@@ -10,11 +10,11 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * What an observer saw of one story, and what really happened.
+ * What an observer saw of one simulated run, and what really happened.
  *
  * @param notes a readable list of the random choices that shaped the run
  * @param calmUntilNanos the instant until which everything was healthy
- * @param troubleNanos when the incident first became detectable; empty for a healthy story
+ * @param troubleNanos when the incident first became detectable; empty for a healthy run
  * @param nodeLostNanos when a failover killed a node permanently
  */
 record Run(

@@ -4,7 +4,7 @@ package io.ticketing.app.diagnosis.generator;
 enum Sampling {
     /** Samples as a connected console does: statistics, then keys, then events, each after a varying network delay. */
     LIVE(0.04),
-    /** Samples as a server's history does: events, then statistics, then keys. */
+    /** Samples as a server does for its own stored history: events, then statistics, then keys. */
     HISTORY(0.5);
 
     final double everySeconds;

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** The verdicts of many runs. */
+/** Summarizes, for many simulated runs, whether the diagnosis was correct. */
 record Scorecard(List<Verdict> verdicts) {
-    /** Plays and judges each story with each seed. */
+    /** Runs each simulation with each seed, and judges its diagnosis. */
     static Scorecard of(List<Story> stories, List<Long> seeds, Sampling sampling) {
         return new Scorecard(stories.stream()
                 .flatMap(story -> seeds.stream()
@@ -18,7 +18,8 @@ record Scorecard(List<Verdict> verdicts) {
     }
 
     /**
-     * Returns the share of incidents whose first finding was correct, from 0 to 1. It is 1 if no incident was played.
+     * Returns the share of simulated incidents that were diagnosed correctly, from 0 to 1. It is 1 if no incident was
+     * simulated.
      */
     double shareOfIncidentsFound() {
         return verdicts.stream()
@@ -35,7 +36,10 @@ record Scorecard(List<Verdict> verdicts) {
                 .toList();
     }
 
-    /** Returns a report that lists each wrong diagnosis with its findings, followed by a line for each story. */
+    /**
+     * Returns a report that lists each wrong diagnosis with the problems that it reported, followed by a line for each
+     * kind of simulation.
+     */
     String report() {
         StringBuilder report = new StringBuilder();
         verdicts.forEach(verdict -> verdict.fault()

@@ -12,7 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** One process of a server or a node, from its start until it is killed. */
+/** One simulated process of a server or a node, from its start until it is killed. */
 final class ServerProcess {
     private final String id;
     private final TableLoop loop;
@@ -44,12 +44,14 @@ final class ServerProcess {
         return tap;
     }
 
-    /** Returns the owner that observers see for a request of wire 0.4, computed as in {@code Requests04}. */
+    /**
+     * Returns the owner id that observers see for a request of protocol version 0.4, computed as in {@code Requests04}.
+     */
     long ownerOf(ConnectionInfo connection, long requestId) {
         return ((ownerOffset + connection.number()) << Integer.SIZE) | requestId;
     }
 
-    /** Returns whether the server accepts one more connection, and counts a refusal. */
+    /** Returns whether the server accepts one more connection. If it does not, the refusal is counted. */
     boolean admits() {
         boolean hasRoom = frontEnd.openCount() < maxConnections;
         if (!hasRoom) {

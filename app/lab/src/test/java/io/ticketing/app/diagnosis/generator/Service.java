@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated single server or cluster, with the faults that a story can cause. It holds no elections; the story
+ * A simulated single server or cluster, with the faults that a test script can cause. It holds no elections; the script
  * chooses the leader.
  */
 final class Service {

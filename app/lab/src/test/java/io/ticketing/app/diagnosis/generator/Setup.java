@@ -5,10 +5,10 @@ import io.ticketing.server.config.LockLimits;
 import java.util.List;
 
 /**
- * The configuration of the service that a story runs on.
+ * The configuration of the simulated lock service for one run.
  *
  * @param nodes 1 for a single server, otherwise 3 or 5
- * @param wire the wire of the story's clients; the background load uses both
+ * @param wire the protocol version of the clients under test; the background load uses both versions
  * @param keepsLocks whether a single server stores its locks on disk
  * @param hasBackground whether other, healthy programs use the service
  * @param hasFailover whether the leader changes during the run, or a single server restarts with its locks

@@ -4,7 +4,7 @@ import io.ticketing.protocol.WireVersion;
 import java.util.Arrays;
 import java.util.List;
 
-/** Lists all stories of the generator. */
+/** Lists all simulated incidents and healthy loads (the "stories") on which the diagnosis is tested. */
 final class Stories {
     private static final List<Story> ALL = List.of(
             new HangingHolderStory(),
@@ -39,7 +39,7 @@ final class Stories {
 
     private Stories() {}
 
-    /** Returns the stories named in {@code -Dticketing.story=NAME,NAME}, or all of them by default. */
+    /** Returns the simulations named in {@code -Dticketing.story=NAME,NAME}, or all of them by default. */
     static List<Story> chosen() {
         String names = System.getProperty("ticketing.story");
         return names == null

@@ -4,27 +4,33 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A behaviour of clients or nodes, with random parameters for each seed. The ranges are based on how real systems
- * behave, not on the rules of the diagnosis. An operator who saw the data should identify an incident as its kind, and
- * a healthy story as healthy.
+ * A simulated behaviour of clients or nodes, either an incident or a healthy load, with random parameters for each
+ * seed. The ranges are based on how real systems behave, not on the rules of the diagnosis. An operator who saw the
+ * data should be able to name the incident, or to see that the load is healthy.
  */
 interface Story {
-    /** Returns the kinds that are correct as the first finding. A healthy story has none. */
+    /**
+     * Returns the kinds of problem, such as {@code hot-key}, that are correct at the top of the diagnosis. A healthy
+     * load has none.
+     */
     default List<String> kinds() {
         return List.of();
     }
 
-    /** Returns other kinds that also apply to the incident, and may be listed first until the correct one appears. */
+    /**
+     * Returns other kinds of problem that also apply to the incident, and that the diagnosis may list first until the
+     * correct one appears.
+     */
     default List<String> forerunners() {
         return List.of();
     }
 
-    /** Returns how soon after its start the incident must be found. */
+    /** Returns how soon after its start the diagnosis must report the incident. */
     default int secondsToFind() {
         return 30;
     }
 
-    /** Adjusts the random setup if the story needs a particular one. */
+    /** Adjusts the randomly chosen server configuration if this simulation needs a particular one. */
     default Setup adjust(Setup drawn, Dice dice) {
         return drawn;
     }
@@ -39,7 +45,7 @@ interface Story {
         return kinds().isEmpty();
     }
 
-    /** Returns the story's name, such as {@code hot-key} for {@code HotKeyStory}. */
+    /** Returns the name of this simulation, such as {@code hot-key} for {@code HotKeyStory}. */
     default String name() {
         return getClass()
                 .getSimpleName()

@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The lock loop of one simulated server process, around the real lock table. It has no Raft log: a decision takes
- * effect at once, and a new term begins with the holders that it is given.
+ * The loop that processes lock requests in one simulated server process, using the real lock table. It has no Raft log:
+ * a decision takes effect at once, and a new term begins with the holders that are passed to {@link #serve}.
  */
 final class TableLoop extends AbstractLockLoop {
     private final LockLimits limits;

@@ -11,8 +11,8 @@ final class TooManyConnectionsStory implements Story {
     }
 
     /**
-     * Avoids a failover, after which the new workers could take a holder's connection slot. The holder's late release
-     * would be a second incident.
+     * Avoids a failover, after which the new workers could use up the connection limit before a holder reconnects. The
+     * holder's late release would be a second incident.
      */
     @Override
     public Setup adjust(Setup drawn, Dice dice) {

@@ -11,11 +11,11 @@ import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 
 /**
- * The judgement of one run's diagnosis. A diagnosis is correct if there is no warning before the incident, the story's
- * kind becomes the first finding in time, and no other kind replaces it. A node that a failover killed permanently may
- * be reported at any later time.
+ * Whether the diagnosis of one simulated run was correct. It is correct if there is no warning before the incident, the
+ * simulated problem reaches the top of the diagnosis in time, and no other kind of problem replaces it there. A node
+ * that a failover killed permanently may be reported at any later time.
  *
- * @param foundAfterSeconds the time from the start of the incident until the correct finding was first in the list
+ * @param foundAfterSeconds the time from the start of the incident until the correct problem was first in the list
  * @param fault a description of the mistake; empty if the diagnosis was correct
  */
 record Verdict(Story story, long seed, OptionalDouble foundAfterSeconds, Optional<String> fault) {

@@ -7,7 +7,8 @@ import java.util.PriorityQueue;
 import java.util.function.LongSupplier;
 
 /**
- * The only clock and the only thread of a run. Tasks run in the order of their instants, without waiting in real time.
+ * The only clock and the only thread of a simulated run. Tasks run in the order of their instants, without waiting in
+ * real time.
  */
 final class VirtualTime implements LoopThread {
     static final long SECOND = 1_000_000_000L;

@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.function.DoubleSupplier;
 
-/** The environment of a story: the service, the clients' machines, the key names and the clock. */
+/** The environment of one simulated run: the lock service, the clients' machines, the key names and the clock. */
 final class World {
     /** The earliest start of an incident. Any failover before the incident is over by then. */
     private static final double SETTLED_SECONDS = 20;
@@ -37,7 +37,7 @@ final class World {
         notes.add(setup.toString());
     }
 
-    /** Plays the story. The same seed gives the same requests and replies with either sampling. */
+    /** Runs the simulation. The same seed gives the same requests and replies, however often the observer samples. */
     static Run play(Story story, long seed, Sampling sampling) {
         return new World(story, seed).play(seed, sampling);
     }
@@ -133,8 +133,8 @@ final class World {
         return troubleNanos.isPresent();
     }
 
-    /** Records a random choice of the story, for the report of a wrong diagnosis. Fractions are rounded. */
-    @SuppressWarnings("AnnotateFormatMethod") // The tests do not depend on Error Prone's annotations.
+    /** Records a random choice of the simulation, for the report of a wrong diagnosis. Fractions are rounded. */
+    @SuppressWarnings("AnnotateFormatMethod") // @FormatMethod is not on the tests' class path.
     void note(String format, Object... values) {
         notes.add(String.format(Locale.ROOT, format, values));
     }
@@ -176,12 +176,15 @@ final class World {
         return new Program(service, time, dice, identity);
     }
 
-    /** Starts a program on its own machine. */
+    /** Starts a simulated client process on its own machine. */
     Program program() {
         return Fleet.OWN_HOSTS.start(this, dice, 1).getFirst();
     }
 
-    /** Starts this many workers of one application, in a layout chosen at random from the list. */
+    /**
+     * Starts this many workers of one application. How they are spread over processes and machines is chosen at random
+     * from {@code layouts}.
+     */
     List<Program> workers(int count, List<Fleet> layouts) {
         Fleet fleet = dice.oneOf(layouts);
         note("%d workers as %s", count, fleet);

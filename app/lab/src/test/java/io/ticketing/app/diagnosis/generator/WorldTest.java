@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Checks the generator itself, without a diagnosis. */
+/** Checks the simulation itself, without running the diagnosis on it. */
 class WorldTest {
     @Test
     void aSeedGivesTheSameEventsAtEitherSampling() {
