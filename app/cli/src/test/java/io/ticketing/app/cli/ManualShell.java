@@ -111,7 +111,7 @@ final class ManualShell implements AutoCloseable {
         List<ProcessHandle> started = bash.descendants().toList();
         bash.destroyForcibly();
         started.forEach(ProcessHandle::destroyForcibly);
-        // An orphan that has not been reaped still counts as alive, but no longer has a command.
+        // An exited process that no parent has reaped still counts as alive, but no longer has a command.
         await().atMost(RunningCommand.TIMEOUT).until(() -> started.stream()
                 .allMatch(process -> process.info().command().isEmpty()));
     }

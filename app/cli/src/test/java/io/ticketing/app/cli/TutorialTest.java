@@ -41,7 +41,7 @@ final class TutorialTest {
         List<ProcessHandle> children =
                 started.stream().flatMap(Process::descendants).toList();
         started.forEach(Shell::kill);
-        // An orphan that no parent has collected counts as alive, but no longer has a command.
+        // An exited process that no parent has reaped still counts as alive, but no longer has a command.
         await().until(() ->
                 children.stream().allMatch(child -> child.info().command().isEmpty()));
     }

@@ -92,8 +92,8 @@ final class LocalClusterTest {
             cluster.start();
             cluster.awaitCaughtUp(ObserverToken.NONE, PATIENCE);
             await().atMost(PATIENCE).until(() -> leader.get() >= 0);
-            // Restart the followers one by one, because with these timeouts from the start no first leader would be
-            // elected.
+            // Restart the followers one by one with the very long election timeouts. With those timeouts from the
+            // start, no first leader would be elected.
             List<Integer> usual = new ArrayList<>(List.of(0, 1, 2));
             while (usual.size() > 1) {
                 int follower = usual.getFirst() == leader.get() ? usual.removeLast() : usual.removeFirst();
