@@ -9,7 +9,10 @@ import io.ticketing.protocol.HostPort;
  * exceptionally.
  */
 public sealed interface AcquireOutcome {
-    /** Has one constant for each record, so that the compiler can check a switch for completeness on Java 17. */
+    /**
+     * Has one constant for each record that implements this interface, so that the compiler can check a switch for
+     * completeness on Java 17.
+     */
     enum Type {
         GRANTED,
         TIMED_OUT,
@@ -54,8 +57,8 @@ public sealed interface AcquireOutcome {
     }
 
     /**
-     * The node is not the leader, and the leader is not among the client's addresses. Nothing was acquired, so it is
-     * safe to retry with a client that has the leader's address.
+     * The node is not the leader, and the leader is not among the addresses that the client was configured with.
+     * Nothing was acquired, so it is safe to retry with a client that has the leader's address.
      */
     record Moved(HostPort leader) implements AcquireOutcome {
         @Override
@@ -81,12 +84,12 @@ public sealed interface AcquireOutcome {
      * may have to wait for that lease.
      */
     record Unknown(String what) implements AcquireOutcome {
-        /** Creates an instance whose text is the English message of the problem. */
+        /** Creates an instance from an error, and stores the English message of that error. */
         public Unknown(Problem problem) {
             this(ProblemSentences.sentenceOf(problem));
         }
 
-        /** Returns the reason as a code with parts, which can be formatted in English or German. */
+        /** Returns the reason as an error code with message arguments, which can be formatted in English or German. */
         public Problem problem() {
             return ProblemSentences.problemOf(what);
         }

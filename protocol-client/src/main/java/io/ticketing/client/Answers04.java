@@ -9,7 +9,10 @@ import io.ticketing.wire.v04.reply.Moved;
 import io.ticketing.wire.v04.reply.ReplyType;
 import java.util.Optional;
 
-/** Checks the answers of wire 0.4 against their requests, and converts them to outcomes. See {@code docs/wire.md}. */
+/**
+ * Checks that a server's reply on wire protocol 0.4 fits its request, and converts the reply to the outcome that the
+ * caller gets. See {@code docs/wire.md}.
+ */
 final class Answers04 {
     private Answers04() {}
 
@@ -82,8 +85,8 @@ final class Answers04 {
     }
 
     /**
-     * Returns the action that completes the request. The answer must pass {@link #isValidFor}, and {@link #retryableRefusal} must
-     * be empty for it.
+     * Returns the action that completes the request with this answer. The answer must be valid for the request
+     * ({@link #isValidFor}), and must not be a refusal that is retried ({@link #retryableRefusal}).
      */
     static Runnable completion(PendingRequest pending, Answer answer) {
         return switch (answer.type()) {

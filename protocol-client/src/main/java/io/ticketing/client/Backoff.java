@@ -3,10 +3,10 @@ package io.ticketing.client;
 import java.time.Duration;
 
 /**
- * Computes the delay before the next connection attempt. It starts at 100 ms and doubles with each failure, up to 3.2
- * s, as in the published clients. See {@code docs/wire.md}.
+ * Computes the delay before the next connection attempt. The delay starts at 100 ms and doubles with each failure, up
+ * to 3.2 s, as in the published Python and Rust clients. See {@code docs/wire.md}.
  *
- * @param failures the number of consecutive attempts that failed or whose session lasted less than a second
+ * @param failures the number of consecutive attempts that failed or whose connection lasted less than a second
  */
 public record Backoff(int failures) {
     /** The initial state, in which no attempt has failed. */
@@ -27,14 +27,14 @@ public record Backoff(int failures) {
     }
 
     /**
-     * Returns the backoff after a session has ended. A session of a second or more resets the delay to 100 ms; a
-     * shorter session counts as one more failure.
+     * Returns the backoff after an established connection has ended. A connection that lasted a second or more resets
+     * the delay to 100 ms; a shorter one counts as one more failure.
      */
     public Backoff afterSession(Duration length) {
         return isLong(length) ? new Backoff(1) : afterFailure();
     }
 
-    /** Returns whether a session of this length counts as a successful attempt. */
+    /** Returns whether a connection that lasted this long counts as a successful attempt. */
     static boolean isLong(Duration length) {
         return length.compareTo(SHORT_SESSION) >= 0;
     }

@@ -27,9 +27,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Performs the client's side of the handshake on either wire. The server sends first, which shows which wire it uses.
- * This handler replaces itself with a session: on wire 0.3 right after it has sent its answer, and on wire 0.4 when the
- * server has accepted the answer. See {@code docs/wire.md}.
+ * Performs the client's side of the handshake, in either version of the wire protocol. The server sends first, and its
+ * first bytes show its version. This handler then replaces itself with the handler for requests and replies: in version
+ * 0.3 right after it has sent its answer, and in version 0.4 when the server has accepted the answer. See
+ * {@code docs/wire.md}.
  */
 final class ClientHandshake extends ChannelInboundHandlerAdapter {
     private static final int MIN_TOKEN_BYTES_04 = 16;
@@ -114,7 +115,10 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
         return options.wire().filter(wanted -> wanted != spoken).isPresent();
     }
 
-    /** Closes the connection to a server of the wrong wire, before anything derived from the client token is sent. */
+    /**
+     * Closes the connection to a server that uses another protocol version than the options require. Nothing derived
+     * from the client token has been sent at this point.
+     */
     private void refuseWire(ChannelHandlerContext context, WireVersion spoken) {
         String wanted = options.wire().map(WireVersion::label).orElse("");
         endWith(context, rejected(Refusal.Reason.OTHER_WIRE, Problem.of("wire.other", peer, spoken.label(), wanted)));
@@ -149,8 +153,9 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Describes a mismatch between single mode and cluster mode. The client refuses it, because a client that is meant
-     * for a cluster would otherwise take locks on a single server that the cluster knows nothing about.
+     * Describes the error that the client is configured for a cluster and the server is standalone, or the reverse. The
+     * client refuses such a server, because a client that is meant for a cluster would otherwise take locks that the
+     * cluster knows nothing about.
      */
     private Problem identityMismatch(boolean isCluster) {
         return isCluster
@@ -192,7 +197,7 @@ final class ClientHandshake extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Replaces the handshake handlers with those of the session. The handshake decoder is removed last, because any
+     * Replaces the handshake handlers with the handlers for replies. The handshake decoder is removed last, because any
      * bytes that it has buffered are replies and must reach the new handlers.
      */
     private void handOver(

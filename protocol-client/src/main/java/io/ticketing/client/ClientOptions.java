@@ -14,10 +14,10 @@ import java.util.function.Consumer;
  * The addresses, credentials and timeouts of a client. Start with {@link #to} and adjust the result.
  *
  * @param addresses the address of the server, or the addresses of all nodes of the cluster; at least one
- * @param identity the cluster's fingerprint on wire 0.4; empty for a server in single mode, which has a fixed
+ * @param identity the cluster's fingerprint on wire protocol 0.4; empty for a standalone server, which has a fixed
  *     fingerprint
  * @param tls whether to use TLS, and which certificates to trust
- * @param wire the only wire version to accept, or empty to use whichever the server uses
+ * @param wire the only protocol version to accept, or empty to use whichever the server uses
  * @param retry whether to resend a request that lost its connection, as long as the request has time left
  * @param connectPatience the minimum time that a request waits for a usable connection, even if its own wait is shorter
  * @param releasePatience how long a release is retried; the time restarts when the reply is lost for the first time
@@ -57,9 +57,9 @@ public record ClientOptions(
     }
 
     /**
-     * Returns the default options for one server, without authentication or TLS. They follow the published clients.
-     * Retries are on, {@code connectPatience} is 2 s, {@code releasePatience} and {@code replyGrace} are 5 s,
-     * {@code handshakeTimeout} is 10 s, and {@code maxInFlight} is 1,024.
+     * Returns the default options for one server, without authentication or TLS. The values are those of the published
+     * Python and Rust clients. Retries are on, {@code connectPatience} is 2 s, {@code releasePatience} and
+     * {@code replyGrace} are 5 s, {@code handshakeTimeout} is 10 s, and {@code maxInFlight} is 1,024.
      */
     public static ClientOptions to(HostPort address) {
         return new ClientOptions(
@@ -86,8 +86,8 @@ public record ClientOptions(
     }
 
     /**
-     * Returns a copy with these addresses. For a cluster, list all nodes; on wire 0.4, list them in the order of their
-     * slots.
+     * Returns a copy with these addresses. For a cluster, list all nodes. With wire protocol 0.4, list them in the same
+     * order as the cluster's configuration, because a server identifies the leader by its index.
      */
     public ClientOptions withAddresses(List<HostPort> nodes) {
         return changed(draft -> draft.addresses = nodes);
@@ -98,7 +98,7 @@ public record ClientOptions(
         return changed(draft -> draft.clientToken = token);
     }
 
-    /** Returns a copy for the cluster that has this fingerprint. */
+    /** Returns a copy with this identity fingerprint, the value that identifies a cluster in the handshake. */
     public ClientOptions withIdentity(Optional<IdentityFingerprint> fingerprint) {
         return changed(draft -> draft.identity = fingerprint);
     }
@@ -108,12 +108,12 @@ public record ClientOptions(
         return changed(draft -> draft.tls = choice);
     }
 
-    /** Returns a copy that accepts only this wire version, or either version if the argument is empty. */
+    /** Returns a copy that accepts only this protocol version, or either version if the argument is empty. */
     public ClientOptions withWire(Optional<WireVersion> only) {
         return changed(draft -> draft.wire = only);
     }
 
-    /** Returns a copy with this grace period for overdue replies. */
+    /** Returns a copy in which a reply may be overdue for this long before the outcome counts as unknown. */
     public ClientOptions withReplyGrace(Duration grace) {
         return changed(draft -> draft.replyGrace = grace);
     }

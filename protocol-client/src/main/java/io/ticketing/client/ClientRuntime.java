@@ -4,7 +4,7 @@ import io.netty.channel.EventLoop;
 import java.util.function.LongSupplier;
 
 /**
- * The event loop, the dialer and the clock of a client, which tests can replace.
+ * The event loop, the opener of connections and the clock that a client uses. Tests can replace them.
  *
  * @param loop the only thread that accesses the client's state
  * @param nanoTime a monotonic clock that agrees with the loop's timers

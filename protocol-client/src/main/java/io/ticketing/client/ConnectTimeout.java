@@ -6,7 +6,7 @@ import java.time.Duration;
 /**
  * Computes how long a node may take to accept a connection and to finish the handshake. In a cluster, a node that is
  * down or hung must not use up the time of the waiting requests. The timeout therefore starts at half a second. It
- * doubles after each round in which no node was ready, so that slow networks work too.
+ * doubles each time that all nodes were tried without success, so that slow networks work too.
  */
 final class ConnectTimeout {
     private static final Duration FIRST = Duration.ofMillis(500);

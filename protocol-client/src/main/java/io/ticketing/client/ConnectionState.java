@@ -15,12 +15,12 @@ public sealed interface ConnectionState {
 
     /** The client has no connection, and will try again at {@code nextTryNanos}. */
     record Waiting(HostPort address, String reason, long nextTryNanos) implements ConnectionState {
-        /** Creates an instance whose text is the English message of the problem. */
+        /** Creates an instance from an error, and stores the English message of that error. */
         public Waiting(HostPort address, Problem problem, long nextTryNanos) {
             this(address, ProblemSentences.sentenceOf(problem), nextTryNanos);
         }
 
-        /** Returns the reason as a code with parts, which can be formatted in English or German. */
+        /** Returns the reason as an error code with message arguments, which can be formatted in English or German. */
         public Problem problem() {
             return ProblemSentences.problemOf(reason);
         }

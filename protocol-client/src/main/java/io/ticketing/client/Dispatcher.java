@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Dispatcher implements SessionEvents {
     /**
-     * The delay before a request is resent to a node that is not serving, as in the published clients. See
-     * {@code docs/wire.md}.
+     * The delay before a request is resent to a node that is inactive or knows no leader. The published Python and Rust
+     * clients use the same delay. See {@code docs/wire.md}.
      */
     private static final long PAUSE_MILLIS = 50;
 
@@ -27,8 +27,8 @@ final class Dispatcher implements SessionEvents {
     private final StandbyConnections standbys;
     private final Set<PendingRequest> parked = new LinkedHashSet<>();
     /**
-     * The requests that are waiting to be resent. Closing must complete them, because their timers stop with the event
-     * loop.
+     * The requests that are waiting to be resent. Closing the client must complete these requests, because their timers
+     * stop with the event loop.
      */
     private final Set<PendingRequest> pausing = new LinkedHashSet<>();
 
@@ -65,7 +65,7 @@ final class Dispatcher implements SessionEvents {
         List.copyOf(pausing).forEach(this::resume);
     }
 
-    /** Sends the request, or parks it until there is a connection. */
+    /** Sends the request, or queues it until there is a connection. */
     void dispatch(PendingRequest pending) {
         Session session = reconnector.session();
         if (rejection != null) {
@@ -86,7 +86,8 @@ final class Dispatcher implements SessionEvents {
 
     private void giveUpOn(PendingRequest pending) {
         if (parked.remove(pending)) {
-            // Report a node's rejection first, because that node may be the leader or the only node that is up.
+            // If a node has rejected the client, report that and not the missing connection. That node may be the
+            // leader or the only node that is up.
             pending.decline(reconnector.nodeRejection().orElseGet(this::noConnection));
         }
     }
@@ -117,8 +118,8 @@ final class Dispatcher implements SessionEvents {
     }
 
     /**
-     * Starts the timer for the reply. A release gets a second grace period, because its connection may have failed just
-     * after other data arrived on it.
+     * Starts the timer for the reply. If retries are on, a release may be overdue for two grace periods instead of one,
+     * because its connection may have failed just after other data arrived.
      */
     private void expectReply(Session session, PendingRequest pending, long now) {
         Runnable giveUp = () -> {
@@ -189,7 +190,7 @@ final class Dispatcher implements SessionEvents {
 
     @Override
     public void leaderChanged(String address) {
-        // Only the reconnector needs the leader's address.
+        // There is nothing to do here: the Reconnector has already chosen this address for its next connection.
     }
 
     @Override
@@ -204,8 +205,8 @@ final class Dispatcher implements SessionEvents {
     }
 
     /**
-     * Returns the refusal for requests whose time runs out before the next connection. A redirect to a configured node
-     * is reported as a missing leader, because the list of addresses is not at fault.
+     * Returns the refusal to report for requests whose time runs out before the next connection. A redirect to a
+     * configured node is reported as a missing leader, because the client's list of addresses is correct.
      */
     private Refusal refusalAfter(SessionEnd end) {
         return end instanceof SessionEnd.Redirected redirected && options.hasAddress(redirected.leader())

@@ -6,7 +6,9 @@ import io.ticketing.wire.FrameType;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Lists the fields of a frame that a {@link WireTap} received. */
+/**
+ * Lists the fields that make up the raw bytes of a request or a reply, such as the bytes passed to a {@link WireTap}.
+ */
 public final class FrameLayout {
     private FrameLayout() {}
 

@@ -6,8 +6,8 @@ import io.netty.channel.Channel;
 import java.util.function.Consumer;
 
 /**
- * Writes a session's frames, and flushes once for all frames written in one iteration of the event loop. Use it only on
- * the client's event loop.
+ * Writes the frames of one connection, and flushes once for all frames written in one iteration of the event loop. Use
+ * it only on the client's event loop.
  */
 final class FrameWriter {
     /** The initial buffer size. It fits any request for one key, so the buffer rarely has to grow. */

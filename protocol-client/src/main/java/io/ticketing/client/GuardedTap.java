@@ -4,8 +4,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Wraps a caller's tap and logs its exceptions. A tap is called while its request is in no collection, so an exception
- * that escaped would leave the request unfinished forever.
+ * Wraps a caller's {@link WireTap} (a listener for the raw bytes of a request) and logs the exceptions that it throws.
+ * The client does not track a request while it calls the tap, so an exception that escaped would leave the request
+ * unfinished forever.
  */
 record GuardedTap(WireTap tap) implements WireTap {
     private static final Logger LOG = LoggerFactory.getLogger(GuardedTap.class);

@@ -10,8 +10,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests on one wire 0.3 connection that are waiting for a reply. Acquires are found by owner and key, and
- * releases by fencing token and key.
+ * The requests on one wire protocol 0.3 connection that are waiting for a reply. Acquires are found by owner and key,
+ * and releases by fencing token and key.
  */
 final class InFlight03 {
     private final Map<Tag, PendingAcquire> acquires = new LinkedHashMap<>();

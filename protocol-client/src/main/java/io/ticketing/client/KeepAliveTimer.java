@@ -8,16 +8,19 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides when a session sends a keep-alive, so that a proxy does not close the connection as idle. It also decides
+ * Decides when a connection sends a keep-alive, so that a proxy does not close the connection as idle. It also decides
  * when to disconnect from a silent server. That is necessary because the operating system suspends its TCP probes while
  * a keep-alive is unacknowledged, and then takes a quarter of an hour to notice that the server is gone.
  *
  * <p>The timer counts its own ticks and does not read the clock. A program that was suspended therefore reads the data
- * that has arrived before it treats the server as silent. Use it only on the client's event loop. See
+ * that has arrived before it treats the server as silent. Use this class only on the client's event loop. See
  * {@code docs/wire.md}.
  */
 final class KeepAliveTimer {
-    /** A request that every server answers and that changes nothing, because no grant ever has the highest token. */
+    /**
+     * A release request that tests whether the server is alive. Every server answers it, and it changes nothing,
+     * because its token is the highest possible one and is never granted.
+     */
     static final ReleaseRequest PROBE = new ReleaseRequest(KeySet.of(Key.of("ticketing:keep-alive")), -1L);
 
     private static final int PROBE_AFTER_SECONDS = 25;
@@ -29,10 +32,10 @@ final class KeepAliveTimer {
     private int silentSeconds;
 
     /**
-     * Creates the timer for one session.
+     * Creates the timer for one connection.
      *
-     * @param intervalSeconds how long the session may write nothing before a keep-alive is due
-     * @param replyGrace the minimum time that the server gets to answer a probe
+     * @param intervalSeconds how long the client may write nothing before a keep-alive is due
+     * @param replyGrace the minimum time that the server gets to answer the request that tests whether it is alive
      */
     KeepAliveTimer(Session session, int intervalSeconds, Duration replyGrace) {
         this.session = session;

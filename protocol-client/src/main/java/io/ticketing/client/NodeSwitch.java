@@ -6,7 +6,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether and when a session leaves its node for another node. Use it only on the client's event loop. */
+/**
+ * Decides whether and when the client closes its connection to one cluster node in order to connect to another. Use it
+ * only on the client's event loop.
+ */
 final class NodeSwitch {
     /** How long a node may refuse all requests before the client tries another node. */
     static final long MAX_REFUSING_MILLIS = 1_000;
@@ -29,8 +32,8 @@ final class NodeSwitch {
     }
 
     /**
-     * Schedules leaving a node that refused a request, unless it serves one soon. The node may be cut off from the rest
-     * of the cluster.
+     * Schedules a switch away from a node that refused a request, because the node may be cut off from the rest of the
+     * cluster. The switch is cancelled if the node serves a request first.
      */
     void leaveUnlessServed(SessionEnd reason) {
         if (end == null) {
@@ -54,7 +57,9 @@ final class NodeSwitch {
         }
     }
 
-    /** Completes a switch that has begun. Call it when no answer is outstanding. */
+    /**
+     * Closes the connection now if a switch to another node has begun. Call this method when no reply is outstanding.
+     */
     void onAllAnswered() {
         if (leaving && end != null) {
             leave.accept(end);

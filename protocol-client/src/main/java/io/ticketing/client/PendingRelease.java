@@ -27,7 +27,8 @@ final class PendingRelease extends PendingRequest {
     }
 
     /**
-     * Restarts the deadline at the first lost reply, because detecting a dead connection can use up all of the time.
+     * Restarts the release's deadline when its reply is lost for the first time, because detecting a dead connection
+     * can use up all of the time for retries.
      */
     @Override
     void markReplyLost(long nowNanos) {

@@ -58,7 +58,8 @@ abstract sealed class PendingRequest permits PendingAcquire, PendingRelease {
     }
 
     /**
-     * Completes a request whose leader is not among the client's addresses: as moved, or as unknown after a lost reply.
+     * Completes a request that was redirected to a leader whose address the client was not configured with. The outcome
+     * is "moved", or "unknown" if the reply to an earlier attempt was lost.
      */
     void decline(HostPort leader) {
         if (replyLost) {
@@ -73,18 +74,21 @@ abstract sealed class PendingRequest permits PendingAcquire, PendingRelease {
 
     abstract KeySet keys();
 
-    /** Returns the first key, which is the only key on wire 0.3. */
+    /** Returns the first key, which is the only key on wire protocol 0.3. */
     Key key() {
         return keys().first();
     }
 
-    /** Sends the request, or returns a refusal if the session's wire does not allow it. */
+    /** Sends the request, or returns a refusal if the connection's protocol version does not allow the request. */
     abstract Optional<Refusal> sendOn(Session session, long nowNanos);
 
     /** Returns whether there is time left to resend the request after a lost connection. */
     abstract boolean canRetry(long nowNanos);
 
-    /** Returns how long from now the server may take to reply, without the grace period. */
+    /**
+     * Returns how long from now it may take until the reply is due. The grace period for overdue replies is not
+     * included.
+     */
     abstract long replyWaitNanos(long nowNanos);
 
     abstract void refuse(Refusal refusal);

@@ -78,7 +78,10 @@ final class Reconnector implements SessionEvents {
         return session;
     }
 
-    /** Returns the refusal of a node that has rejected the client since the last stable session, if there is one. */
+    /**
+     * Returns the reason for which a node has rejected the client, if one has done so since the last connection that
+     * lasted a second or more.
+     */
     Optional<Refusal> nodeRejection() {
         return tracker.any();
     }
@@ -107,16 +110,17 @@ final class Reconnector implements SessionEvents {
     }
 
     /**
-     * Returns how many rounds through all nodes have failed. The count selects which IP address of a host is tried
-     * first. A stable session does not reset it, so the address that worked stays first.
+     * Returns how many times all nodes have been tried without success. The count selects which IP address of a host is
+     * tried first. A working connection does not reset the count, so the address that worked stays first.
      */
     private int failedRounds() {
         return earlierFailedRounds + (attempt - 1) / rotation.size();
     }
 
     /**
-     * Switches to a new leader if it is among the addresses. The current session ends when its answers have arrived, or
-     * after a short delay. A running backoff is cancelled, because it was caused by nodes that were not the leader.
+     * Switches to a new leader if it is among the configured addresses. The current connection closes when its
+     * outstanding replies have arrived, or after a short delay. If the client is waiting to reconnect, it connects at
+     * once, because the delay was caused by nodes that were not the leader.
      */
     void follow(String leader) {
         if (!rotation.prefer(leader)) {
@@ -203,7 +207,7 @@ final class Reconnector implements SessionEvents {
         }
     }
 
-    /** Resets the failure counts if the session lasted a second or more. */
+    /** Resets the failure counts if the connection that just ended lasted a second or more. */
     private void resetIfSessionWasStable() {
         if (session != null && Backoff.isLong(sessionLength())) {
             earlierFailedRounds = failedRounds();
@@ -218,8 +222,8 @@ final class Reconnector implements SessionEvents {
     }
 
     /**
-     * Returns whether to follow the redirect at once. If nodes redirect in a circle, this returns false after one
-     * round.
+     * Returns whether to follow the redirect at once. If the nodes redirect to each other in a circle, this returns
+     * false after as many redirects as there are nodes.
      */
     private boolean follows(String leader) {
         return rotation.prefer(leader)
@@ -270,7 +274,7 @@ final class Reconnector implements SessionEvents {
         try {
             options.onConnection().accept(next);
         } catch (RuntimeException ofListener) {
-            // If the exception escaped, no reconnect would be scheduled and no request would complete.
+            // If the listener's exception escaped, no reconnect would be scheduled and no request would complete.
             LOG.warn("The connection listener threw an exception for the state {}.", next, ofListener);
         }
     }
@@ -287,8 +291,8 @@ final class Reconnector implements SessionEvents {
         protected void initChannel(Channel opened) {
             channel = opened;
             opened.pipeline().addLast(new WireDetector(), new ClientHandshake(options, timeout, Reconnector.this));
-            // TLS is added after these handlers, because it starts its handshake at once and they must see if that
-            // fails.
+            // The TLS handler is added last, because it starts its handshake at once and the handlers above must see if
+            // that handshake fails.
             if (tls instanceof TlsSetup.Ready ready) {
                 ready.secure(opened, target);
             }

@@ -20,8 +20,9 @@ final class RejectionTracker {
     }
 
     /**
-     * Records how a connection to this node ended. Returns the same ending, except that a rejection by a minority
-     * becomes {@link SessionEnd.PassedOver}.
+     * Records why a connection to this node ended, and returns the reason to act on. That is the given reason, except
+     * that a rejection becomes {@link SessionEnd.PassedOver} (try another node) as long as only a minority of the nodes
+     * has rejected the client.
      */
     SessionEnd record(HostPort node, SessionEnd end) {
         if (!(end instanceof SessionEnd.Rejected)) {

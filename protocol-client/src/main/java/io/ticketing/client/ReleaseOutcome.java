@@ -9,7 +9,10 @@ import io.ticketing.protocol.HostPort;
  * exceptionally.
  */
 public sealed interface ReleaseOutcome {
-    /** Has one constant for each record, so that the compiler can check a switch for completeness on Java 17. */
+    /**
+     * Has one constant for each record that implements this interface, so that the compiler can check a switch for
+     * completeness on Java 17.
+     */
     enum Type {
         RELEASED,
         NOT_CURRENT,
@@ -43,7 +46,7 @@ public sealed interface ReleaseOutcome {
 
     /**
      * The token belongs to a different set of keys, so nothing changed. Release exactly the keys that were granted.
-     * This occurs only on wire 0.4.
+     * This occurs only on wire protocol 0.4.
      */
     record OtherKeySet() implements ReleaseOutcome {
         @Override
@@ -53,8 +56,8 @@ public sealed interface ReleaseOutcome {
     }
 
     /**
-     * The node is not the leader, and the leader is not among the client's addresses. Nothing was released, so it is
-     * safe to retry with a client that has the leader's address.
+     * The node is not the leader, and the leader is not among the addresses that the client was configured with.
+     * Nothing was released, so it is safe to retry with a client that has the leader's address.
      */
     record Moved(HostPort leader) implements ReleaseOutcome {
         @Override
@@ -76,12 +79,12 @@ public sealed interface ReleaseOutcome {
      * released. A retry is safe, because a release never affects a grant with another token.
      */
     record Unknown(String what) implements ReleaseOutcome {
-        /** Creates an instance whose text is the English message of the problem. */
+        /** Creates an instance from an error, and stores the English message of that error. */
         public Unknown(Problem problem) {
             this(ProblemSentences.sentenceOf(problem));
         }
 
-        /** Returns the reason as a code with parts, which can be formatted in English or German. */
+        /** Returns the reason as an error code with message arguments, which can be formatted in English or German. */
         public Problem problem() {
             return ProblemSentences.problemOf(what);
         }

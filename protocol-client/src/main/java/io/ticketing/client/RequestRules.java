@@ -5,7 +5,7 @@ import io.ticketing.protocol.KeySet;
 import io.ticketing.wire.v03.WireLimits;
 import java.util.Optional;
 
-/** Checks a request against the limits of the wire before it is sent. See {@code docs/wire.md}. */
+/** Checks a request against the limits of the wire protocol before the request is sent. See {@code docs/wire.md}. */
 final class RequestRules {
     private static final int MAX_WAIT_SECONDS_04 = io.ticketing.wire.v04.WireLimits.MAX_WAIT_SECONDS;
     private static final int MAX_LEASE_SECONDS_04 = io.ticketing.wire.v04.WireLimits.MAX_LEASE_SECONDS;
@@ -13,8 +13,8 @@ final class RequestRules {
     private RequestRules() {}
 
     /**
-     * Checks the request against the limits of wire 0.3, which are the wider ones. This check works before the wire is
-     * known.
+     * Checks the request against the limits of wire protocol 0.3, which are wider than those of 0.4. This check
+     * therefore works before the server's version is known.
      */
     static Optional<Refusal> validate(AcquireRequest request) {
         return validate(request, WireLimits.MAX_SECONDS, WireLimits.MAX_SECONDS);

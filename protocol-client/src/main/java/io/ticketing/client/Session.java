@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection whose handshake has finished. This class has the logic that both wires share. Use it only on the
- * client's event loop.
+ * A connection whose handshake has finished. This class has the logic that both versions of the wire protocol share.
+ * Use it only on the client's event loop.
  */
 abstract sealed class Session extends ChannelInboundHandlerAdapter permits Session03, Session04 {
     final Channel channel;
@@ -37,24 +37,27 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
     }
 
     /**
-     * Sends an acquire with the wait that remains at {@code nowNanos}, or returns a refusal if this wire does not allow
-     * the request.
+     * Sends an acquire with the wait that remains at {@code nowNanos}, or returns a refusal if this protocol version
+     * does not allow the request.
      */
     abstract Optional<Refusal> send(PendingAcquire acquire, long nowNanos);
 
-    /** Sends a release, or returns a refusal if this wire does not allow the request. */
+    /** Sends a release, or returns a refusal if this protocol version does not allow the request. */
     abstract Optional<Refusal> send(PendingRelease release);
 
     /** Handles a message from the server. */
     abstract void receive(Object message);
 
-    /** Sends a frame that has no effect, if this wire needs one now to keep the connection from looking idle. */
+    /**
+     * Sends a frame that has no effect, if this protocol version needs one now to keep the connection from looking
+     * idle.
+     */
     abstract void sendKeepAlive();
 
-    /** Sends {@link KeepAliveTimer#PROBE}, which any live server answers. */
+    /** Sends {@link KeepAliveTimer#PROBE}, a release that changes nothing and that any live server answers. */
     abstract void sendProbe();
 
-    /** Returns whether the server should be probed after a long silence. */
+    /** Returns whether the client should test that the server is alive after a long silence. */
     abstract boolean shouldProbeWhenSilent();
 
     /** Stops waiting for the request's reply. A grant that arrives later is released. */
@@ -87,8 +90,8 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
     }
 
     /**
-     * Closes the connection, which leads to {@link SessionEvents#ended}. Only the first reason is kept, because closing
-     * makes pending writes fail, and those failures are not the cause.
+     * Closes the connection, after which {@link SessionEvents#ended} is called with the reason. Only the first reason
+     * is kept, because closing makes pending writes fail, and those failures are not the cause.
      */
     void endWith(SessionEnd reason) {
         if (end == null) {
@@ -107,8 +110,8 @@ abstract sealed class Session extends ChannelInboundHandlerAdapter permits Sessi
     }
 
     /**
-     * Passes a reply's bytes to the request's tap. Encoding the reply again gives the same bytes that were received, so
-     * the decoder does not have to keep them.
+     * Passes a reply's bytes to the request's {@link WireTap}, the caller's listener for raw frames. Encoding the reply
+     * again gives the same bytes that were received, so the decoder does not have to keep them.
      */
     static void tapReply(PendingRequest pending, Consumer<ByteBuf> encoder) {
         if (!pending.tap.equals(WireTap.NONE)) {

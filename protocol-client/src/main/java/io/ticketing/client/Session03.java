@@ -25,13 +25,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A wire 0.3 connection after its handshake. See {@code docs/wire.md}. */
+/** A wire protocol 0.3 connection after its handshake. See {@code docs/wire.md}. */
 final class Session03 extends Session {
     private static final Logger LOG = LoggerFactory.getLogger(Session03.class);
 
     /**
-     * The interval is well below the idle timeouts of proxies. It is above the default reply grace, so that the answer
-     * to a keep-alive does not hide an overdue reply.
+     * The interval between keep-alives. It is well below the idle timeouts of proxies. It is above the 5 s that a reply
+     * may be overdue by default, so that the answer to a keep-alive does not hide an overdue reply.
      */
     private static final int KEEP_ALIVE_SECONDS = 6;
 
@@ -95,8 +95,8 @@ final class Session03 extends Session {
     }
 
     /**
-     * Returns false for an idle connection to a server that does not answer keep-alives. Silence is normal there, and
-     * probes would only fill the server's event log.
+     * Returns false for an idle connection to a server that does not answer keep-alives. Such a server is normally
+     * silent, and requests that test whether it is alive would only fill its event log.
      */
     @Override
     boolean shouldProbeWhenSilent() {
@@ -123,7 +123,10 @@ final class Session03 extends Session {
         };
     }
 
-    /** Logs only the first skipped reply, because a newer server may send such replies all the time. */
+    /**
+     * Logs a reply that could not be decoded. Only the first is logged, because a newer server may send such replies
+     * all the time.
+     */
     private void skipped(Skipped skipped) {
         if (!hasSkipped) {
             hasSkipped = true;
@@ -213,8 +216,8 @@ final class Session03 extends Session {
     }
 
     /**
-     * Returns the ending for a node that is not serving. If it served earlier on this connection, it may have executed
-     * the unanswered requests.
+     * Returns the reason for closing the connection to a node that is inactive or knows no leader. If the node served
+     * requests earlier on this connection, it may have executed the unanswered ones.
      */
     private SessionEnd declined(Refusal.Reason reason, Problem what) {
         return new SessionEnd.Declined(new Refusal(reason, what), hasServed);

@@ -18,13 +18,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A wire 0.4 connection after its handshake. Request ids count up from 1. A duplicate answer, or an answer that does
- * not fit its request, closes the connection. See {@code docs/wire.md}.
+ * A wire protocol 0.4 connection after its handshake. Request ids count up from 1. A duplicate answer, or an answer
+ * that does not fit its request, closes the connection. See {@code docs/wire.md}.
  */
 final class Session04 extends Session {
     /**
-     * The interval is longer than on wire 0.3, because the server counts each keep-alive as a request. Most waits end
-     * before the first keep-alive.
+     * The interval between keep-alives. It is longer than on wire protocol 0.3, because the server counts each
+     * keep-alive as a request. Most waits end before the first keep-alive.
      */
     private static final int KEEP_ALIVE_SECONDS = 10;
 
@@ -75,8 +75,8 @@ final class Session04 extends Session {
     }
 
     /**
-     * Keeps the request's id, because the answer may still arrive. Closes the connection if too many answers are
-     * outstanding.
+     * Leaves the request registered although its caller no longer waits, because the reply may still arrive. Closes the
+     * connection if too many replies are outstanding.
      */
     @Override
     void forget(PendingRequest pending) {
@@ -86,8 +86,8 @@ final class Session04 extends Session {
     }
 
     /**
-     * Sends a probe, because this wire has no keep-alive frame. It does so only while a request is waiting and could
-     * lose its position in a queue.
+     * Sends a release that changes nothing, because wire protocol 0.4 has no keep-alive frame. It does so only while a
+     * request is waiting and could lose its position in a queue.
      */
     @Override
     void sendKeepAlive() {
@@ -127,8 +127,8 @@ final class Session04 extends Session {
 
     private void answer(Answer answer) {
         if (answer.requestId() == probeId) {
-            // Any answer shows that the server is alive. Leaving an overloaded leader that refused the probe would cost
-            // the waiters their positions.
+            // Any answer to the keep-alive request shows that the server is alive. Leaving an overloaded leader that
+            // refused it would cost the waiters their queue positions.
             probeId = NO_PROBE;
             return;
         }

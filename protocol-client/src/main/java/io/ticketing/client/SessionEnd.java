@@ -6,7 +6,10 @@ import java.util.Optional;
 
 /** The reason why a connection ended or could not be established. */
 sealed interface SessionEnd {
-    /** Has one constant for each record, so that the compiler can check a switch for completeness on Java 17. */
+    /**
+     * Has one constant for each record that implements this interface, so that the compiler can check a switch for
+     * completeness on Java 17.
+     */
     enum Type {
         LOST,
         DECLINED,
@@ -45,7 +48,7 @@ sealed interface SessionEnd {
         }
     }
 
-    /** The node reported that it is not serving at the moment. */
+    /** The node reported that it is inactive or knows no leader. */
     record Declined(Refusal refusal, boolean mayHaveExecuted) implements SessionEnd {
         @Override
         public Type type() {

@@ -3,14 +3,14 @@ package io.ticketing.client;
 import io.ticketing.protocol.WireVersion;
 import java.util.List;
 
-/** The callbacks from a session to its client. They run on the client's event loop. */
+/** The callbacks through which a connection reports to its client. They run on the client's event loop. */
 interface SessionEvents {
     /** Called when the handshake has finished. */
     void ready(Session session, WireVersion wire);
 
     /**
-     * Called when the node did not execute the request because it is not serving at the moment. The request can be
-     * retried.
+     * Called when the node did not execute the request because the node is inactive or knows no leader. The request can
+     * be retried.
      */
     void notServed(PendingRequest pending, Refusal refusal);
 

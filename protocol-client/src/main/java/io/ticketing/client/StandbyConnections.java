@@ -70,7 +70,7 @@ final class StandbyConnections {
 
         @Override
         public void ended(SessionEnd end, List<PendingRequest> unanswered) {
-            // The reconnector reconnects by itself.
+            // There is nothing to do here, because the Reconnector opens the connection again by itself.
         }
     }
 }

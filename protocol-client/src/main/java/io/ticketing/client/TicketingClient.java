@@ -18,7 +18,10 @@ public interface TicketingClient extends AutoCloseable {
         return acquire(request, WireTap.NONE);
     }
 
-    /** Requests a lock like {@link #acquire(AcquireRequest)}, and passes the frames to {@code tap}. */
+    /**
+     * Requests a lock like {@link #acquire(AcquireRequest)}, and passes the raw bytes of the request and its replies to
+     * {@code tap}.
+     */
     CompletableFuture<AcquireOutcome> acquire(AcquireRequest request, WireTap tap);
 
     /** Releases a lock if the token is that of the current holder. */
@@ -26,7 +29,10 @@ public interface TicketingClient extends AutoCloseable {
         return release(request, WireTap.NONE);
     }
 
-    /** Releases a lock like {@link #release(ReleaseRequest)}, and passes the frames to {@code tap}. */
+    /**
+     * Releases a lock like {@link #release(ReleaseRequest)}, and passes the raw bytes of the request and its replies to
+     * {@code tap}.
+     */
     CompletableFuture<ReleaseOutcome> release(ReleaseRequest request, WireTap tap);
 
     /** Returns the current state of the connection. */

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Detects the server's wire version from its first bytes, or identifies another kind of service. It then removes itself
- * from the pipeline. Until then it fires the bytes received so far as a {@link Greeting} event.
+ * Detects the server's protocol version from its first bytes, or identifies another kind of service. It then removes
+ * itself from the pipeline. Until then it fires the bytes received so far as a {@link Greeting} event.
  */
 final class WireDetector extends ByteToMessageDecoder {
     private static final int ENOUGH_BYTES = 8;

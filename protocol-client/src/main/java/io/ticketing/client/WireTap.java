@@ -5,7 +5,7 @@ package io.ticketing.client;
  * not block.
  */
 public interface WireTap {
-    /** A tap that ignores all frames. */
+    /** An instance that ignores all requests and replies. */
     WireTap NONE = new WireTap() {
         @Override
         public void sent(byte[] frame) {}

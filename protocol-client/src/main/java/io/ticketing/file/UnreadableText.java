@@ -23,12 +23,12 @@ public final class UnreadableText extends IOException implements Problem.Carrier
         return ofName.apply(UNNAMED);
     }
 
-    /** Returns the problem with this name in place of "The file". */
+    /** Returns the error, with this name in place of "The file" in its message. */
     public Problem problem(Object name) {
         return ofName.apply(name);
     }
 
-    /** Returns the English message of {@link #problem(Object)}. */
+    /** Returns the error's English message, with this name in place of "The file". */
     public String sentence(String name) {
         return problem(name).toString();
     }

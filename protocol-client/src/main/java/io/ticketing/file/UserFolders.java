@@ -45,7 +45,7 @@ public final class UserFolders {
         return home().orElseGet(() -> Path.of("").toAbsolutePath());
     }
 
-    /** Returns the directory for the console's settings, the audit file and the encrypted tokens. */
+    /** Returns the directory for the settings of the desktop console, the audit file and the encrypted tokens. */
     public Optional<Path> settings() {
         return bySystem(
                 variable("APPDATA").or(() -> inAccount("AppData/Roaming")),
@@ -53,7 +53,7 @@ public final class UserFolders {
                 variable("XDG_CONFIG_HOME").or(() -> inAccount(".config")));
     }
 
-    /** Returns the directory for the console's log and its stored events. */
+    /** Returns the directory for the log and the stored events of the desktop console. */
     public Optional<Path> state() {
         return bySystem(
                 variable("LOCALAPPDATA").or(() -> inAccount("AppData/Local")),
@@ -78,8 +78,9 @@ public final class UserFolders {
     }
 
     /**
-     * Resolves a path in the account's home directory. That takes precedence over {@code HOME}, so that a script that
-     * sets {@code HOME} still sees which servers are marked read-only.
+     * Resolves a path in the home directory that the operating system has for the user's account. That directory takes
+     * precedence over {@code HOME}, so that a script that sets {@code HOME} still reads the settings that mark servers
+     * as read-only.
      */
     private Optional<Path> inAccount(String below) {
         return ofAccount().or(this::home).map(home -> home.resolve(below));

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Keeps the latest version of each operation in memory, up to a fixed number of operations. Once it is full, it only
- * counts further operations. It therefore holds everything up to that moment, which is a client history that can be
- * checked on its own. This class is thread-safe.
+ * Keeps the latest version of each recorded operation in memory, up to a fixed number of operations. Once the limit is
+ * reached, further operations are only counted. The kept operations are therefore complete up to that moment, and can
+ * be checked on their own. This class is thread-safe.
  */
 public final class BoundedHistory implements Consumer<Operation> {
     private final int capacity;

@@ -10,15 +10,19 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Checks whether a correct lock service could have produced a client history. It first applies rules that need only two
- * or three operations. It then searches for a valid order of the operations on each group of connected keys.
+ * Checks whether a correct lock service could have produced a client history (the recorded requests of clients and
+ * their outcomes). It first applies rules that need only two or three operations. It then searches for a valid order of
+ * the operations, separately for each group of keys that were locked together.
  *
  * @param slackNanos how much earlier than its lease a grant may end, to allow for clocks that run at different speeds;
  *     use 0 on one machine
- * @param maxSteps the maximum number of search steps for each group of connected keys
+ * @param maxSteps the maximum number of search steps for each group of keys
  */
 public record HistoryChecker(long slackNanos, long maxSteps) {
-    /** A checker without slack, whose search takes at most a few seconds and a few hundred megabytes. */
+    /**
+     * A checker that allows no lease to end early, and whose search takes at most a few seconds and a few hundred
+     * megabytes.
+     */
     public static final HistoryChecker STRICT = new HistoryChecker(0, 500_000);
 
     /** Checks whether a correct lock service could have given these answers. */
@@ -49,7 +53,10 @@ public record HistoryChecker(long slackNanos, long maxSteps) {
         return violations;
     }
 
-    /** Searches for an order in each group of keys that has no violation yet. */
+    /**
+     * Searches for a valid order of the operations in each independent group of keys in which no violation has been
+     * found yet.
+     */
     private void searchOthers(List<Operation> operations, List<Violation> violations, List<String> unsearched) {
         Set<Operation> explained = new HashSet<>();
         violations.forEach(violation -> explained.addAll(violation.evidence()));

@@ -27,7 +27,7 @@ public final class HistoryRecorder {
         this.sink = sink;
     }
 
-    /** Records that a request is about to be sent. Report its outcome to the returned call. */
+    /** Records that a request is about to be sent. Report the request's outcome to the returned object. */
     public Call called(String client, Request request) {
         synchronized (turn) {
             Operation operation = Operation.open(++lastId, client, request, nanoTime.getAsLong());

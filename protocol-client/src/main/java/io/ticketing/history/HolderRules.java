@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds the violations that a grant and one other operation prove. A grant lasts at least until a release of it is
- * called, or until one lease after its acquire was called. Before then, its keys must not be granted again, and its
- * token must not be reported as not current.
+ * Finds the violations that a grant and one other operation prove. A grant lasts at least until a client starts to
+ * release it, or until one lease length after its acquire was called. Before then, the grant's keys must not be granted
+ * again, and its token must not be reported as not current.
  */
 final class HolderRules {
     private final OperationIndex index;

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Splits operations into groups that share no keys, either directly or through key sets. Each group can be checked
- * independently.
+ * Splits operations into groups that share no keys. Keys that one request locks together belong to the same group. Each
+ * group can be checked independently.
  */
 final class KeyGroups {
     private final Map<Key, Key> parents = new HashMap<>();

@@ -3,7 +3,8 @@ package io.ticketing.history;
 import io.ticketing.protocol.KeySet;
 
 /**
- * The effect that an operation must have had on the lock table, given its outcome.
+ * A step that the linearizability search must put in order: the effect that one operation must have had on the server's
+ * locks, given its outcome.
  *
  * @param token the unsigned fencing token
  * @param rank for a grant, its position among all grants in the order of their tokens

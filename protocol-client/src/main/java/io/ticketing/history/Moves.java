@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Converts operations to the moves that the search must order, sorted by call time. It omits operations that fit into
- * any order: timed-out and busy acquires, requests that had no effect, acquires with an unknown outcome (which need not
- * have happened), and releases of tokens that no recorded grant has. A release with an unknown outcome becomes part of
- * the grant that it may have ended.
+ * Converts operations to the steps ("moves") that the linearizability search must put in order, sorted by call time. It
+ * omits operations that fit into any order: timed-out and busy acquires, requests that had no effect, acquires with an
+ * unknown outcome (which need not have happened), and releases of tokens that no recorded grant has. A release with an
+ * unknown outcome becomes part of the grant that it may have ended.
  */
 final class Moves {
     private Moves() {}

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Searches for an order in which a lock table could have executed the operations, each between its call and its return.
- * This is the linearizability search of Wing, Gong and Lowe: it is depth-first and never visits a state twice.
+ * Searches for an order in which a correct server could have executed the operations, each between its call and its
+ * return. This is the linearizability search of Wing, Gong and Lowe: it is depth-first and never visits a state twice.
  *
- * <p>Each move takes effect as early as the preceding moves allow. This misses no valid order, because the return times
+ * <p>Each step takes effect as early as the preceding steps allow. This misses no valid order, because the return times
  * are the only upper bounds.
  */
 final class OrderSearch {
@@ -73,7 +73,10 @@ final class OrderSearch {
         return next;
     }
 
-    /** Returns the moves that may come next, which are those called before any remaining move returned. */
+    /**
+     * Returns the indexes of the operations that may be ordered next: those that were called before any operation that
+     * is not ordered yet returned.
+     */
     private List<Integer> candidates(SearchState state) {
         List<Integer> candidates = new ArrayList<>();
         long firstReturn = Long.MAX_VALUE;

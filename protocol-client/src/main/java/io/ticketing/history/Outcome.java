@@ -2,7 +2,10 @@ package io.ticketing.history;
 
 /** The outcome of a request, as far as the client knows it. */
 public sealed interface Outcome {
-    /** Has one constant for each record, so that the compiler can check a switch for completeness on Java 17. */
+    /**
+     * Has one constant for each record that implements this interface, so that the compiler can check a switch for
+     * completeness on Java 17.
+     */
     enum Type {
         GRANTED,
         TIMED_OUT,

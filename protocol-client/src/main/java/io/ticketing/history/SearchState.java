@@ -8,7 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable state of the search: the moves that are ordered so far, and the time and the holders after those moves.
+ * An immutable state of the linearizability search: the moves (grants and releases) that have been put in order so far,
+ * and the time and the holders after those moves.
  *
  * @param base all moves with a lower index are ordered
  * @param done which further moves are ordered, indexed from {@code base}
@@ -31,8 +32,8 @@ record SearchState(int base, BitSet done, long timeNanos, int grants, List<Holde
     }
 
     /**
-     * Returns whether the move can come next without trying alternatives, because it neither advances the time nor
-     * blocks another move.
+     * Returns whether the search can order this operation next without trying alternatives, because the operation
+     * neither advances the time nor blocks another one.
      */
     boolean isFree(Move move) {
         return move.callNanos() <= timeNanos
@@ -43,7 +44,7 @@ record SearchState(int base, BitSet done, long timeNanos, int grants, List<Holde
                 };
     }
 
-    /** Returns the state after this move, or null if the move cannot come next. */
+    /** Returns the state after this grant or release has taken effect, or null if it cannot come next. */
     @Nullable
     SearchState after(Move move, int index, long slackNanos) {
         SearchState next =

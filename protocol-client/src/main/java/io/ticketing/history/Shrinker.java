@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Minimises a counterexample by removing operations as long as the rest is still impossible. A grant and its releases
- * are only removed together, because otherwise a holder would lose its start or its end. A refused release can be
- * removed alone.
+ * Minimises a counterexample by removing operations as long as no correct server could have produced the rest. A grant
+ * and its releases are only removed together, because otherwise a holder would lose its start or its end. A refused
+ * release can be removed alone.
  */
 final class Shrinker {
     private final Predicate<List<Operation>> isImpossible;
@@ -19,7 +19,10 @@ final class Shrinker {
         this.isImpossible = isImpossible;
     }
 
-    /** Returns a minimal impossible subset of the operations, which must be impossible as a whole. */
+    /**
+     * Returns a minimal subset of the operations that no correct server could have produced. The same must be true of
+     * all the given operations together.
+     */
     List<Operation> shrink(Collection<Operation> operations) {
         List<List<Operation>> units = new ArrayList<>(units(operations));
         for (int size = units.size() / 2; size >= 1; size = size / 2) {
@@ -44,8 +47,8 @@ final class Shrinker {
     }
 
     /**
-     * Removes runs of {@code size} units wherever the rest stays impossible. Returns whether another pass may remove
-     * more.
+     * Removes {@code size} consecutive groups of operations at a time, wherever the rest is still a counterexample.
+     * Returns whether another pass may remove more.
      */
     private boolean removeRuns(List<List<Operation>> units, int size) {
         boolean any = false;

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Checks that an acquire times out only while another client may hold the key or wait for it. Another acquire counts
- * from its call until it returns without a grant, or until its grant has certainly ended. If its outcome is unknown, it
- * counts forever.
+ * Checks that an acquire times out only while another acquire may hold the key or wait for it. That other acquire may
+ * do so from its call until it returns without a grant, or until its grant has certainly ended. An acquire with an
+ * unknown outcome may do so forever.
  */
 final class TimeoutRules {
     private final OperationIndex index;
@@ -59,7 +59,10 @@ final class TimeoutRules {
         return ends.stream().min(Comparator.comparingLong(Operation::returnNanos));
     }
 
-    /** Creates the violation. Its evidence includes the last grant of the key and that grant's end, if they exist. */
+    /**
+     * Creates the violation for an acquire that timed out although the key was free. The evidence includes the key's
+     * last grant and the operation that ended that grant, if they exist.
+     */
     private Violation violation(Operation refused) {
         List<Operation> evidence = new ArrayList<>(List.of(refused));
         lastHolder(refused).ifPresent(grant -> {

@@ -14,12 +14,12 @@ public sealed interface Verdict {
 
     /** The checker found no violation, but could not check everything. */
     record GaveUp(String reason) implements Verdict {
-        /** Creates an instance whose text is the English message of the problem. */
+        /** Creates an instance from an error, and stores the English message of that error. */
         public GaveUp(Problem problem) {
             this(ProblemSentences.sentenceOf(problem));
         }
 
-        /** Returns the reason as a code with parts, which can be formatted in English or German. */
+        /** Returns the reason as an error code with message arguments, which can be formatted in English or German. */
         public Problem problem() {
             return ProblemSentences.problemOf(reason);
         }

@@ -12,12 +12,12 @@ import java.util.List;
  * @param evidence a minimal set of operations that proves the violation, sorted by call time
  */
 public record Violation(Rule rule, String sentence, List<Operation> evidence) {
-    /** Creates an instance whose text is the English message of the problem. */
+    /** Creates an instance from an error, and stores the English message of that error. */
     public Violation(Rule rule, Problem problem, List<Operation> evidence) {
         this(rule, ProblemSentences.sentenceOf(problem), evidence);
     }
 
-    /** Returns the reason as a code with parts, which can be formatted in English or German. */
+    /** Returns the description as an error code with message arguments, which can be formatted in English or German. */
     public Problem problem() {
         return ProblemSentences.problemOf(sentence);
     }
@@ -69,7 +69,7 @@ public record Violation(Rule rule, String sentence, List<Operation> evidence) {
             return title.toString();
         }
 
-        /** Returns the title as a problem, which can be formatted in English or German. */
+        /** Returns the rule's title as an object that can be formatted in English or German. */
         public Problem problem() {
             return title;
         }

@@ -10,15 +10,15 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Tracks requests that are still queued at the server although their callers have given up. The next caller with the
- * same terms takes over such a request. Otherwise a few threads that try a held key every 10 ms would exhaust the
- * client's request limit and fill the key's queue. This class is thread-safe.
+ * same key, wait and lease takes over such a request. Otherwise a few threads that try a held key every 10 ms would
+ * exhaust the client's request limit and fill the key's queue. This class is thread-safe.
  */
 final class AbandonedRequests {
     private final Map<LockRequest.Terms, Set<LockRequest>> byTerms = new HashMap<>();
 
     /**
-     * Offers the request to later callers. A request without a wait is not offered, because its answer would predate
-     * their calls.
+     * Lets a later caller take over the request. A request with a wait of 0 is ignored, because the server would have
+     * decided it before that caller asked.
      */
     synchronized void add(LockRequest request) {
         if (request.terms.waits() && !request.hasEnded()) {
@@ -35,7 +35,9 @@ final class AbandonedRequests {
         }
     }
 
-    /** Takes the oldest abandoned request with these terms, and redirects its outcome to the receiver. */
+    /**
+     * Takes the oldest abandoned request with the same key, wait and lease, and redirects its outcome to the receiver.
+     */
     synchronized Optional<LockRequest> takeOver(LockRequest.Terms terms, CompletableFuture<AcquireOutcome> receiver) {
         for (LockRequest request : byTerms.getOrDefault(terms, Set.of())) {
             if (request.handTo(receiver)) {

@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One caller's wait for a lock. The wait can have any length, and consists of requests that each wait up to 255 whole
- * seconds. The wire cannot cancel a request. A grant that arrives after the caller has given up is therefore released,
- * unless another caller has {@linkplain AbandonedRequests taken over the request}.
+ * seconds. The wire protocol cannot cancel a request. A grant that arrives after the caller has given up is therefore
+ * released, unless another caller has {@linkplain AbandonedRequests taken over the request}.
  */
 final class Acquisition {
     private static final Logger LOG = LoggerFactory.getLogger(Locks.class);
@@ -29,16 +29,16 @@ final class Acquisition {
             EnumSet.of(Refusal.Reason.NO_CONNECTION, Refusal.Reason.NOT_ACTIVE, Refusal.Reason.NO_LEADER);
     private static final long MAX_REQUEST_NANOS = WireLimits.MAX_WAIT_SECONDS * SECOND_NANOS;
     /**
-     * The minimum time that a caller without a wait stays in the local queue during an outage. It equals the client's
-     * default {@code connectPatience}.
+     * During an outage, a caller with a wait of 0 that is queued in this program, because too many requests are in
+     * flight, waits at least this long before it fails. The value equals the client's default {@code connectPatience}.
      */
     private static final long MIN_OUTAGE_NANOS = 2 * SECOND_NANOS;
 
     private static final Duration MAX_LEASE = Duration.ofSeconds(io.ticketing.wire.v03.WireLimits.MAX_SECONDS);
 
     /**
-     * The lock, or empty if the wait ended. It fails with a {@link LockException}, and completes on a thread that must
-     * not be blocked.
+     * Completes with the lock, completes empty if the wait ended, or fails with a {@link LockException}. The thread
+     * that completes this future must not be blocked.
      */
     final CompletableFuture<Optional<HeldLock>> result = new CompletableFuture<>();
 
@@ -74,8 +74,9 @@ final class Acquisition {
     }
 
     /**
-     * Starts the acquisition. In two cases it first sends a request without a wait: if the wait is under a second and
-     * could end before any reply, and if the request would queue locally behind the waiters for other keys.
+     * Starts to acquire the lock. In two cases the first request has a wait of 0, and only asks whether the key is
+     * free: if the caller's wait is under a second and could end before any reply, and if a waiting request could not
+     * be sent yet because the waiters for other keys use up the limit of requests in flight.
      */
     void start() {
         if (!connection.admit(this)) {
@@ -112,8 +113,8 @@ final class Acquisition {
     }
 
     /**
-     * Removes a request without a wait from the local queue, but only during an outage. While the service is available,
-     * the queue moves quickly, and only the server knows whether the key is free.
+     * Fails a request with a wait of 0 that is still queued in this program after this time, but only during an outage.
+     * While the service is available, that queue moves quickly, and only the server knows whether the key is free.
      */
     private void leaveInOutage(CompletableFuture<?> slot, long afterNanos) {
         Future<?> timer = connection.scheduler.after(afterNanos, () -> {
@@ -183,8 +184,8 @@ final class Acquisition {
     }
 
     /**
-     * Ends the wait if the request is queued for the key. A request that is waiting for the service completes by
-     * itself, with the reason.
+     * Ends the caller's wait if the request is in the key's queue at the server. If the service is unavailable, the
+     * request is left to fail by itself, so that the caller gets the real reason.
      */
     private void endWait(LockRequest request) {
         if (connection.isConnected() && !request.hasReply() && !request.hasEnded()) {
@@ -194,7 +195,7 @@ final class Acquisition {
 
     /**
      * Handles the request's outcome when it arrives. A request that was taken over from an earlier caller can end
-     * before this wait does, so this caller may then ask again.
+     * before this caller's wait does, so this caller may then send a new request.
      */
     private void follow(
             LockRequest request, CompletableFuture<AcquireOutcome> outcome, boolean isLast, boolean isTakenOver) {
@@ -247,8 +248,8 @@ final class Acquisition {
     }
 
     /**
-     * Asks again after a grant that was too old to use. If the wait is over, it sends one more request without a wait,
-     * because a timeout would wrongly tell the caller that another client holds the key.
+     * Requests the lock again after a grant that was too old to use. If the caller's wait is over, one more request
+     * with a wait of 0 is sent, because a timeout would wrongly suggest that another client holds the key.
      */
     private void replaceStale(HeldLock stale) {
         if (result.isDone()) {

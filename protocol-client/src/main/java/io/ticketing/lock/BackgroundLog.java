@@ -5,9 +5,9 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes log messages in order on a callback thread, because a logger can block, for example on a full pipe. Blocking
- * the I/O thread would let grants age unnoticed, and blocking the timer thread would delay the callbacks for lost
- * leases. This class is thread-safe.
+ * Writes log messages in order on a background thread, because a logger can block, for example on a full pipe. Blocking
+ * the I/O thread would let leases run down before their grants are read, and blocking the timer thread would delay the
+ * callbacks for lost leases. This class is thread-safe.
  */
 final class BackgroundLog {
     /** Limits the queue while the logger blocks. Further messages are dropped. */

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 public final class HeldLock implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HeldLock.class);
 
-    /** Completes when the release is in flight. */
+    /** Completes when the release request has been passed to the client. */
     final CompletableFuture<@Nullable Void> releaseBegun = new CompletableFuture<>();
 
     private final LockConnection connection;
@@ -159,8 +159,8 @@ public final class HeldLock implements AutoCloseable {
     private record Ending(boolean wasLost, Optional<ReleaseOutcome> unconfirmed) {}
 
     /**
-     * Sends the release. It does so even after the lease has ended here, because the lease ends slightly later on the
-     * server.
+     * Sends the release, even if the lease has already ended by the local estimate, because the lease ends slightly
+     * later on the server.
      */
     private CompletableFuture<Ending> release() {
         if (!closed.complete(null)) {

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Tracks the locks that are not released yet, so that closing can give their holders time to finish. This class is
- * thread-safe.
+ * Tracks the locks that are not released yet, so that {@link Locks#close} can give their holders time to finish. This
+ * class is thread-safe.
  */
 final class Holders {
     private static final int MIN_SWEEP_SIZE = 64;

@@ -24,7 +24,8 @@ final class LeaseClock {
     }
 
     synchronized long nanoTime() {
-        // The monotonic clock is read on both sides, so that a pause between the readings does not look like a jump.
+        // The monotonic clock is read before and after the wall clock, so that a pause between the readings does not
+        // look like a jump of the wall clock.
         long before = scheduler.nanoTime();
         long wallMillis = scheduler.currentTimeMillis();
         long after = scheduler.nanoTime();

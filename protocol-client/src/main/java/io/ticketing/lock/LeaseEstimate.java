@@ -38,11 +38,15 @@ public final class LeaseEstimate implements WireTap {
     private final long waitEndNanos;
 
     /**
-     * A pause of this process. A grant that arrives before {@code doubtEndNanos} may have been made during the pause.
+     * A period in which this process did not run. A grant that arrives before {@code doubtEndNanos} may have been made
+     * during that period.
      */
     private record Pause(long startNanos, long doubtEndNanos) {}
 
-    /** The pauses, oldest first. Each has a later {@code doubtEndNanos} than the one before it. */
+    /**
+     * The recent pauses of this process that may still have delayed a grant, oldest first. Each has a later
+     * {@code doubtEndNanos} than the one before it.
+     */
     private final List<Pause> recentPauses = new ArrayList<>();
 
     private long sentNanos;
@@ -86,10 +90,11 @@ public final class LeaseEstimate implements WireTap {
     public void received(byte[] frame) {}
 
     /**
-     * Records a pause. A suspended machine receives nothing, and the server's TCP doubles the interval between
-     * retransmissions. A grant made during the pause can therefore be delayed after the pause by up to the pause's
-     * length. Only time in which the process runs counts towards that delay. A later pause therefore postpones the
-     * {@code doubtEndNanos} of earlier pauses by its own length only, so a series of short pauses does not add up.
+     * Records a pause of this process. A suspended machine receives nothing, and the server's TCP doubles the interval
+     * between retransmissions. A grant made during the pause can therefore arrive up to the pause's length after the
+     * pause has ended; {@code doubtEndNanos} is the end of that period. Only time in which the process runs counts
+     * towards the period. A later pause therefore extends the periods of earlier pauses by its own length only, so a
+     * series of short pauses does not add up.
      */
     private synchronized void paused(long fromNanos, long toNanos) {
         long lengthNanos = toNanos - fromNanos;
@@ -149,7 +154,10 @@ public final class LeaseEstimate implements WireTap {
         return !remaining().isZero() && now - pausedSinceNanos.orElse(now) <= leaseNanos / 2;
     }
 
-    /** Holds the shared watch, which is created only when a program calls the public {@code start} method. */
+    /**
+     * Holds the shared detector of process pauses, which is created only when a program calls the public {@code start}
+     * method.
+     */
     private static final class SharedWatch {
         static final PauseWatch PAUSES = new PauseWatch(new SystemScheduler());
     }

@@ -20,13 +20,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the state that all locks of one {@link Locks} instance share, and shuts it down in the right order. This class
- * is thread-safe.
+ * Holds the state that all locks of one {@link Locks} instance share, and shuts that state down in the right order.
+ * This class is thread-safe.
  */
 final class LockConnection {
     /**
-     * How long closing waits for the answer to an acquire. An acquire that takes longer is queued at the server, and
-     * may stay there for minutes.
+     * How long {@link Locks#close} waits for the answer to an acquire. An acquire that takes longer is queued at the
+     * server, and may stay there for minutes.
      */
     private static final long MAX_ANSWER_NANOS = 2 * SECOND_NANOS;
 
@@ -56,14 +56,20 @@ final class LockConnection {
         this.outages = new OutageLog(scheduler, log);
     }
 
-    /** Registers a waiting caller, so that closing can refuse it. Returns false if closing has already begun. */
+    /**
+     * Registers a waiting caller, so that {@link Locks#close} can fail its acquire. Returns false if closing has
+     * already begun.
+     */
     boolean admit(Acquisition acquisition) {
         waiting.add(acquisition);
         var unused = acquisition.result.whenComplete((held, failure) -> waiting.remove(acquisition));
         return !isClosing.get();
     }
 
-    /** Sends a request in a slot that the caller has taken, and frees the slot when the request has ended. */
+    /**
+     * Sends an acquire request. The caller must have taken a slot (a permit for one request in flight), which is freed
+     * when the request has ended.
+     */
     LockRequest send(LockRequest.Terms terms, CompletableFuture<AcquireOutcome> receiver) {
         LockRequest request = new LockRequest(terms, pauses, outages::noteResend, receiver);
         AcquireRequest acquire =
@@ -98,7 +104,8 @@ final class LockConnection {
     private void sample() {
         boolean isOutage = outages.sample(client.state(), waiting.size());
         if (client.isRetired()) {
-            // A retired client that has lost its connection must not go on reconnecting for acquires that nobody wants.
+            // After Locks.close, a client that has lost its connection must not go on reconnecting for acquires that
+            // nobody wants.
             scheduler.callBack(client::closeIfUnused);
         }
         isSampling.set(false);

@@ -14,9 +14,9 @@ public final class LockException extends RuntimeException {
         /** The key's queue or the server is full. The caller holds nothing, so it is safe to retry later. */
         BUSY,
         /**
-         * Nothing was acquired, so a retry is safe. It may succeed if there was no connection or no leader until the
-         * wait ended, or if the reply took longer than the lease. It fails again if the client token is wrong, the
-         * lease is too long for the wire, or the {@link Locks} instance was closed.
+         * Nothing was acquired, so a retry is safe. A retry may succeed if there was no connection or no leader until
+         * the wait ended, or if the reply took longer than the lease. It fails again if the client token is wrong, the
+         * lease is too long for the server's protocol version, or the {@link Locks} instance was closed.
          */
         REFUSED,
         /**

@@ -9,7 +9,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One acquire request on the wire, with its lease estimate and the receiver of its outcome. This class is thread-safe.
+ * One acquire request to the server, with the estimate of its lease and the future that receives its outcome. This
+ * class is thread-safe.
  */
 final class LockRequest implements WireTap {
     static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -20,7 +21,7 @@ final class LockRequest implements WireTap {
     private final LeaseClock clock;
     private final Runnable onResend;
     private final long waitEndNanos;
-    /** Holds null once the outcome has arrived. */
+    /** The future that receives the outcome, or null once the outcome has arrived. */
     private final AtomicReference<@Nullable CompletableFuture<AcquireOutcome>> receiver;
 
     private volatile boolean wasSent;
@@ -41,7 +42,7 @@ final class LockRequest implements WireTap {
         this.lease = LeaseEstimate.start(pauses, terms.waitSeconds(), terms.leaseSeconds());
     }
 
-    /** Redirects the outcome to another receiver. Returns false if the outcome has already arrived. */
+    /** Redirects the outcome to another caller's future. Returns false if the outcome has already arrived. */
     boolean handTo(CompletableFuture<AcquireOutcome> next) {
         return receiver.updateAndGet(now -> now == null ? null : next) != null;
     }
@@ -58,7 +59,10 @@ final class LockRequest implements WireTap {
         }
     }
 
-    /** Returns whether the latest attempt got any reply, including one from a node that is not serving. */
+    /**
+     * Returns whether the latest attempt got any reply, including a refusal from a node that is inactive or knows no
+     * leader.
+     */
     boolean hasReply() {
         return hasReply;
     }

@@ -17,7 +17,10 @@ final class OutageLog {
     private static final int SAMPLES_BETWEEN_WARNINGS = 60;
     private static final String NO_REASON = "";
 
-    /** Resends that end this soon after the first bad sample belong to one short failover that spans the sample. */
+    /**
+     * Requests that are last resent this soon after a problem was first seen indicate a short failover, and not an
+     * outage.
+     */
     private static final long FAILOVER_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final Scheduler scheduler;
@@ -45,7 +48,10 @@ final class OutageLog {
         wasResent.set(true);
     }
 
-    /** Processes one sample. Returns whether there may be an outage, in which case sampling must continue. */
+    /**
+     * Processes the connection state, which is sampled once a second. Returns whether there may be an outage, in which
+     * case sampling must continue.
+     */
     boolean sample(ConnectionState state, int waitingCallers) {
         boolean isResending = wasResent.getAndSet(false);
         boolean isConnected = state instanceof ConnectionState.Connected;
@@ -71,7 +77,7 @@ final class OutageLog {
         return badSamples > 0;
     }
 
-    /** Returns whether the last sample confirmed an outage. Any thread may call this method. */
+    /** Returns whether the last check of the connection confirmed an outage. Any thread may call this method. */
     boolean isOngoing() {
         return isOngoing;
     }

@@ -15,7 +15,10 @@ final class PauseWatch {
 
     private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** Receives pauses. It is called while the watch's monitor is held, so it must not call the watch. */
+    /**
+     * Is notified of each pause of this process. It is called while the monitor of the {@code PauseWatch} is held, so
+     * it must not call that object.
+     */
     interface Listener {
         void paused(long fromNanos, long toNanos);
     }

@@ -11,15 +11,18 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Divides the client's limit of acquires in flight among the callers, and queues callers when no slot is free. This
- * class is thread-safe.
+ * Limits the number of acquires in flight. A caller needs a slot (a permit for one request), and is queued when none is
+ * free. This class is thread-safe.
  *
- * <p>A waiting request can keep its slot for minutes, so contended keys must not get all slots. A key that already has
- * a waiting request gets another slot only while half of the slots are free. The last eighth is reserved for requests
- * that do not wait. Waiters for one key get their slots in order, and keys take turns.
+ * <p>A request that waits for a key can keep its slot for minutes, so contended keys must not get all slots. A key that
+ * already has a waiting request gets another slot only while half of the slots are free. The last eighth is reserved
+ * for requests that do not wait. Waiters for one key get their slots in order, and keys take turns.
  */
 final class RequestSlots {
-    /** Completes when the caller may send one request. Cancelling it leaves the queue. */
+    /**
+     * A queued caller's future, which completes when the caller may send one request. Cancelling it removes the caller
+     * from the queue.
+     */
     private static final class Turn extends CompletableFuture<@Nullable Void> {
         final Key key;
         final boolean waits;
@@ -30,7 +33,10 @@ final class RequestSlots {
         }
     }
 
-    /** The waiting requests of one key. */
+    /**
+     * The callers that want to wait for one key: those that may not send their request yet, and the number of requests
+     * in flight.
+     */
     private static final class KeyWaiters {
         final Set<Turn> queued = new LinkedHashSet<>();
         int inFlight;
@@ -53,8 +59,8 @@ final class RequestSlots {
     }
 
     /**
-     * Requests a slot. The future is already complete if a slot is free. If it completes normally, the caller must
-     * return the slot with {@link #free}.
+     * Requests a slot, which permits one request in flight. The future is already complete if a slot is free. If the
+     * future completes normally, the caller must return the slot with {@link #free}.
      */
     CompletableFuture<@Nullable Void> take(Key key, boolean waits) {
         Turn turn = new Turn(key, waits);
@@ -71,13 +77,17 @@ final class RequestSlots {
     }
 
     /**
-     * Returns whether a waiting request for this key would be queued locally only because other keys use all the slots.
+     * Returns whether a request that waits for this key could not be sent yet, only because the requests for other keys
+     * use up the limit of requests in flight.
      */
     synchronized boolean isFilledByOtherKeys(Key key) {
         return taken >= limitForFirstOfKey && !lines.containsKey(key);
     }
 
-    /** Completes the turns. Call it outside the monitor, because completing a turn sends its request. */
+    /**
+     * Lets these callers proceed. Call this method outside the monitor, because completing a caller's future sends its
+     * request.
+     */
     private void start(List<Turn> turns) {
         for (Turn turn : turns) {
             if (!turn.complete(null)) {
@@ -142,8 +152,8 @@ final class RequestSlots {
     }
 
     /**
-     * Updates which of the two sets contains a line that has changed. A line that stays in its set keeps its position
-     * there.
+     * Files a key's waiters, after they changed, under the keys that need their first request in flight or under those
+     * that need a further one. Waiters that stay in their set keep their position there.
      */
     private void updateSets(Key key, KeyWaiters waiters) {
         setMember(needFirst, waiters, !waiters.queued.isEmpty() && waiters.inFlight == 0);

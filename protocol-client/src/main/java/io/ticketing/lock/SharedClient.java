@@ -42,8 +42,8 @@ final class SharedClient {
     }
 
     /**
-     * Sends an acquire. It counts as in flight until the receiver returns, by which time the release of an unwanted
-     * grant has begun.
+     * Sends an acquire. The acquire counts as in flight until the {@code receiver} callback returns, by which time the
+     * release of an unwanted grant has begun.
      */
     void acquire(AcquireRequest request, WireTap tap, BiConsumer<AcquireOutcome, Throwable> receiver) {
         CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
@@ -119,8 +119,8 @@ final class SharedClient {
     }
 
     /**
-     * Closes the client if it is retired and idle. This may block until the I/O thread ends, unless it is called on
-     * that thread.
+     * Closes the client if {@link Locks} has been closed and no reply is expected any more. This method may block until
+     * the I/O thread ends, unless it is called on that thread.
      */
     void closeIfUnused() {
         TicketingClient unused = takeIfUnused();

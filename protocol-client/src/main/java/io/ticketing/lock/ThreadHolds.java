@@ -15,10 +15,10 @@ final class ThreadHolds {
     record Holder(Thread thread, Key key) {}
 
     /**
-     * One thread's hold on one key.
+     * One thread's reentrant hold on one key.
      *
      * @param count the number of {@code unlock} calls that are still expected
-     * @param outer an earlier hold of the thread, whose lease ended before it was unlocked
+     * @param outer an earlier hold of the thread on this key, whose lease ended before the thread unlocked it
      * @param isLossReported whether an attempt to re-enter this hold has thrown {@code LOST}
      */
     record Hold(HeldLock lock, long count, @Nullable Hold outer, boolean isLossReported) {
@@ -31,7 +31,8 @@ final class ThreadHolds {
         }
 
         /**
-         * Merges this expired hold with its outer hold, so that a thread that never unlocks does not accumulate holds.
+         * Merges this expired hold with the thread's earlier expired hold on the key by adding their counts, so that a
+         * thread that never unlocks does not accumulate holds.
          */
         Hold asOuter() {
             return new Hold(lock, count + (outer == null ? 0 : outer.count()), null, isLossReported);

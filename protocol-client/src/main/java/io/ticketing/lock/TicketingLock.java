@@ -111,7 +111,10 @@ public final class TicketingLock implements Lock {
         return grant.isPresent();
     }
 
-    /** Re-enters this thread's hold. Returns false if the thread must request a grant from the server. */
+    /**
+     * Counts one more lock call if this thread already holds the key. Returns false if the thread must request a grant
+     * from the server.
+     */
     private boolean reenter() {
         Hold hold = holds.get(holder());
         if (hold == null) {

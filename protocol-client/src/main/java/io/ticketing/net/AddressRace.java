@@ -19,9 +19,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects to whichever address of a host accepts first ("Happy Eyeballs"). The next address is tried as soon as one
- * fails or exceeds its head start, so an address that drops packets does not use up a request's time. Use it only on
- * the event loop.
+ * Connects to whichever IP address of a host accepts first ("Happy Eyeballs"). The next address is tried as soon as the
+ * previous one fails or has not answered for 250 ms at most, so an address that drops packets does not use up a
+ * request's time. Use this class only on the event loop.
  */
 final class AddressRace {
     private static final Duration HEAD_START = Duration.ofMillis(250);
@@ -49,9 +49,9 @@ final class AddressRace {
     }
 
     /**
-     * Creates a race that has not started yet.
+     * Creates the object without connecting yet.
      *
-     * @param result succeeds with the first channel that connects; cancelling it ends the race
+     * @param result succeeds with the first channel that connects; cancelling it stops all attempts
      */
     AddressRace(EventLoop loop, Connector connector, ChannelHandler conversation, Promise<Object> result) {
         this.loop = loop;
@@ -61,8 +61,8 @@ final class AddressRace {
     }
 
     /**
-     * Starts the race. The attempts are staggered so that all of them start within the given time. There must be at
-     * least one address.
+     * Starts to connect to the addresses. The attempts are staggered so that all of them start within the given time.
+     * There must be at least one address.
      */
     void start(List<? extends SocketAddress> addresses, Duration within) {
         untried.addAll(addresses);
@@ -127,7 +127,7 @@ final class AddressRace {
         }
     }
 
-    /** Adds the conversation handler to the first channel that connects, and closes any later channel. */
+    /** Adds the caller's protocol handler to the first channel that connects, and closes any later channel. */
     private final class Finish extends ChannelInboundHandlerAdapter {
         @Override
         public void channelActive(ChannelHandlerContext context) {

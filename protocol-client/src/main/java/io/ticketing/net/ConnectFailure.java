@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ConnectFailure {
     /**
-     * Separates refusals from timeouts. A refusal takes one round trip, or three on Windows, and no operating system
-     * times out sooner than this.
+     * A connection attempt that fails within this time counts as refused, and a slower one as timed out. A refusal
+     * takes one round trip, or three on Windows, and no operating system times out sooner than this.
      */
     private static final Duration MAX_REFUSAL_TIME = Duration.ofSeconds(15);
 

@@ -33,12 +33,13 @@ public final class TcpDialer {
     /**
      * Starts to connect, and keeps the first connection that one of the host's addresses accepts.
      *
-     * @param failures how many attempts have failed at this host, 0 or more. Each failure makes the next address the first
-     *     to be tried, so that an address that accepts connections but stays silent cannot hide the others
+     * @param failures how many attempts have failed at this host, 0 or more. Each failure makes the next address the
+     *     first to be tried, so that an address that accepts connections but stays silent cannot hide the others
      * @param timeout how long each address may take to accept
-     * @param conversation is added to the pipeline of the one connection that is kept, before that reads its first byte
-     * @return a future that fails with an {@link java.net.UnknownHostException} or with the error of one of the addresses. Cancel it to
-     *     stop connecting. Its listeners run on the loop
+     * @param conversation the protocol handler, which is added to the pipeline of the kept connection before the first
+     *     byte is read
+     * @return a future that fails with an {@link java.net.UnknownHostException} or with the error of one of the
+     *     addresses. Cancel it to stop connecting. Its listeners run on the loop
      */
     public Future<?> dial(EventLoop loop, HostPort host, int failures, Duration timeout, ChannelHandler conversation) {
         Bootstrap bootstrap =

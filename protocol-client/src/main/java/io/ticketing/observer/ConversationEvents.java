@@ -4,17 +4,21 @@ import io.ticketing.observer.proto.HistoryPart;
 import io.ticketing.observer.proto.Welcome;
 import io.ticketing.problem.Problem;
 
-/** The callbacks from one connection to its observer session. They run on the session's event loop. */
+/**
+ * The callbacks through which one connection reports to the observer client, which watches a server across reconnects.
+ * They run on that client's event loop.
+ */
 interface ConversationEvents {
     void welcomed(Welcome welcome);
 
     void signal(Signal signal);
 
-    /** Called with each part of the history, if the session has requested it. */
+    /** Called with each chunk of the server's recorded history, if the history was requested. */
     default void history(HistoryPart part) {}
 
     /**
-     * Called when the server refuses permanently or the port is not an observer port, so that a retry would fail too.
+     * Called when the server refuses permanently, or when the port does not speak the observer protocol, so that a
+     * retry would fail too.
      */
     void refused(Problem problem);
 

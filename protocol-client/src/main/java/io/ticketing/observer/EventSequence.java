@@ -21,7 +21,10 @@ final class EventSequence {
         }
     }
 
-    /** Returns the sequence number at which a subscription continues, or 0 if nothing has been received yet. */
+    /**
+     * Returns the sequence number of the first event to request after a reconnect, or 0 if nothing has been received
+     * yet.
+     */
     long next() {
         return next;
     }

@@ -6,16 +6,16 @@ import java.util.PriorityQueue;
 import java.util.stream.Stream;
 
 /**
- * Selects the first rows in some order without sorting all rows. Both ends of the observer protocol use it. This class
- * is thread-safe.
+ * Selects the first few elements in some order without sorting all elements. Both the server and its observers use it.
+ * This class is thread-safe.
  */
 public final class FirstFew {
     private FirstFew() {}
 
     /**
-     * Returns the first rows, sorted. Most rows of a large table need only one comparison.
+     * Returns the first elements in the given order, sorted. In a long stream, most elements need only one comparison.
      *
-     * @param max the maximum number of rows to return, 0 or more
+     * @param max the maximum number of elements to return, 0 or more
      */
     public static <T> List<T> of(Stream<T> rows, int max, Comparator<? super T> order) {
         if (max == 0) {

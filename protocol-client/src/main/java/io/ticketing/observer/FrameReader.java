@@ -5,7 +5,8 @@ import io.ticketing.observer.proto.Event;
 import io.ticketing.observer.proto.KeyState;
 
 /**
- * Converts keys and events like {@link MessageDecoder}, but returns the records of version 0.1.0.
+ * Converts the keys and events in one protobuf frame from a server, like {@link MessageDecoder}, but returns the record
+ * types that version 0.1.0 of this library released.
  *
  * @param clock the server's clock when it made the frame
  * @param arrivedNanos when the frame arrived, by the local monotonic clock

@@ -15,8 +15,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the keys and events in one frame of the observer protocol. Ages and remaining durations become instants of the local
- * monotonic clock, counted from the frame's arrival. {@link MessageEncoder} converts them back.
+ * Converts the keys and events in one protobuf frame of the observer protocol to Java records. Ages and remaining
+ * durations become instants of the local monotonic clock, counted from the frame's arrival. {@link MessageEncoder}
+ * converts the records back.
  *
  * @param clock the server's clock when it made the frame
  * @param arrivedNanos when the frame arrived, by the local monotonic clock
@@ -51,7 +52,7 @@ public record MessageDecoder(Clock clock, long arrivedNanos) {
         };
     }
 
-    /** Interns the address, because a million keys share a few addresses. */
+    /** Converts a holder. Its client address is interned, because a million keys share a few addresses. */
     private ObservedHolder holder(Holder holder) {
         return new ObservedHolder(
                 holder.getFencingToken(),
@@ -143,7 +144,10 @@ public record MessageDecoder(Clock clock, long arrivedNanos) {
         return Key.ofBytes(bytes.toByteArray());
     }
 
-    /** Converts a list of keys. Nearly all lists have at most one key, and those get the smallest implementations. */
+    /**
+     * Converts a list of keys. Nearly all lists have at most one key, and those use the list classes that need the
+     * least memory.
+     */
     public static List<Key> keys(List<ByteString> list) {
         return switch (list.size()) {
             case 0 -> List.of();
@@ -153,8 +157,8 @@ public record MessageDecoder(Clock clock, long arrivedNanos) {
     }
 
     /**
-     * Converts a row. A row that only a newer server knows is shown as an expiry, which is not tied to a request
-     * either.
+     * Converts the name of the specification's rule that last changed a key. A rule that only a newer server knows
+     * becomes {@code EXPIRY}, which is not tied to a request either.
      */
     private static MatrixRow row(Row row) {
         MatrixRow known = rowOrNull(row);

@@ -13,15 +13,19 @@ import io.ticketing.protocol.MatrixRow;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Converts keys and events back into the messages that {@link MessageDecoder} made them from. This class is thread-safe. */
+/**
+ * Converts keys and events back into the protobuf messages that {@link MessageDecoder} made them from. This class is
+ * thread-safe.
+ */
 public final class MessageEncoder {
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private MessageEncoder() {}
 
     /**
-     * Returns the instant that the ages and remaining durations in {@link #key} refer to. It is the key's latest instant that
-     * lies in the past. All instants of a decoded key are whole milliseconds apart, so they survive the conversion exactly.
+     * Returns the instant that the ages and remaining durations in the message from {@link #key} refer to. It is the
+     * latest of the key's last change, its grant and the arrivals of its waiters. All instants of a decoded key are
+     * whole milliseconds apart, so they survive the conversion exactly.
      */
     public static long asOfNanos(ReportedKey key) {
         long latest = later(key.changedNanos(), key.oldestWaiterSinceNanos());
@@ -34,7 +38,10 @@ public final class MessageEncoder {
         return latest;
     }
 
-    /** Converts a key. Its ages and remaining durations refer to {@link #asOfNanos}. */
+    /**
+     * Converts a key to its protobuf message, whose ages and remaining durations refer to the instant
+     * {@link #asOfNanos}.
+     */
     public static KeyState key(ReportedKey key) {
         long asOfNanos = asOfNanos(key);
         KeyState.Builder state = key.otherFields().toBuilder()
@@ -120,7 +127,10 @@ public final class MessageEncoder {
         return ByteString.copyFrom(key.bytes());
     }
 
-    /** Converts a row of the specification; null becomes the unspecified row. */
+    /**
+     * Converts the name of a rule of the lock specification, such as A4, to its protobuf constant. Null becomes
+     * {@code ROW_UNSPECIFIED}.
+     */
     public static Row row(@Nullable MatrixRow row) {
         if (row == null) {
             return Row.ROW_UNSPECIFIED;

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * frozen as version 0.1.0 released it; {@link ReportedEvent} also has the newer fields.
  *
  * @param sequence the event's number; the server counts from 1 without gaps
- * @param row the row of the specification that applied; null for a request, whose outcome is a later event
+ * @param row the rule of the lock specification that applied, such as A4; null for a request, whose outcome is a later
+ *     event
  * @param cause what freed the key, for a grant from the queue; otherwise null
  * @param atNanos when it happened, by the local monotonic clock
  * @param wallMillis when it happened, by the server's wall clock, in milliseconds since 1970

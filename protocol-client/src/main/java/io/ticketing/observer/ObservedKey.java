@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param waiters the number of all waiters, including those that {@code queue} leaves out
  * @param oldestWaiterSinceNanos when the longest waiter began to wait; meaningless if nobody waits
  * @param changedNanos when the key last changed on the server
- * @param lastRow the row of the specification that made the last change
+ * @param lastRow the rule of the lock specification, such as A4, that made the last change
  * @param queue the waiters in order; empty unless the subscription asked for this key's queue
  * @param setKeys all keys of the set if the key is held as part of a set, otherwise empty
  */

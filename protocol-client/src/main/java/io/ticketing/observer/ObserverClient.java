@@ -25,7 +25,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** An {@link ObserverSession} over TCP. It has its own event loop, and delivers its signals on that loop's thread. */
+/**
+ * Watches the locks of one server over TCP. It has its own event loop, and calls its listener on that loop's thread.
+ */
 public final class ObserverClient implements ObserverSession {
     private static final Logger LOG = LoggerFactory.getLogger(ObserverClient.class);
 
@@ -58,9 +60,10 @@ public final class ObserverClient implements ObserverSession {
     }
 
     /**
-     * Starts a session that reports the records of version 0.1.0. {@link #start} reports everything that a server sends.
+     * Starts to watch a server, and reports to the listener with the record types of version 0.1.0 of this library. Use
+     * {@link #start} to also get the fields that were added later.
      *
-     * @param signals is called on the session's thread, in order, and must not block
+     * @param signals the listener; it is called on the session's thread, in order, and must not block
      */
     public static ObserverClient open(
             ObserverOptions options, ObserverSubscription subscription, Consumer<? super ObserverSignal> signals) {
@@ -68,9 +71,10 @@ public final class ObserverClient implements ObserverSession {
     }
 
     /**
-     * Starts a session with a server and returns at once. The session reconnects until it is refused or closed.
+     * Starts to watch a server and returns at once. The session reconnects until it is refused or closed.
      *
-     * @param signals is called on the session's thread, in order, and must not block
+     * @param signals the listener for the server's data and for changes of the connection; it is called on the
+     *     session's thread, in order, and must not block
      */
     public static ObserverClient start(
             ObserverOptions options, ObserverSubscription subscription, Consumer<? super Signal> signals) {
@@ -104,8 +108,8 @@ public final class ObserverClient implements ObserverSession {
                 ObserverFrames.addTo(
                         opened.pipeline(), ObserverReply.getDefaultInstance(), ObserverFrames.MAX_REPLY_BYTES);
                 opened.pipeline().addLast(next);
-                // TLS is added last, because it starts its handshake at once and the other handlers must see if that
-                // fails.
+                // The TLS handler is added last, because it starts its handshake at once and the other handlers must
+                // see if that handshake fails.
                 if (tls instanceof TlsSetup.Ready ready) {
                     ready.secure(opened, options.address());
                 }
@@ -147,8 +151,8 @@ public final class ObserverClient implements ObserverSession {
     }
 
     /**
-     * Requests history from the server, which must have accepted this session. The parts are delivered on the session's
-     * thread.
+     * Requests recorded history from the server, which must have accepted this session. The chunks of the answer are
+     * delivered on the session's thread.
      */
     void readHistory(ReadHistory wanted, Consumer<HistoryPart> parts) {
         loop.execute(() -> {
@@ -168,7 +172,7 @@ public final class ObserverClient implements ObserverSession {
     @Override
     public void close() {
         end();
-        // On the session's own thread, no other signal can be in progress, and waiting would deadlock.
+        // On the session's own thread, no other call of the listener can be in progress, and waiting would deadlock.
         if (!loop.inEventLoop()) {
             group.terminationFuture().awaitUninterruptibly(3, TimeUnit.SECONDS);
         }
@@ -191,7 +195,7 @@ public final class ObserverClient implements ObserverSession {
         }
     }
 
-    /** Converts the callbacks of a connection to signals, and schedules reconnects. */
+    /** Passes what a connection reports on to the application's listener, and schedules reconnects. */
     private final class Events implements ConversationEvents {
         @Override
         public void welcomed(Welcome welcome) {

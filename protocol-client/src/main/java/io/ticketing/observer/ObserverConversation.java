@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles one connection to an observer port, from the {@code Hello} message until it closes. Use it only on the
- * session's event loop. See {@code docs/observer.md}.
+ * Handles one connection to a server's observer port (its read-only port for monitoring), from the {@code Hello}
+ * message until the connection closes. Use it only on the session's event loop. See {@code docs/observer.md}.
  */
 final class ObserverConversation extends SimpleChannelInboundHandler<ObserverReply> {
     private final ObserverOptions options;
@@ -108,7 +108,10 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
         }
     }
 
-    /** Returns whether a welcome or a refusal has arrived. Any thread may call this method. */
+    /**
+     * Returns whether the server has accepted or refused this connection's {@code Hello}. Any thread may call this
+     * method.
+     */
     boolean hasAnswered() {
         return hasAnswered;
     }
@@ -186,8 +189,9 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     }
 
     /**
-     * Changes the subscription, or requests a new snapshot if it is unchanged. Frames of the earlier subscription are
-     * dropped from now on. If only the watched queues differ, the current stream continues.
+     * Changes the subscription, or requests a new snapshot if the subscription is unchanged. Frames of the earlier
+     * subscription are dropped from now on. If only the set of keys whose queues are sent differs, the current stream
+     * continues.
      */
     void subscribe(ObserverSubscription next) {
         boolean sameStream = !next.equals(subscription)
@@ -204,7 +208,8 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     }
 
     private void send(ObserverSubscription wanted) {
-        // Send this first, so that the snapshot includes the watched keys even if the filter excludes them.
+        // Send the keys whose queues are watched first, so that the snapshot includes them even if the filter excludes
+        // them.
         write(ObserverRequests.watchQueues(wanted));
         write(ObserverRequests.subscribe(stream.begin(), wanted, firstEvent(wanted)));
     }
@@ -241,13 +246,16 @@ final class ObserverConversation extends SimpleChannelInboundHandler<ObserverRep
     }
 
     /**
-     * Returns the TLS problem if it is permanent. A failure after a successful TLS handshake is treated as temporary.
+     * Returns the error if TLS failed permanently. A failure after a successful TLS handshake is treated as temporary.
      */
     private Optional<Problem> tlsRefusal(Throwable cause) {
         return isSecured ? Optional.empty() : TlsFailure.problem(options.address(), cause);
     }
 
-    /** Keeps only the first reason, because later errors are consequences of it. */
+    /**
+     * Records why the connection failed permanently. Only the first reason is kept, because later errors are
+     * consequences of it.
+     */
     private void refuse(Problem problem) {
         if (refusal == null) {
             refusal = problem;

@@ -7,15 +7,15 @@ import java.time.InstantSource;
 import java.util.function.LongSupplier;
 
 /**
- * The address, credentials and timeouts of an observer session. Start with {@link #to} and adjust the result.
+ * The address, credentials and timeouts for watching a server. Start with {@link #to} and adjust the result.
  *
  * @param observerToken the observer token, which is not the client token; {@link ObserverToken#NONE} if the server
  *     requires none
  * @param tls whether to use TLS, and which certificates to trust
  * @param observerName the name that appears in the server's log and statistics
- * @param handshakeTimeout the time limit for connecting, and again for the server's welcome
+ * @param handshakeTimeout the time limit for connecting, and again for the server to accept the session
  * @param pingEvery the interval between measurements of the round trip
- * @param nanoTime the monotonic clock for all instants in the signals
+ * @param nanoTime the monotonic clock for all instants that the session reports
  * @param wall the local wall clock, which is used to compute the offset of the server's wall clock
  */
 public record ObserverOptions(

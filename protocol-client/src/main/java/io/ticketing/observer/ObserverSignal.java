@@ -9,12 +9,13 @@ import io.ticketing.protocol.Key;
 import java.util.List;
 
 /**
- * Something that an observer session reports, as version 0.1.0 released it. These records never change, so they are safe to use in
- * record patterns. {@link Signal} also carries what later versions have added. Signals arrive in order, on the session's thread.
- * All instants are of the local monotonic clock.
+ * A notification from a session that watches a server: data from the server, or a change of the connection. These
+ * records stay as version 0.1.0 released them, so they are safe to use in record patterns. {@link Signal} also carries
+ * what later versions have added. Notifications arrive in order, on the session's thread. All instants are of the local
+ * monotonic clock.
  */
 public sealed interface ObserverSignal {
-    /** Returns the kind of this signal, which allows an exhaustive switch in Java 17. */
+    /** Returns the constant that identifies this record, which allows an exhaustive switch in Java 17. */
     SignalKind kind();
 
     /** The session is trying to connect. Attempts count from 1. */
@@ -34,16 +35,16 @@ public sealed interface ObserverSignal {
     }
 
     /**
-     * The server refused the session, or the address is not an observer port. The session does not try again, and the
-     * sentence says what to do.
+     * The server refused the session, or the address is not a server's observer port. The session does not try again.
+     * {@code sentence} is an English message that explains what to do.
      */
     record Refused(HostPort address, String sentence) implements ObserverSignal {
-        /** Creates an instance whose text is the English message of the problem. */
+        /** Creates an instance from an error, and stores the English message of that error. */
         public Refused(HostPort address, Problem problem) {
             this(address, ProblemSentences.sentenceOf(problem));
         }
 
-        /** Returns the reason as a code with parts, which can be formatted in English or German. */
+        /** Returns the reason as an error code with message arguments, which can be formatted in English or German. */
         public Problem problem() {
             return ProblemSentences.problemOf(sentence);
         }
@@ -55,7 +56,7 @@ public sealed interface ObserverSignal {
     }
 
     /**
-     * Nothing has arrived for two heartbeats, so the reported state is only known to be valid at
+     * Nothing has arrived for two heartbeat intervals, so the reported state is only known to be valid at
      * {@code lastFrameNanos}.
      */
     record Silent(long lastFrameNanos) implements ObserverSignal {
@@ -78,12 +79,12 @@ public sealed interface ObserverSignal {
      * full snapshot.
      */
     record Lost(HostPort address, String reason, long nextTryNanos) implements ObserverSignal {
-        /** Creates an instance whose text is the English message of the problem. */
+        /** Creates an instance from an error, and stores the English message of that error. */
         public Lost(HostPort address, Problem problem, long nextTryNanos) {
             this(address, ProblemSentences.sentenceOf(problem), nextTryNanos);
         }
 
-        /** Returns the reason as a code with parts, which can be formatted in English or German. */
+        /** Returns the reason as an error code with message arguments, which can be formatted in English or German. */
         public Problem problem() {
             return ProblemSentences.problemOf(reason);
         }
@@ -94,7 +95,10 @@ public sealed interface ObserverSignal {
         }
     }
 
-    /** All keys of the subscription, which replace those reported before. {@code keysInAll} ignores the filter. */
+    /**
+     * The state of all keys that the subscription selects, which replaces the state reported before. {@code keysInAll}
+     * is the number of keys on the server, including those that are not selected.
+     */
     record Snapshot(List<ObservedKey> keys, int keysInAll, long asOfNanos) implements ObserverSignal {
         @Override
         public SignalKind kind() {

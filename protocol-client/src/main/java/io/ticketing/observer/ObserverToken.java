@@ -6,8 +6,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The secret that protects an observer port. It is separate from the client token, and {@link #toString} never reveals
- * it. This class is immutable.
+ * The secret that a program needs to watch a server through its observer port. It is separate from the client token,
+ * and {@link #toString} never reveals it. This class is immutable.
  */
 public final class ObserverToken {
     /** The empty token, which means no authentication. */

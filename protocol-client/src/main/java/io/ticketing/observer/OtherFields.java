@@ -7,9 +7,10 @@ import io.ticketing.observer.proto.Waiter;
 import java.util.List;
 
 /**
- * Strips a message of the fields that {@link MessageDecoder} converts. Whatever remains, including fields that only a newer
- * server knows, travels with the key or event, and {@link MessageEncoder} puts it back. Usually nothing remains, and the shared
- * empty message is returned, so a large table needs no more memory for this.
+ * Removes from a protobuf message the fields that {@link MessageDecoder} converts to record components. The remaining
+ * fields, including those that only a newer server knows, are stored in the key or event, and {@link MessageEncoder}
+ * puts them back. Usually nothing remains, and the shared empty message is returned, so a million keys need no extra
+ * memory.
  */
 final class OtherFields {
     private OtherFields() {}

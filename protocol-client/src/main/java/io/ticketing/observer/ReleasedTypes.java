@@ -3,13 +3,17 @@ package io.ticketing.observer;
 import io.ticketing.problem.ProblemDecoder;
 
 /**
- * Converts between {@link Signal} and {@link ObserverSignal}, whose records are frozen as version 0.1.0 released them. The frozen
- * records serve programs that were written against that version, and recordings in format 1. This class is thread-safe.
+ * Converts between the current notifications of an observer session ({@link Signal}) and their older form
+ * ({@link ObserverSignal}), whose records are frozen as version 0.1.0 released them. The frozen records serve programs
+ * that were written against that version, and recordings in format 1. This class is thread-safe.
  */
 public final class ReleasedTypes {
     private ReleasedTypes() {}
 
-    /** Returns the signal as version 0.1.0 had it: a problem becomes its English sentence, and newer fields are dropped. */
+    /**
+     * Converts a notification to the record type of version 0.1.0. An error becomes its English message, and newer
+     * fields are dropped.
+     */
     public static ObserverSignal toReleased(Signal signal) {
         return switch (signal.kind()) {
             case CONNECTING -> {
@@ -65,7 +69,7 @@ public final class ReleasedTypes {
         };
     }
 
-    /** Returns the key as version 0.1.0 had it, without its other fields. */
+    /** Converts a key to the record type of version 0.1.0, which drops the fields that were added later. */
     public static ObservedKey toReleased(ReportedKey key) {
         return new ObservedKey(
                 key.key(),
@@ -104,9 +108,9 @@ public final class ReleasedTypes {
     }
 
     /**
-     * Returns the signal in today's form.
+     * Converts a notification from the record type of version 0.1.0 to the current type.
      *
-     * @param problems finds the problem behind each English sentence
+     * @param problems finds the error code and arguments for each English error message
      */
     public static Signal fromReleased(ObserverSignal signal, ProblemDecoder problems) {
         return switch (signal.kind()) {

@@ -9,11 +9,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request or an outcome, as a server reported it. Numbers that do not apply to the event's kind are 0. Tokens, owners and
- * request ids are unsigned.
+ * A request or an outcome, as a server reported it. Numbers that do not apply to the event's kind are 0. Tokens, owners
+ * and request ids are unsigned.
  *
  * @param sequence the event's number; the server counts from 1 without gaps
- * @param row the row of the specification that applied; null for a request, whose outcome is a later event
+ * @param row the rule of the lock specification that applied, such as A4; null for a request, whose outcome is a later
+ *     event
  * @param cause what freed the key, for a grant from the queue; otherwise null
  * @param atNanos when it happened, by the local monotonic clock
  * @param wallMillis when it happened, by the server's wall clock, in milliseconds since 1970
@@ -22,9 +23,10 @@ import org.jspecify.annotations.Nullable;
  * @param previousToken for a grant, the key's previous token, or 0 if it had none
  * @param queuePosition for a queued request, its position; the first waiter has 1
  * @param currentToken for a release that was not current, the token that holds the key, or 0 if none does
- * @param requestId the id that the client gave its request on wire 0.4; 0 on wire 0.3 and in recordings of format 1
- * @param otherFields the server's message without the fields that the other components cover. A field that is added to {@code
- *     observer.proto} can be read here, and is recorded, without any further code.
+ * @param requestId the id that the client gave its request on wire protocol 0.4; 0 on wire protocol 0.3 and in
+ *     recordings of format 1
+ * @param otherFields the server's message without the fields that the other components cover. A field that is added to
+ *     {@code observer.proto} can be read here, and is recorded, without any further code.
  */
 public record ReportedEvent(
         long sequence,
@@ -49,7 +51,7 @@ public record ReportedEvent(
         WireVersion wire,
         long requestId,
         Event otherFields) {
-    /** Creates an event without a request id and without other fields. */
+    /** Creates an event that has no request id and no additional protobuf fields. */
     public ReportedEvent(
             long sequence,
             Kind kind,

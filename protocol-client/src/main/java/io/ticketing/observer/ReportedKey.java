@@ -9,19 +9,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one key as a server last reported it. The server sends ages and remaining durations. Here they are instants of
- * the local monotonic clock, counted from the arrival of the message.
+ * The state of one key as a server last reported it. The server sends ages and remaining durations. Here they are
+ * instants of the local monotonic clock, counted from the arrival of the message.
  *
  * @param holder the holder, or null if the key is {@link Holding#FREE}
  * @param waiters the number of all waiters, including those that {@code queue} leaves out
  * @param oldestWaiterSinceNanos when the longest waiter began to wait; meaningless if nobody waits
  * @param changedNanos when the key last changed on the server
- * @param lastRow the row of the specification that made the last change
+ * @param lastRow the rule of the lock specification, such as A4, that made the last change
  * @param queue the waiters in order; empty unless the subscription asked for this key's queue
  * @param setKeys all keys of the set if the key is held as part of a set, otherwise empty
- * @param otherFields the server's message without the fields that the other components cover. A field that is added to {@code
- *     observer.proto} can be read here, and is recorded, without any further code. Only an age or a
- *     remaining duration needs a component, because it must become an instant.
+ * @param otherFields the server's message without the fields that the other components cover. A field that is added to
+ *     {@code observer.proto} can be read here, and is recorded, without any further code. Only an age or a remaining
+ *     duration needs a component, because it must become an instant.
  */
 public record ReportedKey(
         Key key,
@@ -34,7 +34,7 @@ public record ReportedKey(
         List<ObservedWaiter> queue,
         List<Key> setKeys,
         KeyState otherFields) {
-    /** Creates a key without other fields. */
+    /** Creates a key that has no additional protobuf fields. */
     public ReportedKey(
             Key key,
             Holding holding,
@@ -68,7 +68,7 @@ public record ReportedKey(
         return holder != null && (holding == Holding.EXPIRED || nanos - holder.leaseEndsNanos() >= 0);
     }
 
-    /** Returns a copy with another description of the same holder. */
+    /** Returns a copy in which the details of the holder are replaced. The argument must describe the same holder. */
     public ReportedKey withHolder(ObservedHolder other) {
         return new ReportedKey(
                 key,
@@ -83,7 +83,7 @@ public record ReportedKey(
                 otherFields);
     }
 
-    /** Returns a copy with other waiters. The other fields of the present waiters are dropped with them. */
+    /** Returns a copy with the waiters replaced. Any additional protobuf fields of the old waiters are dropped. */
     public ReportedKey withWaiters(int count, long oldestSinceNanos, List<ObservedWaiter> inOrder) {
         KeyState other = otherFields.getQueueCount() == 0
                 ? otherFields

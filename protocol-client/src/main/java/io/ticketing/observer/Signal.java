@@ -8,14 +8,14 @@ import io.ticketing.protocol.Key;
 import java.util.List;
 
 /**
- * Something that an observer session reports. Signals arrive in order, on the session's thread. All instants are of the local
- * monotonic clock.
+ * A notification from a session that watches a server: data from the server, or a change of the connection.
+ * Notifications arrive in order, on the session's thread. All instants are of the local monotonic clock.
  *
- * <p>Later versions may add components to these records, so use their accessors and not record patterns. The records of {@link
- * ObserverSignal} never change, but carry only what version 0.1.0 knew.
+ * <p>Later versions may add components to these records, so use their accessors and not record patterns. The records of
+ * {@link ObserverSignal} never change, but carry only what version 0.1.0 knew.
  */
 public sealed interface Signal {
-    /** Returns the kind of this signal, which allows an exhaustive switch in Java 17. */
+    /** Returns the constant that identifies this record, which allows an exhaustive switch in Java 17. */
     SignalKind kind();
 
     /** The session is trying to connect. Attempts count from 1. */
@@ -34,7 +34,9 @@ public sealed interface Signal {
         }
     }
 
-    /** The server refused the session, or the address is no observer port. The session does not try again. */
+    /**
+     * The server refused the session, or the address is not a server's observer port. The session does not try again.
+     */
     record Refused(HostPort address, Problem problem) implements Signal {
         @Override
         public SignalKind kind() {
@@ -42,7 +44,7 @@ public sealed interface Signal {
         }
     }
 
-    /** Nothing has arrived for two heartbeats, so what was reported may be out of date. */
+    /** Nothing has arrived for two heartbeat intervals, so the reported state may be out of date. */
     record Silent(long lastFrameNanos) implements Signal {
         @Override
         public SignalKind kind() {
@@ -66,7 +68,10 @@ public sealed interface Signal {
         }
     }
 
-    /** All keys of the subscription, which replace those reported before. {@code keysInAll} ignores the filter. */
+    /**
+     * The state of all keys that the subscription selects, which replaces the state reported before. {@code keysInAll}
+     * is the number of keys on the server, including those that are not selected.
+     */
     record Snapshot(List<ReportedKey> keys, int keysInAll, long asOfNanos) implements Signal {
         @Override
         public SignalKind kind() {

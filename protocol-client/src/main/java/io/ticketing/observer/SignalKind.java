@@ -1,6 +1,9 @@
 package io.ticketing.observer;
 
-/** The kinds of signals. Recordings in format 1 store the ordinal, so new constants must be added at the end. */
+/**
+ * The kinds of notification that a session reports while it watches a server. Recordings in format 1 store the ordinal,
+ * so new constants must be added at the end.
+ */
 public enum SignalKind {
     CONNECTING,
     CONNECTED,

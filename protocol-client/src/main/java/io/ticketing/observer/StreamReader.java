@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Converts the frames of the current subscription to signals, and drops frames of earlier subscriptions. */
+/**
+ * Converts the server's frames for the current subscription to notifications for the listener, and drops frames of
+ * earlier subscriptions.
+ */
 final class StreamReader {
     private final EventSequence sequence;
     private final Consumer<Signal> signals;
@@ -19,7 +22,10 @@ final class StreamReader {
         this.signals = signals;
     }
 
-    /** Starts a new subscription and returns its generation number. */
+    /**
+     * Starts a new subscription and returns its generation, the number that the server repeats in each frame for that
+     * subscription.
+     */
     long begin() {
         snapshot.clear();
         generation++;

@@ -10,14 +10,14 @@ import java.util.ResourceBundle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes an error as a code and its parts. The message for each code is a {@link Template} in
+ * Describes an error as a code and message arguments ("parts"). The message for each code is a {@link Template} in
  * {@code problems.properties} and in {@code problems_de.properties}. Logic and stored files use the code, so a message
  * can be reworded freely. Two problems are equal if their English messages are equal. This class is immutable.
  */
 public final class Problem implements Serializable {
     private static final long serialVersionUID = 1L;
 
-    /** The name of the resource bundle that has the messages of the library's problems. */
+    /** The name of the resource bundle that has the library's error messages. */
     public static final String BUNDLE = "io.ticketing.problem.problems";
 
     private final String bundle;
@@ -49,8 +49,8 @@ public final class Problem implements Serializable {
     }
 
     /**
-     * Returns the problem that the exception or its cause carries, or else a problem that quotes the exception's
-     * message. The message is never interpreted, because it may be in the operating system's language.
+     * Returns the {@code Problem} that the exception or its cause contains, or else a new one that quotes the
+     * exception's message. The message is never interpreted, because it may be in the operating system's language.
      */
     public static Problem from(Throwable failure) {
         if (failure instanceof Carrier carrier) {
@@ -104,9 +104,12 @@ public final class Problem implements Serializable {
         return toString().hashCode();
     }
 
-    /** An exception that carries a problem, and whose message is that problem in English. */
+    /**
+     * An exception that contains a {@link Problem} (an error code with message arguments), and whose message is the
+     * English text for that error.
+     */
     public interface Carrier {
-        /** Returns the problem that the exception's message describes. */
+        /** Returns the error code and arguments from which the exception's message was formatted. */
         Problem problem();
     }
 }

@@ -2,15 +2,22 @@ package io.ticketing.problem;
 
 import java.util.List;
 
-/** Turns what a file stores of a problem back into a {@link Problem}. Implementations are thread-safe and never throw. */
+/**
+ * Restores a {@link Problem} (an error code with message arguments) from the form in which a file stores it.
+ * Implementations are thread-safe and never throw.
+ */
 public interface ProblemDecoder {
     /**
-     * How deeply a reader follows nested problems before it uses their English text. Real problems nest three deep. A message can use
-     * a part twice, so unlimited nesting could make the text grow exponentially.
+     * How deeply a reader follows errors that are arguments of other errors, before it uses their stored English text.
+     * Real errors nest three deep. A message can use an argument twice, so unlimited nesting could make the text grow
+     * exponentially.
      */
     int MAX_DEPTH = 6;
 
-    /** Ignores codes and keeps the English text. It is meant for programs that only pass stored problems on. */
+    /**
+     * A decoder that ignores the error codes and keeps the English text. It is meant for programs that only pass stored
+     * errors on.
+     */
     ProblemDecoder VERBATIM = new ProblemDecoder() {
         @Override
         public Problem fromCode(String code, List<Object> parts, String english) {
@@ -24,13 +31,14 @@ public interface ProblemDecoder {
     };
 
     /**
-     * Returns the problem that was stored with its code.
+     * Restores an error that was stored with its code.
      *
-     * @param parts strings and nested problems
-     * @param english the message as it was worded then, which is used if this version does not know the code
+     * @param parts the message arguments, which are strings and nested errors
+     * @param english the message as it was worded when it was stored, which is used if this version does not know the
+     *     code
      */
     Problem fromCode(String code, List<Object> parts, String english);
 
-    /** Returns the problem that version 0.1.0 stored as this English sentence. */
+    /** Restores an error that version 0.1.0 stored only as this English message. */
     Problem fromSentence(String sentence);
 }

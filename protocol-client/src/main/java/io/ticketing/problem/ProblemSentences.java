@@ -4,21 +4,24 @@ import java.util.Locale;
 import java.util.ResourceBundle;
 
 /**
- * Converts between the library's problems and their English sentences. Records such as {@code Refusal} were released with a
- * sentence as their component, and programs match them by their components, so they cannot hold a {@link Problem}. They use
- * this class to offer {@code problem()} nevertheless. This class is thread-safe and keeps no state between calls.
+ * Converts between the library's errors ({@link Problem}, a code with arguments) and their English messages. Records
+ * such as {@code Refusal} were released with the message as a component, and programs use them in record patterns, so
+ * the component cannot become a {@link Problem}. These records use this class to offer {@code problem()} nevertheless.
+ * This class is thread-safe and keeps no state between calls.
  *
- * <p>Only sentences of this version are recognised. To store a problem, store its code and its parts.
+ * <p>Only the messages of this version are recognised. To store an error, store its code and its arguments.
  */
 public final class ProblemSentences {
     private ProblemSentences() {}
 
-    /** Returns the problem's English sentence. */
+    /** Returns the error's English message. */
     public static String sentenceOf(Problem problem) {
         return problem.toString();
     }
 
-    /** Returns the library's problem that has this English sentence, or a verbatim problem if there is none. */
+    /**
+     * Returns the library's error that has this English message. If there is none, the result wraps the text as it is.
+     */
     public static Problem problemOf(String sentence) {
         return Lazy.PARSER.parse(sentence);
     }

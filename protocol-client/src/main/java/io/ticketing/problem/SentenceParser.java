@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds the code and the parts of an English sentence by matching it against a table of {@link Template}s. It serves the two
- * places where a sentence is all there is: the files of version 0.1.0, and the records in the library's API of that version.
- * Everything else passes a {@link Problem} around. This class is immutable.
+ * Recovers the error code and the arguments from an English error message, by matching the message against a table of
+ * {@link Template}s. It serves the two places that have only the message: the files of version 0.1.0, and the records
+ * in the library's API of that version. All other code passes a {@link Problem} around. This class is immutable.
  */
 public final class SentenceParser {
     private static final int MAX_CHARACTERS = 4_000;
@@ -21,22 +21,25 @@ public final class SentenceParser {
     private static final Pattern WRAPPER = Pattern.compile("[^{].*[.:] \\{\\d+}");
     private static final Pattern PLURAL = Pattern.compile("\\{\\d+\\|([^|{}]*)\\|([^|{}]*)}");
 
-    /** A template without two words of its own, such as "{0}: {1}", would match any text. */
+    /**
+     * Selects the templates that contain two consecutive literal words. Others, such as "{0}: {1}", would match any
+     * text.
+     */
     private static final Pattern TWO_WORDS = Pattern.compile("\\p{L} \\p{L}");
 
     private final List<SplitTemplate> templates;
     private final BiFunction<String, Object[], Problem> factory;
 
     /**
-     * Creates a parser for a table.
+     * Creates a parser for a table of messages.
      *
-     * @param table the English template of each code
-     * @param factory makes a problem from a code of the table and its parts
+     * @param table the English template of each error code
+     * @param factory creates an error from a code of the table and its message arguments
      */
     public SentenceParser(ResourceBundle table, BiFunction<String, Object[], Problem> factory) {
-        // Wrappers are tried first, because a nested message that begins with a placeholder would match the whole
-        // sentence.
-        // Then longer templates are tried first, because one sentence can be the beginning of another.
+        // Templates that end with a nested message are tried first, because the nested message's own template could
+        // match the whole text if it begins with a placeholder. Then longer templates are tried first, because one
+        // message can be the beginning of another.
         this.templates = table.keySet().stream()
                 .flatMap(code -> SplitTemplate.singularAndPlural(code, table.getString(code)))
                 .sorted(Comparator.comparing(SplitTemplate::isWrapper)
@@ -47,7 +50,7 @@ public final class SentenceParser {
         this.factory = factory;
     }
 
-    /** Returns the problem of the template that matches the sentence, or a verbatim problem if none matches. */
+    /** Returns the error whose template matches the message. If none matches, the result wraps the text as it is. */
     public Problem parse(String sentence) {
         return parse(sentence, 1).orElseGet(() -> Problem.verbatim(sentence));
     }
@@ -68,7 +71,10 @@ public final class SentenceParser {
                 .toArray();
     }
 
-    /** A template that was split at its placeholders. The part {@code indexes[i]} lies between the literals i and i + 1. */
+    /**
+     * A template that was split at its placeholders. The argument number {@code indexes[i]} lies between the literals i
+     * and i + 1.
+     */
     private record SplitTemplate(String code, String template, List<String> literals, List<Integer> indexes) {
         static Stream<SplitTemplate> singularAndPlural(String code, String template) {
             return Stream.of("$1", "$2")
@@ -86,7 +92,7 @@ public final class SentenceParser {
                                     .toList()));
         }
 
-        /** Returns whether the template has a sentence of its own, followed by another message. */
+        /** Returns whether the template consists of its own text followed by a placeholder for a nested message. */
         boolean isWrapper() {
             return WRAPPER.matcher(template).matches();
         }

@@ -87,15 +87,18 @@ public final class AddressText {
     }
 
     /**
-     * Parses the observer address of the server at {@code client}. The host defaults to the client host, and the port
-     * to the client port + 100.
+     * Parses the address of the observer port (the port for monitoring) of the server whose client address is
+     * {@code client}. The host defaults to the client host, and the port to the client port + 100.
      */
     public static HostPort observer(String text, HostPort client) {
         boolean hasRoom = client.port() + HostPort.OBSERVER_PORT_OFFSET <= 65_535;
         return toConnect(text, hasRoom ? client.observerByConvention() : client.withPort(0));
     }
 
-    /** Parses a list with one {@link #observer} address for each server. A single port applies to all servers. */
+    /**
+     * Parses a list that has the address of each server's {@linkplain #observer observer port}, the port for
+     * monitoring. A single port applies to all servers.
+     */
     public static List<HostPort> observers(String text, List<HostPort> clients) {
         List<String> parts = splitFor(text, clients.size());
         if (parts.size() != clients.size()) {
@@ -136,9 +139,9 @@ public final class AddressText {
     }
 
     /**
-     * Splits a list at commas, semicolons, and spaces after a port, and returns at least one unparsed part. A trailing
-     * separator is ignored. An empty part before another part is kept, because dropping it would shift the slots of the
-     * nodes.
+     * Splits a list of addresses at commas, semicolons, and spaces after a port, and returns at least one unparsed
+     * item. A trailing separator is ignored. An empty item before another item is kept, because a cluster identifies
+     * its nodes by their index in the list.
      */
     public static List<String> split(String text) {
         List<String> parts = SEPARATOR.splitAsStream(TypedText.plain(text)).toList();

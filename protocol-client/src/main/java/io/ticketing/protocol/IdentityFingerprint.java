@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The 32 bytes that identify a cluster in the handshake of wire 0.4. All nodes and clients of the cluster are
+ * The 32 bytes that identify a cluster in the handshake of wire protocol 0.4. All nodes and clients of the cluster are
  * configured with the same value, which is not a secret. This class is immutable. See {@code docs/wire.md}.
  */
 public final class IdentityFingerprint {

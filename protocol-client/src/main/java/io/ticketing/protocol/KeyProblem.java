@@ -22,7 +22,7 @@ public enum KeyProblem {
         return problem.toString();
     }
 
-    /** Returns the reason as a code with parts, which can be formatted in English or German. */
+    /** Returns the reason as an error code with message arguments, which can be formatted in English or German. */
     public Problem problem() {
         return problem;
     }

@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * The keys that one grant covers: 1 to 16 distinct keys, sorted by their bytes. An ordinary lock is a set of one key,
- * and larger sets need wire 0.4. This class is immutable. See {@code docs/wire.md}.
+ * and larger sets need wire protocol 0.4. This class is immutable. See {@code docs/wire.md}.
  *
  * @param keys the keys, sorted and without duplicates
  */

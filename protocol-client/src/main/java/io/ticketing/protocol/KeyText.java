@@ -48,8 +48,8 @@ public final class KeyText {
     }
 
     /**
-     * Returns the key that the user means by this text in an input field: the {@link #unescaped} text, or the text
-     * itself if its escapes are invalid.
+     * Returns the key that the user means by this text in an input field. Escapes such as {@code \t} are resolved; if
+     * one is invalid, the text is taken literally.
      */
     public static String ofField(String typed) {
         return unescaped(typed).orElse(typed);

@@ -1,11 +1,11 @@
 package io.ticketing.protocol;
 
 /**
- * The rows of the specification's tables for acquire and release, and the two other causes of a state change. See
- * {@code docs/matrix.md}.
+ * The rules of the lock specification: the rows of its decision tables for acquire (A1 to A5) and release (R1 to R4),
+ * and the two other causes of a state change. See {@code docs/matrix.md}.
  */
 public enum MatrixRow {
-    /** An acquire of a key that is not registered is granted. */
+    /** An acquire is granted because the server has no entry for the key. */
     A1,
     /** An acquire of a key whose lease has expired takes the key over. */
     A2,
@@ -21,9 +21,9 @@ public enum MatrixRow {
     R2,
     /** A release with a token other than the holder's is refused as not current. */
     R3,
-    /** A release of a key that is not registered is refused as not current. */
+    /** A release is refused as not current because the server has no entry for the key. */
     R4,
-    /** A lease ended, and the key was taken over, passed to a waiter or removed. */
+    /** A lease ended, and the key was granted to a new request, passed to a waiter or removed. */
     EXPIRY,
     /** A connection closed, so its waiters were dropped and its undelivered grants were released. */
     DISCONNECT

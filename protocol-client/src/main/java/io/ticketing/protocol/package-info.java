@@ -1,4 +1,7 @@
-/** The value types that all parts of Ticketing share, such as keys, addresses and the rows of the specification. */
+/**
+ * The value types that all modules of Ticketing share, such as keys, addresses and the names of the specification's
+ * rules.
+ */
 @NullMarked
 package io.ticketing.protocol;
 

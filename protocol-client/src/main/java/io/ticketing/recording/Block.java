@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * A block of a recording in format 1, as version 0.1.0 released it. {@link SignalBlock} and {@link RecordingFormat} handle all
- * formats. The constants and the checksum here hold for all formats.
+ * A block (a run of entries with one checksum) of a recording file in format 1, as version 0.1.0 released it.
+ * {@link SignalBlock} and {@link RecordingFormat} handle all formats. The constants and the checksum here apply to all
+ * formats.
  *
  * @param isWhole whether the block repeats the whole state, so that a reader can start with it
  * @param wallMillis the recorder's wall clock at {@code lastNanos}, in milliseconds since 1970
@@ -19,11 +20,14 @@ import java.util.zip.CRC32C;
 public record Block(boolean isWhole, long firstNanos, long lastNanos, long wallMillis, List<RecordedSignal> entries) {
     /** The first bytes of each block. A reader searches for them to find the next block after damage. */
     public static final long MARK = 0x8E54_4B42_4C4F_434BL;
-    /** The size of what precedes the body: the mark, the length of the body, and its checksum. */
+    /** The size of what precedes a block's body: the 8 marker bytes, the length of the body, and its checksum. */
     public static final int HEAD_BYTES = Long.BYTES + 2 * Integer.BYTES;
-    /** The size of the uncompressed start of the body: the flag, the three instants, and the number of entries. */
+    /**
+     * The size of the uncompressed start of a block's body: the {@code isWhole} flag, the three instants, and the
+     * number of entries.
+     */
     public static final int BODY_HEAD_BYTES = 1 + 3 * Long.BYTES + Integer.BYTES;
-    /** A reader treats a longer body as damage. */
+    /** The maximum size of a block's body. A reader treats a longer body as damaged. */
     public static final int MAX_BODY_BYTES = 256 * 1024 * 1024;
 
     /** Creates a block from at least one entry, in the order of their times. */

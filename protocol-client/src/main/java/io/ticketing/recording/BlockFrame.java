@@ -16,12 +16,18 @@ import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
-/** The part of a block that all formats share: the marker, the checksum, the header, and the compression of the entries. */
+/**
+ * The framing that the blocks of a recording file have in all formats: the marker, the checksum, the header, and the
+ * compression of the entries.
+ */
 record BlockFrame(boolean isWhole, long firstNanos, long lastNanos, long wallMillis, int entryCount) {
-    /** Each call into the native compressor is expensive, so it gets large pieces. */
+    /** The buffer is large, because each call into the native compressor is expensive. */
     private static final int BUFFER_BYTES = 16 * 1024;
 
-    /** A million keys inflate to about 120 MB, or to 2.4 GB if all have the longest names and belong to the largest sets. */
+    /**
+     * The limit for the decompressed size of a block. A million keys need about 120 MB, or 2.4 GB if all have the
+     * longest names and are locked in sets of the maximum size.
+     */
     private static final long MAX_INFLATED_MIB = 4_096;
 
     /** Deflate cannot pack more bytes than this into one byte. */
@@ -50,7 +56,8 @@ record BlockFrame(boolean isWhole, long firstNanos, long lastNanos, long wallMil
         header.writeLong(lastNanos);
         header.writeLong(wallMillis);
         header.writeInt(entryCount);
-        // A server writes blocks while it serves locks. The default level costs several times as much and saves little.
+        // A server writes blocks while it serves locks. The default compression level needs several times the CPU time
+        // and saves little space.
         Deflater fastest = new Deflater(Deflater.BEST_SPEED);
         try (OutputStream out = new BufferedOutputStream(new DeflaterOutputStream(body, fastest), BUFFER_BYTES)) {
             entries.writeTo(out);
@@ -77,7 +84,10 @@ record BlockFrame(boolean isWhole, long firstNanos, long lastNanos, long wallMil
         return new BufferedInputStream(inflate(body), BUFFER_BYTES);
     }
 
-    /** Checks the size in a separate pass, because the decoded entries would fill the heap before they reached the limit. */
+    /**
+     * Throws if the body decompresses to more than this size. The check is a separate pass, because the decoded entries
+     * would fill the heap before they reached the limit.
+     */
     static void requireInflatedAtMost(byte[] body, long mebibytes) throws IOException {
         long left = mebibytes * 1024 * 1024;
         if (body.length * MAX_COMPRESSION_RATIO <= left) {

@@ -25,7 +25,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the entries that {@link EntryWriter} wrote. It skips signals, and counts events as missed, that only a newer version knows. */
+/**
+ * Reads the entries of a recording that {@link EntryWriter} wrote. It skips entries of a kind that only a newer version
+ * knows, and counts events of such a kind as missed.
+ */
 final class EntryReader {
     private final BlockFrame frame;
     private final CodedInputStream in;
@@ -64,14 +67,17 @@ final class EntryReader {
         return next(Entry.parser());
     }
 
-    /** Reads the next of the keys that follow this entry. */
+    /** Reads the next key of a snapshot or delta. The keys are stored as separate messages after their entry. */
     ReportedKey nextKey(Entry entry) throws IOException {
         RecordedKey key = next(RecordedKey.parser());
         return new MessageDecoder(Clock.getDefaultInstance(), atNanos(entry) + key.getAsOfOffsetNanos())
                 .key(key.getState());
     }
 
-    /** Reads the events that follow this entry, if it has any, and returns the entry with these keys. */
+    /**
+     * Reads the events that are stored after this entry, if it has any, and returns the decoded entry with these keys.
+     * Returns empty for an unknown kind of entry.
+     */
     Optional<SignalEntry> complete(Entry entry, List<ReportedKey> keys) throws IOException {
         long atNanos = atNanos(entry);
         List<ReportedEvent> events = readEvents(entry.getEventCount(), atNanos);

@@ -13,14 +13,14 @@ import java.util.AbstractList;
 import java.util.List;
 
 /**
- * Converts blocks from format 2 to format 1, for observers of version 0.1.0. It handles one key at a time, because a server has not
- * budgeted heap for another copy of its table. This class is thread-safe.
+ * Converts the blocks of a recording from format 2 to format 1, for observer programs of version 0.1.0. It handles one
+ * key at a time, because a server has not budgeted heap for another copy of all its keys. This class is thread-safe.
  */
 public final class Format1Converter {
     private Format1Converter() {}
 
     /**
-     * Returns the block as a file in format 1 stores it, including its mark, length and checksum.
+     * Returns the block as a file in format 1 stores it, including its marker bytes, length and checksum.
      *
      * @param body the body of a block in format 2, whose checksum the caller has verified
      * @throws IOException if the body is malformed, or has a kind of entry that this version does not know

@@ -72,14 +72,14 @@ public enum RecordingFormat {
         return header.bytes(version);
     }
 
-    /** Returns the block as a file in this format stores it, including its mark, length and checksum. */
+    /** Returns the block as a file in this format stores it, including its marker bytes, length and checksum. */
     public abstract byte[] encode(SignalBlock block) throws IOException;
 
     /**
      * Reads the body of a block, whose checksum the caller has verified.
      *
      * @param shiftNanos is added to all monotonic instants
-     * @param problems restores the problems that the entries store
+     * @param problems restores the errors that the entries store
      * @throws ProblemException if the entries inflate to more than 4,096 MiB
      * @throws IOException if the body is malformed
      */

@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
  * @param startWallMillis the same instant by the recorder's wall clock, in milliseconds since 1970
  */
 public record RecordingHeader(long startNanos, long startWallMillis) {
-    /** The version that {@link #bytes} writes. {@link RecordingFormat} has the later versions. */
+    /** The format version that {@link #bytes} writes. {@link RecordingFormat} has the later versions. */
     public static final int VERSION = 1;
     /** The first eight bytes of every recording: "TCKTREC" and a line feed. */
     public static final long MAGIC = 0x5443_4B54_5245_430AL;

@@ -20,8 +20,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the entries of format 1, and adds {@code shiftNanos} to all monotonic instants. The format is frozen, and so is this class:
- * fields are found by position and enum constants by ordinal.
+ * Reads the entries of a recording in format 1, and adds {@code shiftNanos} to all monotonic instants. The format is
+ * frozen, and so is this class: fields are found by position and enum constants by ordinal.
  */
 record SignalIn(DataInputStream in, long shiftNanos) {
     private static final SignalKind[] KINDS = SignalKind.values();

@@ -13,7 +13,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the entries of format 1, which observers of version 0.1.0 need. It is frozen, like {@link SignalIn}. */
+/**
+ * Writes the entries of a recording in format 1, which observer programs of version 0.1.0 need. The format is frozen,
+ * so neither this class nor {@link SignalIn} may change.
+ */
 record SignalOut(DataOutputStream out) {
     void entry(RecordedSignal entry) throws IOException {
         out.writeLong(entry.atNanos());
@@ -199,8 +202,8 @@ record SignalOut(DataOutputStream out) {
     }
 
     /**
-     * Writes the fields of one signal. It lets the caller use a switch expression, which Java 17 checks for missing
-     * cases.
+     * Writes the fields of one entry. This interface lets the caller use a switch expression, which Java 17 checks for
+     * missing cases.
      */
     private interface Fields {
         void write() throws IOException;

@@ -58,7 +58,7 @@ public record SecretFile(String path, String source) {
         return new SecretLookup.Found(SecretText.of(text), isOpenToAll(file) ? Optional.of(warning) : Optional.empty());
     }
 
-    /** Returns a refusal. The sentence must never quote the file's content. */
+    /** Returns a failed lookup with this message, which must never quote the file's content. */
     private SecretLookup refused(String sentence) {
         return new SecretLookup.Refused(new SecretNote(source, sentence));
     }

@@ -15,8 +15,8 @@ public sealed interface SecretLookup {
     record Refused(SecretNote problem) implements SecretLookup {}
 
     /**
-     * Reads the secret from its environment variable or from the file. Setting both is refused, because one would be
-     * ignored and somebody might later change that one.
+     * Reads the secret from its environment variable or from the file. Setting both is an error, because one would be
+     * ignored, and somebody might later change the ignored one.
      *
      * @param environment the environment variables, such as {@link System#getenv()}
      * @param file the configured file, if there is one

@@ -7,7 +7,7 @@ package io.ticketing.secret;
  * @param sentence what is wrong, and what to do about it
  */
 public record SecretNote(String source, String sentence) {
-    /** Returns the source, a colon and the sentence, as one line for the user. */
+    /** Returns one line for the user: where the secret was configured, a colon, and the message. */
     @Override
     public String toString() {
         return source + ": " + sentence;

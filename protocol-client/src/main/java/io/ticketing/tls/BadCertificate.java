@@ -15,14 +15,14 @@ public final class BadCertificate extends CertificateException {
     /**
      * Creates the exception.
      *
-     * @param ofPeer builds the problem from the peer's address, which the trust manager does not know
+     * @param ofPeer builds the error from the peer's address, which the trust manager does not know
      */
     BadCertificate(Function<Object, Problem> ofPeer, CertificateException cause) {
         super(ofPeer.apply("").toString(), cause);
         this.ofPeer = ofPeer;
     }
 
-    /** Returns the problem, naming the peer or file that the certificate came from. */
+    /** Returns the error, with a message that names the peer or file that the certificate came from. */
     public Problem problemOf(Object peer) {
         return ofPeer.apply(peer);
     }

@@ -7,7 +7,10 @@ import java.nio.file.Path;
  * {@link Insecure}.
  */
 public sealed interface ClientTls {
-    /** Has one constant for each record, so that the compiler can check a switch for completeness on Java 17. */
+    /**
+     * Has one constant for each record that implements this interface, so that the compiler can check a switch for
+     * completeness on Java 17.
+     */
     enum Type {
         OFF,
         SYSTEM_ROOTS,

@@ -13,7 +13,8 @@ public final class TlsFailure {
     private TlsFailure() {}
 
     /**
-     * Returns the TLS problem behind an exception, or empty if it is not a TLS error or the connection was only closed.
+     * Returns the TLS error behind an exception, or empty if the exception is not a TLS error or the connection was
+     * only closed.
      *
      * @param peer the server's address, for the message
      */
@@ -24,7 +25,7 @@ public final class TlsFailure {
     }
 
     /**
-     * Returns the problem if the Netty event reports a permanent failure of the TLS handshake. Returns empty if the
+     * Returns the error if the Netty event reports a permanent failure of the TLS handshake. Returns empty if the
      * handshake succeeded or was cut off, and for other events.
      */
     public static Optional<Problem> problem(Object peer, Object event) {
@@ -32,24 +33,33 @@ public final class TlsFailure {
     }
 
     /**
-     * Returns a problem if the Netty event reports that the peer closed the connection during the TLS handshake. A
-     * retry may then succeed.
+     * Returns an error if the Netty event reports that the peer closed the connection during the TLS handshake. A retry
+     * may then succeed.
      */
     public static Optional<Problem> hangUp(Object peer, Object event) {
         return failure(event).filter(TlsFailure::isCut).map(ignored -> Problem.of("tls.cut", peer));
     }
 
-    /** Returns the English message of {@link #problem(Object, Throwable)}. */
+    /**
+     * Returns the English message for the TLS error behind an exception, as found by {@link #problem(Object,
+     * Throwable)}.
+     */
     public static Optional<String> sentence(Object peer, Throwable failure) {
         return problem(peer, failure).map(Problem::toString);
     }
 
-    /** Returns the English message of {@link #problem(Object, Object)}. */
+    /**
+     * Returns the English message if the Netty event reports a permanent failure of the TLS handshake, as found by
+     * {@link #problem(Object, Object)}.
+     */
     public static Optional<String> sentence(Object peer, Object event) {
         return problem(peer, event).map(Problem::toString);
     }
 
-    /** Returns the English message of {@link #hangUp(Object, Object)}. */
+    /**
+     * Returns the English message if the Netty event reports that the peer closed the connection during the TLS
+     * handshake.
+     */
     public static Optional<String> cutOff(Object peer, Object event) {
         return hangUp(peer, event).map(Problem::toString);
     }

@@ -15,7 +15,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 /** The result of preparing a {@link ClientTls} setting for use on this machine. */
 public sealed interface TlsSetup {
     /** The enabled versions of TLS. */
-    @SuppressWarnings("MutablePublicArray") // It was released as an array, so its type cannot change.
+    @SuppressWarnings("MutablePublicArray") // This constant was released as an array, so its type cannot change.
     String[] VERSIONS = {"TLSv1.3", "TLSv1.2"};
 
     /** TLS is off. */
@@ -34,14 +34,14 @@ public sealed interface TlsSetup {
         }
     }
 
-    /** TLS could not be set up. The sentence says why, and what to do. */
+    /** TLS could not be set up. {@code sentence} is an English message that explains why, and what to do. */
     record Broken(String sentence) implements TlsSetup {
-        /** Creates an instance whose text is the English message of the problem. */
+        /** Creates an instance from an error, and stores the English message of that error. */
         public Broken(Problem problem) {
             this(ProblemSentences.sentenceOf(problem));
         }
 
-        /** Returns the reason as a code with parts, which can be formatted in English or German. */
+        /** Returns the reason as an error code with message arguments, which can be formatted in English or German. */
         public Problem problem() {
             return ProblemSentences.problemOf(sentence);
         }

@@ -9,13 +9,13 @@ public class ProtocolException extends DecoderException implements Problem.Carri
 
     private final Problem problem;
 
-    /** Creates an exception for a problem that describes what was received. */
+    /** Creates an exception for an error that describes what was received. */
     public ProtocolException(Problem problem) {
         super(problem.toString());
         this.problem = problem;
     }
 
-    /** Creates an exception with a message that has no problem code and is not translated. */
+    /** Creates an exception with a message that has no error code and is not translated. */
     public ProtocolException(String sentence) {
         this(Problem.verbatim(sentence));
     }

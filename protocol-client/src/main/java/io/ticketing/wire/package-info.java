@@ -1,4 +1,7 @@
-/** The types that both versions of the client wire share. This package is internal. See {@code docs/wire.md}. */
+/**
+ * The types that both versions of the wire protocol between clients and servers share. This package is internal. See
+ * {@code docs/wire.md}.
+ */
 @NullMarked
 package io.ticketing.wire;
 

@@ -16,9 +16,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * Runs a client and scripted servers on one event loop in virtual time. Nothing runs until the test advances the loop.
- */
+/** Runs a client and fake servers on one event loop in virtual time. Nothing runs until the test advances the loop. */
 final class ClientFixture implements AutoCloseable {
     private static final AtomicInteger STAGES = new AtomicInteger();
     private static final Duration STEP = Duration.ofMillis(10);
@@ -30,7 +28,10 @@ final class ClientFixture implements AutoCloseable {
     /** The delays before each reconnect, in order. */
     final List<Long> pausesMillis = new ArrayList<>();
 
-    /** For each attempt, the number that chooses which address of the host is tried first. */
+    /**
+     * For each connection attempt, the failure count that the client passed to the dialer. The count selects which IP
+     * address of the host is tried first.
+     */
     final List<Integer> failuresAtDialling = new ArrayList<>();
 
     final List<ConnectionState> states = new ArrayList<>();

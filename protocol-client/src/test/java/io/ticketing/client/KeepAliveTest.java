@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** Tests idle connections on wire 0.3. {@link Session04Test} does the same for wire 0.4. */
+/** Tests idle connections on wire protocol 0.3. {@link Session04Test} does the same for wire protocol 0.4. */
 class KeepAliveTest {
     private static final Key K = Key.of("k");
     private static final Release PROBE = new Release(-1, Key.of("ticketing:keep-alive"));

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests how a client finds the leader on wire 0.4. */
+/** Tests how a client finds the leader on wire protocol 0.4. */
 class Nodes04Test {
     private static final IdentityFingerprint IDENTITY = IdentityFingerprint.parse("ab".repeat(32));
 

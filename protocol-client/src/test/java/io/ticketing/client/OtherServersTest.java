@@ -88,8 +88,8 @@ class OtherServersTest {
     }
 
     /**
-     * Returns random bytes that look like neither TLS nor a wire 0.3 greeting. Any line with a space could be such a
-     * greeting.
+     * Returns random bytes that look like neither TLS nor a wire protocol 0.3 greeting. Any line with a space could be
+     * such a greeting.
      */
     private static byte[] garbage(Random random) {
         byte[] garbage = new byte[200];

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The server's end of one connection. */
+/** The fake server's end of one connection to the client under test. */
 final class Peer extends ChannelInboundHandlerAdapter {
     private final ClientFixture fixture;
     private final String greeting;

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests that the client detects the wire version from the server's first bytes, however slowly they arrive. */
+/** Tests that the client detects the protocol version from the server's first bytes, however slowly they arrive. */
 class WireDetectionTest {
     private static final IdentityFingerprint IDENTITY = IdentityFingerprint.parse("0123456789abcdef".repeat(4));
 

@@ -269,7 +269,10 @@ class HistoryCheckerTest {
         assertThat(HistoryChecker.STRICT.check(two.history())).isInstanceOf(Verdict.Broken.class);
     }
 
-    /** The first holder's release was not kept, so the next grant could be mistaken for a second holder. */
+    /**
+     * The first holder's release was not recorded because the history was full, so the next grant could be mistaken for
+     * a second holder.
+     */
     @Test
     void whatReturnsAfterTheFirstOperationThatWasNotKeptShowsNothing() {
         AtomicLong clock = new AtomicLong();

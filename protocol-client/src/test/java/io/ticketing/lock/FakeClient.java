@@ -33,7 +33,10 @@ final class FakeClient implements TicketingClient {
     boolean isConnected = true;
     boolean isClosed;
 
-    /** Returns a connection with the default request limit. A release after closing gets a new fake client. */
+    /**
+     * Returns the shared state of a {@code Locks} instance that uses this fake client, with the default request limit.
+     * A release after closing gets a new fake client.
+     */
     LockConnection lockConnection(Scheduler scheduler) {
         return new LockConnection(new SharedClient(this, FakeClient::new), 1_024, scheduler);
     }

@@ -46,7 +46,9 @@ class AddressRaceTest {
                         within);
     }
 
-    @SuppressWarnings("UnusedVariable") // The connector's signature requires the address.
+    @SuppressWarnings(
+            "UnusedVariable") // The method must match AddressRace.Connector, so it takes an address that it does not
+                              // use.
     private ChannelFuture connect(SocketAddress address, ChannelHandler handler) {
         EmbeddedChannel channel = new EmbeddedChannel();
         channel.pipeline().addLast(handler);

@@ -11,7 +11,9 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 
-/** A fake observer port on a real socket. The test acts as the server, for one observer at a time. */
+/**
+ * A fake server for the observer protocol, on a real socket. The test acts as the server, for one observer at a time.
+ */
 final class FakeObserverPort implements AutoCloseable {
     private final ServerSocket listening;
 

@@ -19,8 +19,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Checks that, whatever a server sends, the session continues or ends with one reason, and that its signals can be
- * recorded.
+ * Checks that, whatever a server sends, the observer session continues or ends with one reason, and that everything it
+ * reports can be written to a recording and read back.
  */
 class ObserverClientFuzzTest extends FuzzTarget {
     private static final String KEY =
@@ -72,7 +72,8 @@ class ObserverClientFuzzTest extends FuzzTarget {
                         .map(signal -> new SignalEntry(0, ObserverFixture.ADDRESS, signal))
                         .toList());
         for (RecordingFormat format : RecordingFormat.values()) {
-            // The first pass may drop what the format cannot hold, such as a request id in format 1.
+            // The first round of writing and reading may drop what the format cannot hold, such as a request id in
+            // format 1.
             SignalBlock read = recorded(format, block);
             assertThat(read.entries())
                     .extracting(entry -> entry.signal().kind())

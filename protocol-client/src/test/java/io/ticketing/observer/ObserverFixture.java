@@ -64,7 +64,10 @@ final class ObserverFixture implements ConversationEvents {
         this(ObserverSubscription.EVERYTHING, new EventSequence());
     }
 
-    /** Returns a connection that has received its welcome, and whose first requests have already been read. */
+    /**
+     * Returns a connection that the server has accepted with a {@code Welcome}, and whose first requests the test has
+     * already consumed.
+     */
     static ObserverFixture welcomed() {
         ObserverFixture it = new ObserverFixture();
         it.sendReply(welcome("life-1"));

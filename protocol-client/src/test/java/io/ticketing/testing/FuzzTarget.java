@@ -32,7 +32,10 @@ public abstract class FuzzTarget {
      */
     protected abstract boolean read(byte[] input, Path folder) throws Exception;
 
-    /** Returns how many inputs the seeded run tries. Choose a number that takes a second or two. */
+    /**
+     * Returns how many inputs the fuzzer tries in a normal test run, which uses a fixed seed. Choose a number that
+     * takes a second or two.
+     */
     protected int seededInputs() {
         return 2_000;
     }

@@ -73,7 +73,7 @@ final class Fuzzer {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx96m",
                 "-XX:+UseSerialGC",
-                // A seeded run is too short to benefit from the optimizing compiler.
+                // A normal test run, which uses a fixed seed, is too short to benefit from the optimizing compiler.
                 "-XX:TieredStopAtLevel=" + (MINUTES == null ? 1 : 4),
                 "-XX:+EnableDynamicAgentLoading",
                 "--enable-native-access=ALL-UNNAMED",
@@ -82,7 +82,8 @@ final class Fuzzer {
                 // An empty hosts file keeps the host names that the fuzzer generates from reaching a name server.
                 "-Djdk.net.hosts.file=" + Files.writeString(folder.resolve("hosts"), ""),
                 "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
-                // Jazzer begins by reading every class that it can see, which would take longer than a seeded run.
+                // Jazzer begins by reading every class that it can see, which would take longer than the fuzzing in a
+                // normal test run.
                 "--limit-modules=java.instrument,java.logging,java.xml,jdk.attach,jdk.management,jdk.unsupported",
                 "-Dticketing.fuzz.class.path=" + System.getProperty("java.class.path"),
                 "-cp",

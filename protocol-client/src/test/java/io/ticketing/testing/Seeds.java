@@ -22,7 +22,7 @@ public final class Seeds {
         return one == null ? LongStream.range(0, Long.getLong("ticketing.seeds", count)) : LongStream.of(one);
     }
 
-    /** Runs the test for each of the {@link #first} seeds, until one fails. */
+    /** Runs the test once for each seed that {@link #first} returns, until one run fails. */
     public static void each(int count, Consumer<Random> test) {
         // Scramble the seed, because Random starts with nearly the same number for neighbouring seeds.
         each(first(count), seed -> test.accept(new Random(new SplittableRandom(seed).nextLong())));

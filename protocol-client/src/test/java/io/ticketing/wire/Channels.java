@@ -18,7 +18,7 @@ public final class Channels {
             channel.writeInbound(Unpooled.copiedBuffer(piece));
         }
         List<Object> messages = received(channel);
-        // Discard the output, because the decoder of wire 0.3 answers keep-alives.
+        // Discard the output, because the decoder of wire protocol 0.3 answers keep-alives.
         channel.releaseOutbound();
         if (channel.finish()) {
             throw new AssertionError("The channel still held " + channel.inboundMessages());

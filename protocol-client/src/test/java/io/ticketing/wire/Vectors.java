@@ -9,7 +9,10 @@ import java.util.stream.StreamSupport;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** The exact frames and handshakes of a wire version, as published clients and servers exchange them. */
+/**
+ * Test vectors: the exact frames and handshakes of one version of the wire protocol, as published clients and servers
+ * exchange them.
+ */
 public final class Vectors {
     private final JsonNode root;
 

@@ -12,13 +12,13 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Checks the properties that the decoders of both wires must have. */
+/** Checks the properties that the decoders must have in both versions of the wire protocol. */
 public abstract class WireFuzzTarget extends FuzzTarget {
 
     /** Encodes a message as its sender would. It writes nothing for a message that only represents invalid bytes. */
     protected abstract void encode(Object message, ByteBuf out);
 
-    /** Returns the example frames of this wire version from the test vectors. */
+    /** Returns the example frames of this protocol version from the test vectors. */
     protected static List<byte[]> frames(String version) {
         return Stream.of("request", "reply")
                 .flatMap(direction -> Vectors.of(version).frames(direction).stream())
@@ -49,7 +49,7 @@ public abstract class WireFuzzTarget extends FuzzTarget {
         return rest.readableBytes() < input.length;
     }
 
-    /** Returns the decoded messages, with a problem code in place of each protocol error. */
+    /** Returns the decoded messages, with the error code in place of each protocol error. */
     private static List<Object> decode(ChannelHandler decoder, int longestFrame, byte[]... pieces) {
         EmbeddedChannel channel = new EmbeddedChannel(decoder);
         for (byte[] piece : pieces) {

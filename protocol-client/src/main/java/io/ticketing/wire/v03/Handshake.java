@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Optional;
 
-/** Parses and computes the lines of the wire 0.3 handshake. It does no I/O. See {@code docs/wire.md}. */
+/** Parses and computes the lines of the wire protocol 0.3 handshake. It does no I/O. See {@code docs/wire.md}. */
 public final class Handshake {
     private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
 

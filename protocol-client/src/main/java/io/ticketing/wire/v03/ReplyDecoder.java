@@ -23,9 +23,9 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Decodes the replies of wire 0.3 for a client. It buffers at most one incomplete frame, and discards a frame whose
- * text is over 192 bytes without buffering it. Like the published clients, it skips a frame with an unknown opcode up
- * to the next LF.
+ * Decodes the replies of wire protocol 0.3 for a client. It buffers at most one incomplete frame, and discards a frame
+ * whose text is over 192 bytes without buffering it. Like the published Python and Rust clients, it skips a frame with
+ * an unknown opcode up to the next LF.
  */
 public final class ReplyDecoder extends ByteToMessageDecoder {
     private static final byte LF = '\n';

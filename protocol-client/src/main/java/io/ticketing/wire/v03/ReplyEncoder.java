@@ -14,14 +14,15 @@ import io.ticketing.wire.v03.reply.Skipped;
 import io.ticketing.wire.v03.reply.TimedOut;
 import java.nio.charset.StandardCharsets;
 
-/** Encodes the replies of wire 0.3 for a server. */
+/** Encodes the replies of wire protocol 0.3 for a server. */
 public final class ReplyEncoder {
     private ReplyEncoder() {}
 
     /**
      * Writes one reply.
      *
-     * @throws IllegalArgumentException for {@link Skipped}, which exists only in a client
+     * @throws IllegalArgumentException for {@link Skipped}, which is a client's placeholder for a frame that it could
+     *     not decode
      */
     public static void encode(Reply reply, ByteBuf out) {
         ByteBuf line =

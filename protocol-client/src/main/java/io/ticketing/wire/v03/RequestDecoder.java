@@ -14,9 +14,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes the requests of wire 0.3 for a server. It reads the fixed fields by their length, because they may contain
- * LF, and then the key up to its LF. It buffers at most one incomplete frame. After a {@link Malformed} request that
- * loses the framing, it discards all further input.
+ * Decodes the requests of wire protocol 0.3 for a server. It reads the fixed fields by their length, because they may
+ * contain LF, and then the key up to its LF. It buffers at most one incomplete frame. After a {@link Malformed} request
+ * that loses the framing, it discards all further input.
  *
  * <p>Keep-alives are not passed on. If a read contained only keep-alives, the decoder answers with one keep-alive,
  * which shows the client that the server is alive.

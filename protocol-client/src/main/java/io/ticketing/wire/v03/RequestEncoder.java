@@ -6,7 +6,7 @@ import io.ticketing.wire.v03.request.Acquire;
 import io.ticketing.wire.v03.request.Release;
 import io.ticketing.wire.v03.request.RequestType;
 
-/** Encodes the requests of wire 0.3 for a client. */
+/** Encodes the requests of wire protocol 0.3 for a client. */
 public final class RequestEncoder {
     private RequestEncoder() {}
 

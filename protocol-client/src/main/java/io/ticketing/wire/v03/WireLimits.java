@@ -1,6 +1,6 @@
 package io.ticketing.wire.v03;
 
-/** The limits of wire 0.3. See {@code docs/wire.md}. */
+/** The limits of wire protocol 0.3. See {@code docs/wire.md}. */
 public final class WireLimits {
     /** The maximum length of a handshake line, in bytes including its LF. */
     public static final int MAX_HANDSHAKE_LINE_BYTES = 192;

@@ -9,8 +9,8 @@ import io.ticketing.wire.ProtocolException;
 import java.util.List;
 
 /**
- * Decodes the frames of wire 0.4, which consist of an opcode, a body length and a body. It validates the header before
- * it waits for the body, so it never buffers more than one valid frame. An invalid frame causes a
+ * Decodes the frames of wire protocol 0.4, which consist of an opcode, a body length and a body. It validates the
+ * header before it waits for the body, so it never buffers more than one valid frame. An invalid frame causes a
  * {@link ProtocolException}, and all further input is discarded.
  */
 abstract class FrameDecoder extends ByteToMessageDecoder {

@@ -9,7 +9,7 @@ import java.security.MessageDigest;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Computes the digests of the wire 0.4 handshake. It does no I/O. See {@code docs/wire.md}. */
+/** Computes the digests of the wire protocol 0.4 handshake. It does no I/O. See {@code docs/wire.md}. */
 public final class Handshake {
     /** The length of the client's answer. */
     public static final int ANSWER_BYTES = 32;
@@ -22,7 +22,10 @@ public final class Handshake {
 
     private Handshake() {}
 
-    /** Returns the 32-byte identity fingerprint that all servers in single mode share. */
+    /**
+     * Returns the 32-byte identity fingerprint that all standalone servers use in the handshake. Each cluster has its
+     * own.
+     */
     public static byte[] singleModeFingerprint() {
         try {
             return MessageDigest.getInstance("SHA-256")

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Queue;
 
 /**
- * Decodes the fixed-length messages of the wire 0.4 handshake, and passes each on as {@link HandshakeBytes}. It buffers
- * any further bytes until it is removed from the pipeline. A server expects 32 bytes; a client expects 28 bytes and
- * then 1.
+ * Decodes the fixed-length messages of the wire protocol 0.4 handshake, and passes each on as {@link HandshakeBytes}.
+ * It buffers any further bytes until it is removed from the pipeline. A server expects 32 bytes; a client expects 28
+ * bytes and then 1.
  */
 public final class HandshakeDecoder extends ByteToMessageDecoder {
     private final Queue<Integer> lengths = new ArrayDeque<>();
@@ -24,7 +24,10 @@ public final class HandshakeDecoder extends ByteToMessageDecoder {
         return new HandshakeDecoder(List.of(Handshake.ANSWER_BYTES));
     }
 
-    /** Returns a decoder for a client, which receives the server's hello and then its result. */
+    /**
+     * Returns a decoder for a client, which receives the server's hello and then the byte that accepts or rejects the
+     * client.
+     */
     public static HandshakeDecoder ofClient() {
         return new HandshakeDecoder(List.of(ServerHello.BYTES, 1));
     }

@@ -12,8 +12,8 @@ final class KeyRecords {
     private KeyRecords() {}
 
     /**
-     * Reads a count and that many key records into {@code keys}. They must fill the rest of the body. Returns the
-     * error, or null if they are valid.
+     * Reads a count and that many length-prefixed keys into {@code keys}. The keys must fill the rest of the body.
+     * Returns the error, or null if the keys are valid.
      */
     static @Nullable ErrorCode readSet(ByteBuf body, List<Key> keys) {
         int count = body.readUnsignedByte();
@@ -32,7 +32,10 @@ final class KeyRecords {
         return body.isReadable() ? ErrorCode.BAD_KEY_SET : null;
     }
 
-    /** Reads a key of this length into {@code keys}. Returns the error, or null if the key is valid and in order. */
+    /**
+     * Reads a key of this length into {@code keys}. Returns the error, or null if the key is valid and sorts after the
+     * previous key.
+     */
     static @Nullable ErrorCode readKey(ByteBuf body, int length, List<Key> keys) {
         byte[] bytes = new byte[length];
         body.readBytes(bytes);

@@ -8,7 +8,7 @@ import io.ticketing.wire.v04.reply.Reply;
 import io.ticketing.wire.v04.reply.ReplyType;
 
 /**
- * Decodes the replies of wire 0.4 for a client. Any invalid frame causes a {@link ProtocolException}. See
+ * Decodes the replies of wire protocol 0.4 for a client. Any invalid frame causes a {@link ProtocolException}. See
  * {@code docs/wire.md}.
  */
 public final class ReplyDecoder extends FrameDecoder {

@@ -6,7 +6,7 @@ import io.ticketing.wire.v04.reply.Answer;
 import io.ticketing.wire.v04.reply.Reply;
 import io.ticketing.wire.v04.reply.ReplyType;
 
-/** Encodes the replies of wire 0.4 for a server. */
+/** Encodes the replies of wire protocol 0.4 for a server. */
 public final class ReplyEncoder {
     private ReplyEncoder() {}
 

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Decodes the requests of wire 0.4 for a server. A frame with invalid content becomes {@link Malformed}. An unknown
- * opcode, an invalid length or the request id 0 causes a {@link ProtocolException}. See {@code docs/wire.md}.
+ * Decodes the requests of wire protocol 0.4 for a server. A frame with invalid content becomes {@link Malformed}. An
+ * unknown opcode, an invalid length or the request id 0 causes a {@link ProtocolException}. See {@code docs/wire.md}.
  */
 public final class RequestDecoder extends FrameDecoder {
     /** Creates a decoder for one connection. */

@@ -6,8 +6,8 @@ import io.ticketing.wire.v04.request.Release;
 import io.ticketing.wire.v04.request.RequestType;
 
 /**
- * Encodes the requests of wire 0.4 for a client. The caller must check the ranges, because values that are too large
- * are truncated.
+ * Encodes the requests of wire protocol 0.4 for a client. The caller must check the ranges, because values that are too
+ * large are truncated.
  */
 public final class RequestEncoder {
     private RequestEncoder() {}

@@ -8,10 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * The 28-byte message with which a server starts the wire 0.4 handshake. See {@code docs/wire.md}.
+ * The 28-byte message with which a server starts the wire protocol 0.4 handshake. See {@code docs/wire.md}.
  *
  * @param isCluster whether the server is a node of a cluster
- * @param slot the node's index in the list of addresses, from 0 to 4, or 255 in single mode
+ * @param slot the node's index in the list of addresses, from 0 to 4, or 255 for a standalone server
  * @param nonce 16 bytes, which are not copied and must not be changed
  */
 @SuppressWarnings("ArrayRecordComponent")
@@ -20,7 +20,7 @@ public record ServerHello(boolean isCluster, int slot, byte[] nonce) {
     public static final int BYTES = 28;
     /** The length of the nonce. */
     public static final int NONCE_BYTES = 16;
-    /** The version number in the message. Wire 0.4 identifies itself as version 3. */
+    /** The version number in the message. Wire protocol 0.4 identifies itself as version 3. */
     public static final int VERSION = 3;
 
     private static final byte[] MAGIC = "TCKCLI3\0".getBytes(StandardCharsets.US_ASCII);

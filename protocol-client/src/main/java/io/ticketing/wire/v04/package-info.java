@@ -1,6 +1,6 @@
 /**
- * The framing, the codecs and the handshake of wire 0.4, for clients and servers. This package is internal. See
- * {@code docs/wire.md}.
+ * The framing, the codecs and the handshake of wire protocol 0.4, for clients and servers. This package is internal.
+ * See {@code docs/wire.md}.
  */
 @NullMarked
 package io.ticketing.wire.v04;

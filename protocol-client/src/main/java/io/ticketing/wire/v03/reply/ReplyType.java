@@ -4,7 +4,7 @@ import io.ticketing.protocol.Field;
 import io.ticketing.wire.FrameType;
 import java.util.List;
 
-/** The types of replies on wire 0.3, with their opcodes and fields. See {@code docs/wire.md}. */
+/** The types of replies on wire protocol 0.3, with their opcodes and fields. See {@code docs/wire.md}. */
 public enum ReplyType implements FrameType {
     GRANTED('A', Field.TOKEN, Field.OWNER, Field.KEY),
     TIMED_OUT('T', Field.OWNER, Field.KEY),

@@ -1,4 +1,4 @@
-/** The messages that a server sends on wire 0.3. This package is internal. */
+/** The messages that a server sends on wire protocol 0.3. This package is internal. */
 @NullMarked
 package io.ticketing.wire.v03.reply;
 

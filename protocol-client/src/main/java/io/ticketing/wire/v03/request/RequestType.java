@@ -4,7 +4,7 @@ import io.ticketing.protocol.Field;
 import io.ticketing.wire.FrameType;
 import java.util.List;
 
-/** The types of requests on wire 0.3, with their opcodes and fields. See {@code docs/wire.md}. */
+/** The types of requests on wire protocol 0.3, with their opcodes and fields. See {@code docs/wire.md}. */
 public enum RequestType implements FrameType {
     ACQUIRE('A', Field.WAIT, Field.LEASE, Field.OWNER, Field.KEY),
     RELEASE('R', Field.TOKEN, Field.KEY);

@@ -3,7 +3,7 @@ package io.ticketing.wire.v04.reply;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The reasons why a server declines a request on wire 0.4. See {@code docs/wire.md}. */
+/** The reasons why a server declines a request on wire protocol 0.4. See {@code docs/wire.md}. */
 public enum ErrorCode {
     /** A key is invalid. Any request can get this error. */
     BAD_KEY(1),

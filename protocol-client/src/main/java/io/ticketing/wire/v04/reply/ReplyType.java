@@ -7,8 +7,8 @@ import io.ticketing.wire.ProtocolException;
 import java.util.List;
 
 /**
- * The types of replies on wire 0.4, with their opcodes and fields. Apart from the request id, a reply carries at most
- * one number, which is called its value here. See {@code docs/wire.md}.
+ * The types of replies on wire protocol 0.4, with their opcodes and fields. Apart from the request id, a reply carries
+ * at most one number, which is called its value here. See {@code docs/wire.md}.
  */
 public enum ReplyType implements FrameType {
     GRANTED('A', Field.REQUEST_ID, Field.TOKEN),
@@ -64,7 +64,10 @@ public enum ReplyType implements FrameType {
         };
     }
 
-    /** Returns the reply's token, slot or error code, or 0 if it carries no value. */
+    /**
+     * Returns the number that the reply carries besides its request id: a fencing token, the leader's index or an error
+     * code. Returns 0 if there is none.
+     */
     public static long valueIn(Reply reply) {
         return switch (reply.type()) {
             case GRANTED -> ((Granted) reply).fencingToken();

@@ -4,7 +4,7 @@ import io.ticketing.protocol.Field;
 import io.ticketing.wire.FrameType;
 import java.util.List;
 
-/** The types of requests on wire 0.4, with their opcodes and fields. See {@code docs/wire.md}. */
+/** The types of requests on wire protocol 0.4, with their opcodes and fields. See {@code docs/wire.md}. */
 public enum RequestType implements FrameType {
     ACQUIRE('A', Field.REQUEST_ID, Field.SHORT_WAIT, Field.SHORT_LEASE, Field.KEY),
     ACQUIRE_SET('S', Field.REQUEST_ID, Field.SHORT_WAIT, Field.SHORT_LEASE, Field.REST),
