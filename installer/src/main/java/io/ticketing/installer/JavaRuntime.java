@@ -36,7 +36,7 @@ record JavaRuntime(Path home, Platform platform) {
         if (!Files.exists(home.resolve(platform.system().javaMarkerFile))) {
             throw unsuitable(directory, "is for another operating system");
         }
-        // A runtime that jlink created does not name its processor.
+        // A runtime that jlink created does not state its processor architecture, so an empty value is accepted.
         if (!processor.isEmpty() && !processor.matches(platform.processorNames())) {
             throw unsuitable(directory, "is for the processor " + processor);
         }
@@ -53,8 +53,8 @@ record JavaRuntime(Path home, Platform platform) {
      * slashes.
      */
     boolean ships(String name) {
-        // On Linux, cacerts is often a link to the build machine's certificate authorities. Without it, the program
-        // uses those of the user's system.
+        // On Linux, cacerts is often a link to the build machine's certificate authorities. If cacerts is left out, the
+        // program uses the authorities of the user's system.
         boolean isFromBuildMachine =
                 name.equals("lib/security/cacerts") && platform.system() == Platform.OperatingSystem.LINUX;
         return !isFromBuildMachine && !name.matches(DEVELOPMENT_FILES);

@@ -59,8 +59,8 @@ record Platform(OperatingSystem system, Processor processor) {
     }
 
     /**
-     * Returns a regular expression for the processors whose Java can run the program on this platform. Windows always
-     * includes x64, because JavaFX is not published for Windows on ARM.
+     * Returns a regular expression for the processor architectures of the Java runtimes that can run the program on
+     * this platform. Windows always includes x64, because JavaFX is not published for Windows on ARM.
      */
     String processorNames() {
         return system == OperatingSystem.WINDOWS ? processor.names + "|" + Processor.X64.names : processor.names;

@@ -61,8 +61,8 @@ final class Roff {
     }
 
     /**
-     * Escapes text for roff. A leading period or apostrophe would start a request, and a plain hyphen would be typeset
-     * as a dash that cannot be pasted into a shell.
+     * Escapes text for roff. A leading period or apostrophe would start a roff command, and a plain hyphen would be
+     * typeset as a dash that cannot be pasted into a shell.
      */
     private static String escaped(String text) {
         String plain = text.replace("\\", "\\e").replace("-", "\\-").replace("…", "...");

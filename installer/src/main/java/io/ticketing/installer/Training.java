@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Creates the AOT cache that makes a packaged program start faster. It runs {@link Rehearsal} with the package's own
- * runtime, stores the cache next to the jars, and configures the launchers to use it. On Linux the short commands get a
- * separate cache.
+ * Creates the AOT cache that makes a packaged program start faster. It runs a training workload ({@link Rehearsal})
+ * with the package's own runtime, stores the cache next to the jars, and configures the launchers to use it. On Linux
+ * the short-lived CLI commands get a separate cache.
  *
  * <p>Without a display, the training run shows the demo in the terminal, so the cache does not speed up the console.
  * The arguments are jpackage's output directory and the checkout.
@@ -65,7 +65,10 @@ final class Training {
         }
     }
 
-    /** Runs the training with an empty home directory, so that it neither reads nor changes the user's settings. */
+    /**
+     * Runs the program that trains the AOT cache, with an empty home directory so that it neither reads nor changes the
+     * user's settings.
+     */
     private void rehearse(Class<?> main, String cache, String... moreOptions) throws IOException, InterruptedException {
         ProcessBuilder rehearsal = new ProcessBuilder(command(main, cache, moreOptions))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)

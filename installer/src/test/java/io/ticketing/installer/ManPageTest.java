@@ -61,7 +61,7 @@ class ManPageTest {
     @Command(name = "odd", description = ".hidden \\ and it's \"-x\"")
     private static final class Odd {
         @Option(names = "--say", description = "'quoted' at the beginning")
-        @SuppressWarnings("unused") // Only its annotation is read.
+        @SuppressWarnings("unused") // The field is never used; the test needs only its annotation.
         private String say = "";
     }
 

@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
 public final class BareResponder {
     private BareResponder() {}
 
-    /** Takes the wire version ({@code 0.3} or {@code 0.4}) and, optionally, {@code queueing}. */
+    /**
+     * Starts the server. The arguments are the wire protocol version ({@code 0.3} or {@code 0.4}) and, optionally,
+     * {@code queueing}.
+     */
     public static void main(String[] arguments) throws InterruptedException {
         boolean queueing = arguments.length > 1 && arguments[1].equals("queueing");
         BareWire wire = arguments[0].equals("0.4") ? new BareWire04() : new BareWire03();

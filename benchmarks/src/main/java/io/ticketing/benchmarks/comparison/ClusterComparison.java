@@ -13,16 +13,16 @@ import java.util.stream.IntStream;
 
 /**
  * Runs {@link ContendedLoad} alternately on a Ticketing cluster and on another lock service, and prints the ratios of
- * their rounds. The arguments are a directory for data and, optionally, the other service and the number of measured
- * rounds. It exits with code 1 and prints no ratio if the speed of a side was not {@linkplain Steadiness steady}. Run
- * it with {@code ./bench cluster}.
+ * their results. The arguments are a directory for data and, optionally, the other service and the number of measured
+ * rounds. It exits with code 1 and prints no ratio if the speed of either cluster was not {@linkplain Steadiness
+ * steady}. Run it with {@code ./bench cluster}.
  */
 final class ClusterComparison {
     private static final List<String> SERVICES = List.of("hazelcast", "zookeeper", "etcd");
     private static final String DEFAULT_ROUNDS = "11";
     /**
-     * Rounds have a fixed length, so that both sides warm up for the same time and a slow service does not prolong the
-     * run.
+     * Rounds have a fixed length, so that both clusters warm up for the same time and a slow service does not prolong
+     * the run.
      */
     private static final Duration ROUND_LENGTH = Duration.ofSeconds(4);
     /**
@@ -70,7 +70,7 @@ final class ClusterComparison {
         };
     }
 
-    /** Returns whether both sides were steady. */
+    /** Runs the warm-up and the measured rounds, and returns whether the speed of both clusters was steady. */
     private boolean compare(int rounds) throws InterruptedException {
         int warmUpRounds = warmUp();
         for (int round = 1; round <= rounds; round++) {
@@ -87,7 +87,7 @@ final class ClusterComparison {
         return drifts.isEmpty();
     }
 
-    /** Warms both sides up, and returns the number of rounds that this took. */
+    /** Warms both clusters up, and returns the number of rounds that this took. */
     private int warmUp() throws InterruptedException {
         for (int round = 1; round <= MAX_WARM_UP_ROUNDS; round++) {
             runBoth("warm-up " + round);

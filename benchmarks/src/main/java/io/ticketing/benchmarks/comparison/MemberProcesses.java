@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The processes of the other service's cluster. This class is not thread-safe. */
+/** The node processes of the lock service that Ticketing is compared with. This class is not thread-safe. */
 final class MemberProcesses implements AutoCloseable {
     private static final long STOP_SECONDS = 10;
 

@@ -7,27 +7,33 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Decides whether the two sides of a comparison run at a steady speed. If one does not, their ratio depends on when it
- * is measured.
+ * Decides whether the two clusters in a comparison run at a steady speed. If one does not, the ratio of their speeds
+ * depends on when it is measured.
  *
  * <p>A shared machine is noisy in two ways. Single rounds can be outliers, so only medians of several rounds are
- * compared. The whole machine also changes its speed, so a change that both sides share is not counted.
+ * compared. The whole machine also changes its speed, so a change that both clusters share is not counted.
  */
 final class Steadiness {
-    /** With fewer rounds, one outlier could decide the median of a half. */
+    /**
+     * The medians of the first and the second half of the rounds are compared. With fewer rounds, one outlier could
+     * decide such a median.
+     */
     static final int MIN_MEASURED_ROUNDS = 6;
 
     private static final int WINDOW_ROUNDS = 5;
     private static final double MAX_GAIN_WHEN_WARM = 1.1;
     private static final double MAX_CHANGE_BETWEEN_HALVES = 1.3;
-    /** This limit is wider, because the fastest rounds of a warm-up are partly fast by chance. */
+    /**
+     * The factor by which a cluster may slow down after its fastest warm-up rounds. It is generous, because those
+     * rounds are partly fast by chance.
+     */
     private static final double MAX_LOSS_SINCE_WARM_UP = 1.5;
 
     private Steadiness() {}
 
     /**
-     * Returns whether the last five rounds were at most 10 % faster than the five before them. The side must have run
-     * at least ten rounds.
+     * Returns whether the last five rounds were at most 10 % faster than the five before them. The cluster must have
+     * run at least ten rounds.
      */
     static boolean isWarm(Speeds side) {
         int last = side.rounds() - WINDOW_ROUNDS;
@@ -36,7 +42,7 @@ final class Steadiness {
     }
 
     /**
-     * Returns a message for each drift of either side, or an empty list if both were steady.
+     * Returns a message for each lasting change in the speed of either cluster, or an empty list if both were steady.
      *
      * @param warmUpRounds the number of rounds before the measured ones, at least five
      */
@@ -61,7 +67,7 @@ final class Steadiness {
                 : Optional.empty();
     }
 
-    /** Detects a side that slowed down during the warm-up. Such a side may look steady in the measured rounds. */
+    /** Detects a cluster that slowed down during the warm-up. Such a cluster may look steady in the measured rounds. */
     private static Optional<String> sinceWarmUp(Speeds side, Speeds other, int warmUpRounds) {
         int fastest = IntStream.rangeClosed(0, warmUpRounds - WINDOW_ROUNDS)
                 .boxed()
@@ -76,14 +82,15 @@ final class Steadiness {
                 : Optional.empty();
     }
 
-    /** An earlier and a later speed of one side, in operations a second. */
+    /** An earlier and a later speed of one cluster, in operations a second. */
     private record Change(double before, double after) {
         boolean isLoss() {
             return after < before;
         }
 
         /**
-         * Returns the factor of this change, divided by the other side's factor if both changed in the same direction.
+         * Returns the factor by which this cluster's speed changed, divided by the other cluster's factor if both
+         * speeds changed in the same direction.
          */
         double factorBeyond(Change other) {
             return isLoss() == other.isLoss() ? factor() / other.factor() : factor();

@@ -43,7 +43,7 @@ final class ZooKeeperLocks implements ComparedLocks {
     }
 
     /**
-     * A mutex that exposes the sequence number of its holder's node. That number increases with each acquire, so it
+     * A mutex that exposes the sequence number of its holder's znode. That number increases with each acquire, so it
      * serves as the fencing token.
      */
     private static final class Mutex extends InterProcessMutex {
@@ -82,7 +82,7 @@ final class ZooKeeperLocks implements ComparedLocks {
     }
 
     /**
-     * Creates a persistent parent node for a lock. ZooKeeper would delete Curator's own parent node when it is empty,
+     * Creates a persistent parent znode for a lock. ZooKeeper would delete Curator's own parent znode when it is empty,
      * and the sequence numbers would start again.
      */
     private static void createParentNode(CuratorFramework client, String path) {

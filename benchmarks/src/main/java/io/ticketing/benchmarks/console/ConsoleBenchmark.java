@@ -24,9 +24,9 @@ import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 
 /**
- * Measures how busy the console is in each view while it observes a {@link CrowdedServer}, and whether its diagnosis
- * keeps up with the events. It runs the whole console and connects through the form, as a user does. Run it with
- * {@code ./bench console}.
+ * Measures how busy the console is in each view while it observes a server with many keys and events
+ * ({@link CrowdedServer}), and whether the console's automatic detection of lock problems keeps up with the events. It
+ * runs the whole console and connects through the form, as a user does. Run it with {@code ./bench console}.
  */
 final class ConsoleBenchmark {
 

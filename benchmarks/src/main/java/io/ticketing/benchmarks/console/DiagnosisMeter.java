@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Measures whether a console's diagnosis keeps up: how many events it processes and misses, and how old its findings
- * get.
+ * Measures whether the console's diagnosis (its automatic detection of lock problems) keeps up: how many events it
+ * processes and misses, and how old its results get.
  */
 final class DiagnosisMeter {
     private static final double SECOND = 1e9;

@@ -50,7 +50,10 @@ public final class RecordingBenchmark {
         compare("10 s of changes", changes);
     }
 
-    /** Returns the block with the table, and adds a block for each following second to {@code changes}. */
+    /**
+     * Observes the server and returns a recording block with a snapshot of its lock table. It also adds a block for
+     * each following second to {@code changes}.
+     */
     private static SignalBlock observe(HostPort node, List<SignalBlock> changes) throws InterruptedException {
         Queue<SignalEntry> arrived = new ConcurrentLinkedQueue<>();
         try (ObserverClient _ = ObserverClient.start(

@@ -7,8 +7,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Simulates a class of thirty learners on wire 0.3. They pass one key on five times a second until this object is
- * closed.
+ * Simulates a classroom of thirty students, as clients on wire protocol 0.3. They hand one lock to each other five
+ * times a second until this object is closed.
  */
 final class SimulatedClass implements AutoCloseable {
     private static final int COUNT = 30;

@@ -27,11 +27,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
 /**
- * Measures how long a killed node of three needs from its restart until it has applied everything that the others
- * committed. Run it with {@code ./bench restart [MILLIONS|held]}.
+ * Measures how long a killed node of a three-node cluster needs from its restart until it has applied everything that
+ * the others committed. Run it with {@code ./bench restart [MILLIONS|held]}.
  *
- * <p>With a number, it measures after a thousandth of that many million operations, and again after all of them. With
- * {@code held}, it measures with a million held keys, and also times a failover and a node that has lost its data.
+ * <p>With a number N, it measures after N thousand operations, and again after N million. With {@code held}, it
+ * measures with a million held keys, and also times a failover and a node that has lost its data.
  */
 final class RestartBenchmark {
     private static final int FIRST_PORT = 23_325;

@@ -45,8 +45,8 @@ final class GrowthBenchmark {
                 GrowingServer growing = new GrowingServer(large, dimension)) {
             var _ = PairedSamples.run(1, () -> growing.operate(WARM_UP), () -> baseline.operate(WARM_UP));
             long bytesBefore = large.memoryBytes("smallest");
-            // Measuring the memory runs a garbage collection, which shrinks the heap. Both servers must get the same
-            // treatment.
+            // Measuring the memory runs a garbage collection, which shrinks the heap. The small reference server must
+            // get the same treatment as the growing one.
             var _ = small.memoryBytes("smallest");
             NavigableMap<Integer, PairedSamples> bySize = new TreeMap<>();
             for (int size = dimension.smallest; size <= dimension.largest; size *= 10) {

@@ -42,8 +42,8 @@ record GrowthReport(List<Series> all, long longestNanos) {
     private static final int GOAL = 2;
 
     /**
-     * The results for one quantity. At each size, samples of the growing server are paired with samples of the small
-     * one.
+     * The results for one growing quantity, such as the number of keys. At each size, measurements of the growing
+     * server are paired with measurements of a server that stays small.
      */
     record Series(String title, NavigableMap<Integer, PairedSamples> bySize, long bytesPerItem) {}
 

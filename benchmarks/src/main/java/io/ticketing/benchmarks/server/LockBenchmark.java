@@ -7,12 +7,12 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Compares a Ticketing server with two {@link BareResponder}s, one with queues and one without. Each round runs 40,000
- * acquires and releases against each of the three, with our client or with a published Rust crate. Run it with
- * {@code ./bench locks}.
+ * Compares a Ticketing server with two minimal baseline servers ({@link BareResponder}): one queues the acquires of a
+ * held key, and the other grants every request. Each round runs 40,000 acquires and releases against each of the three,
+ * with our client or with a published Rust crate. Run it with {@code ./bench locks}.
  *
- * <p>The ratio to the responder with queues shows what leases, tokens, limits and the lock rules cost. The ratio to the
- * responder without queues also includes the cost of waiting: with 32 keys, about a third of the tasks are waiting at
+ * <p>The ratio to the baseline with queues shows what leases, tokens, limits and the lock rules cost. The ratio to the
+ * baseline without queues also includes the cost of waiting: with 32 keys, about a third of the tasks are waiting at
  * any moment.
  */
 final class LockBenchmark {

@@ -8,12 +8,15 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Measures what the history, or ten observers, cost a server. It measures at full load, and at a rate that is low
- * enough for every event to be delivered. Each sample uses a new server, so that no backlog carries over into the next
- * sample. Run it with {@code ./bench history} or {@code ./bench observers}.
+ * Measures what recording its history, or serving ten observers, costs a server. It measures at full load, and at a
+ * rate that is low enough for every event to be delivered. Each measurement uses a new server, so that no backlog
+ * carries over into the next one. Run it with {@code ./bench history} or {@code ./bench observers}.
  */
 final class OverheadBenchmark {
-    /** A sample must be longer than the interval at which the history collects changes, or it could miss that work. */
+    /**
+     * A measurement must be longer than the interval at which the server writes changes to its history, or the
+     * measurement could miss that work.
+     */
     private static final Duration FULL_LOAD_SAMPLE = Duration.ofMillis(550);
 
     private static final Duration PACED_SAMPLE = Duration.ofMillis(2_200);

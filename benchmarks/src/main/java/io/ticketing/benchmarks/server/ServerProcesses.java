@@ -41,8 +41,8 @@ final class ServerProcesses implements AutoCloseable {
     }
 
     /**
-     * Starts a JVM with the same options as this one. {@code ./bench} gives this JVM the options that the product runs
-     * with.
+     * Starts a JVM with this JVM's options plus {@code moreOptions}. {@code ./bench} gives this JVM the options that
+     * the product runs with.
      */
     static Process startJvm(List<String> moreOptions, Class<?> main, String... arguments) throws IOException {
         List<String> options =

@@ -32,8 +32,8 @@ class SteadinessTest {
     }
 
     /**
-     * Counts the simulated runs that report a drift. The machine's speed changes randomly by about 5 % a round, and
-     * each side's round has another 9 % of noise.
+     * Counts the simulated benchmark runs that are reported as unsteady. The machine's speed changes randomly by about
+     * 5 % a round, and each cluster's result in a round has another 9 % of noise.
      */
     private static long failuresUnderNoise(IntToDoubleFunction ours, IntToDoubleFunction theirs) {
         Random random = new Random(1);

@@ -16,8 +16,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A sample application. It takes a lock on each wire, watches the lock through the observer port, and prints what
- * happened.
+ * A sample application. It takes a lock with each wire protocol version, watches the lock through the observer port,
+ * and prints what happened.
  */
 public final class Application {
     private static final Duration MINUTE = Duration.ofMinutes(1);

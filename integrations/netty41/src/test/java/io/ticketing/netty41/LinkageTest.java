@@ -24,7 +24,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The library is compiled against Netty 4.2. These tests cover the code that no run on 4.1 reaches, such as rare failures. */
+/**
+ * Checks that every Netty class and member that the library uses also exists in Netty 4.1, although the library is
+ * compiled against 4.2. This covers code that no test run on 4.1 reaches, such as the handling of rare failures.
+ */
 class LinkageTest {
     private final Map<String, Optional<ClassModel>> classes = new HashMap<>();
 

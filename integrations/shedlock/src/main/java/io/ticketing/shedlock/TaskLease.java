@@ -85,7 +85,7 @@ public final class TaskLease {
         return hasTaskEnded ? Duration.ZERO : held.remainingLease();
     }
 
-    /** Runs the action this long before the lease ends, or at once if less is left. */
+    /** Runs the action when {@code before} is left of the lease, or at once if less is left. */
     public TaskLease onLeaseEnding(Duration before, Runnable action) {
         held.onLeaseEnding(before, whileTaskRuns(action));
         return this;

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class LibraryPageTest {
     private static final Pattern EXAMPLE = Pattern.compile("(?s)```java\\R(.*?)```");
-    /** The imports and the class that the page's shorter examples assume. */
+    /** The imports and the enclosing class that the shorter code examples in the library's manual page assume. */
     private static final String AROUND =
             """
             import io.ticketing.client.*; import io.ticketing.lock.*; import io.ticketing.protocol.*;

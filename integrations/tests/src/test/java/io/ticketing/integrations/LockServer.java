@@ -26,7 +26,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Runs a real server for both wires in this process, on free ports, and closes the clients that it has connected. */
+/**
+ * Runs a real server for both wire protocol versions in this process, on free ports, and closes the clients that it has
+ * connected.
+ */
 final class LockServer implements AutoCloseable {
     private final TicketingServer server;
     private final List<Locks> clients = new ArrayList<>();

@@ -9,7 +9,10 @@ import java.util.Optional;
 final class BindAddress {
     private BindAddress() {}
 
-    /** Parses an address, taking a missing host or port from {@code usual}. The host "0" is short for 0.0.0.0. */
+    /**
+     * Parses a listen address, taking a missing host or port from the default address {@code usual}. The text "0" is
+     * short for 0.0.0.0.
+     */
     static HostPort read(String text, HostPort usual) {
         return AddressText.read(text.equals("0") ? "0.0.0.0" : text, usual);
     }

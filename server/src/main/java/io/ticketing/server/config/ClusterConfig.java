@@ -13,13 +13,14 @@ import java.util.Optional;
  * The configuration of a cluster and of this node in it. Immutable.
  *
  * @param slot this node's index in {@code nodes}
- * @param nodes the 3 or 5 nodes in slot order, or one node for a {@linkplain #ofSingleServer single server}
+ * @param nodes the 3 or 5 nodes, in the same order on every node, or one node for a {@linkplain #ofSingleServer single
+ *     server}
  * @param raftListener the address that this node's raft port binds to; behind NAT the other nodes use a different one
  * @param dataDirectory a directory that no other node uses
  * @param fingerprint the cluster's identity, which is the same for all nodes and clients
  * @param peerTls the TLS settings of the raft port, or empty for plain text
- * @param raftVia the addresses to dial instead of the nodes' raft addresses, in slot order, or an empty list; this
- *     node's own entry is ignored
+ * @param raftVia the addresses to dial instead of the nodes' raft addresses, in the order of {@code nodes}, or an empty
+ *     list; this node's own entry is ignored
  * @param joins whether the node waits, on its first start, to be added to a running cluster
  * @param consecutiveTokens whether a new leader continues from the last fencing token instead of from the current time
  */
@@ -77,7 +78,7 @@ public record ClusterConfig(
         return self.host().replaceAll("[^A-Za-z0-9._-]", "_") + "-" + self.port();
     }
 
-    /** Returns the address that this node dials to reach the raft port of the node in the given slot. */
+    /** Returns the address that this node dials to reach the raft port of the node with this index in {@code nodes}. */
     public HostPort raftAddressToDial(int other) {
         return raftVia.isEmpty() || other == slot ? nodes.get(other).raft() : raftVia.get(other);
     }

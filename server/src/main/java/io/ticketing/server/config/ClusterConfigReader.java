@@ -23,12 +23,13 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Reads the cluster settings and finds this node's slot. */
+/** Reads the cluster settings and finds this node's slot (its index in the list of nodes). */
 public final class ClusterConfigReader {
     private ClusterConfigReader() {}
 
     /**
-     * Reads the cluster settings for an admin command, which is not a node itself. The result uses slot 0.
+     * Reads the cluster settings for an admin command. The command is not a node itself, so the result is written from
+     * the point of view of the first node.
      *
      * @param environment the environment variables, such as {@link System#getenv()}
      * @throws IOException with one line for the user per problem
@@ -102,11 +103,15 @@ public final class ClusterConfigReader {
             throw new IllegalArgumentException("The address " + own + " is not among the peers " + peers
                     + ". Write it exactly as it appears in that list.");
         }
-        // All lists have the same length.
+        // There is one list of addresses per wire protocol, and all have the same length, so the remainder is the
+        // node's index.
         return all.indexOf(own) % lists.getFirst().addresses().size();
     }
 
-    /** Replaces this node's conventional observer port with the configured one, if there is one. */
+    /**
+     * Replaces this node's default observer address, which is derived from its client address, with the configured one
+     * if there is one.
+     */
     private static List<ClusterNode> withOwnObserver(ConfigCheck check, List<ClusterNode> byConvention, int slot) {
         List<ClusterNode> nodes = new ArrayList<>(byConvention);
         ClusterNode self = nodes.get(slot);
@@ -119,8 +124,9 @@ public final class ClusterConfigReader {
     }
 
     /**
-     * Returns the configured fingerprint, which wire 0.4 requires because its clients check it. A cluster with only
-     * wire 0.3 may omit the fingerprint and is then identified by a hash of its nodes' addresses.
+     * Returns the configured fingerprint (the cluster's identity), which wire protocol 0.4 requires because its clients
+     * check it. A cluster with only wire 0.3 may omit the fingerprint and is then identified by a hash of its nodes'
+     * addresses.
      */
     private static IdentityFingerprint fingerprint(ConfigCheck check, List<PeerList> lists) {
         if (!check.isSet(IDENTITY) && lists.stream().anyMatch(list -> list.wire() == WireVersion.V0_4)) {

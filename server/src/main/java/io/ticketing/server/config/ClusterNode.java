@@ -7,7 +7,8 @@ import java.util.Map;
 /**
  * The addresses of one cluster node. Immutable.
  *
- * @param clients the client address for each wire (at least one), spelled exactly as in the clients' configuration
+ * @param clients the client address for each wire protocol version (at least one), spelled exactly as in the clients'
+ *     configuration
  * @param raft the address that the other nodes use
  * @param observer the address of the observer port
  */

@@ -24,7 +24,10 @@ final class ConfigCheck {
                 file.map(path -> ConfigFile.read(path, problems)).orElse(Map.of()));
     }
 
-    /** Returns the environment, for values that are not settings: the tokens and the user's directories. */
+    /**
+     * Returns the environment variables, for values that are not settings: the secret access tokens and the user's
+     * directories.
+     */
     Map<String, String> environment() {
         return environment;
     }
@@ -37,7 +40,10 @@ final class ConfigCheck {
         return !values.texts(setting).isEmpty();
     }
 
-    /** Returns the values from the source with the highest precedence. Invalid values are reported and left out. */
+    /**
+     * Returns the setting's values from the highest-precedence source (flags, environment or file) that sets it.
+     * Invalid values are reported and left out.
+     */
     <T> List<SourcedValue<T>> all(Setting<T> setting) {
         return values.texts(setting).stream()
                 .filter(text -> text.origin() == values.origin(setting))
@@ -52,7 +58,7 @@ final class ConfigCheck {
 
     /**
      * Returns the setting's value after {@code reader} has converted or validated it. If the reader rejects the value,
-     * the problem is reported at the setting's source and the result is empty.
+     * a problem is reported that names where the value was set, and the result is empty.
      */
     <T, U> Optional<U> find(Setting<T> setting, Function<T, U> reader) {
         return all(setting).stream()
@@ -70,7 +76,10 @@ final class ConfigCheck {
         }
     }
 
-    /** Reports a problem at the setting's source or, if it is not set, under the name of its flag or variable. */
+    /**
+     * Reports a problem that names where the setting was set or, if the setting is not set, names its flag or
+     * environment variable.
+     */
     void report(Setting<?> setting, String sentence) {
         String name = setting.flag().isEmpty() ? setting.variable() : setting.flag();
         problems.add(new ConfigProblem(
@@ -81,7 +90,10 @@ final class ConfigCheck {
         problems.add(new ConfigProblem(stated.source(), sentence));
     }
 
-    /** Returns the number of reports so far. A step compares it before and after to find out whether it failed. */
+    /**
+     * Returns the number of problems reported so far. A caller compares the number before and after a step to find out
+     * whether that step failed.
+     */
     int reports() {
         return problems.size();
     }

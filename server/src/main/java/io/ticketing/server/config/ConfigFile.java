@@ -124,7 +124,10 @@ final class ConfigFile {
         }
     }
 
-    /** Accepts three forms: a list of nodes, a list with one entry per wire, or a map from each wire to its nodes. */
+    /**
+     * Reads node addresses in any of three forms: a list of nodes, a list with one entry per wire protocol version, or
+     * a map from each version to its nodes.
+     */
     private Stream<SourcedValue<String>> addressesByWire(Node value, SettingType<?> type) {
         if (value instanceof MappingNode) {
             List<SourcedValue<String>> lists = new ArrayList<>();

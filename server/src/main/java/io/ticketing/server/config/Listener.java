@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 /**
  * The configuration of one client port. Port 0 picks a free port.
  *
- * @param options the port's deviations from the specification; a wire 0.4 port has none
+ * @param options the ways in which the port deviates from the lock rules in {@code docs/matrix.md}; a port for wire
+ *     protocol 0.4 has none
  */
 public record Listener(WireVersion wire, HostPort address, Options options) {
     static final List<String> WIRE_LABELS =
@@ -21,7 +22,7 @@ public record Listener(WireVersion wire, HostPort address, Options options) {
 
     /** What an acquire with a wait of 0 means. */
     public enum WaitZero {
-        /** The acquire is answered immediately (rows A1 to A3). */
+        /** The acquire is answered immediately, as cases A1 to A3 in {@code docs/matrix.md} specify. */
         SPECIFICATION,
         /**
          * The acquire waits forever, which wire 0.3 applications rely on. See "published clients" in
@@ -82,9 +83,9 @@ public record Listener(WireVersion wire, HostPort address, Options options) {
     }
 
     /**
-     * Parses a wire's label, such as "0.3".
+     * Parses a wire protocol version, such as "0.3".
      *
-     * @param example the text that ends the error message for an unknown wire
+     * @param example the text that ends the error message for an unknown version
      */
     static WireVersion wire(String label, String example) {
         return Stream.of(WireVersion.values())

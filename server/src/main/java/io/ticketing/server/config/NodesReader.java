@@ -17,14 +17,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Reads the addresses of a cluster's nodes. Raft and observer ports default to fixed offsets from the first wire's
- * client ports.
+ * Reads the addresses of a cluster's nodes. A node's raft and observer ports default to fixed offsets from its client
+ * port in the first list of peers.
  */
 final class NodesReader {
     private NodesReader() {}
 
     /**
-     * Returns the nodes in slot order, or an empty list if a problem was reported. The peers setting must be present.
+     * Returns the nodes in the order in which the peers setting lists them, or an empty list if a problem was reported.
+     * The peers setting must be present.
      */
     static List<ClusterNode> read(ConfigCheck check) {
         int before = check.reports();

@@ -8,14 +8,17 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The client addresses of a cluster's nodes for one wire.
+ * The client addresses of a cluster's nodes for one wire protocol version.
  *
- * @param addresses the addresses in slot order
+ * @param addresses one address per node; a node has the same index in every list
  */
 record PeerList(WireVersion wire, List<HostPort> addresses) {
     private static final String EXAMPLE = "write it like 0.4=10.0.0.1:5225,10.0.0.2:5225,10.0.0.3:5225.";
 
-    /** Parses {@code [WIRE=]HOST:PORT,HOST:PORT,...}. The wire defaults to 0.3, which existing deployments use. */
+    /**
+     * Parses {@code [WIRE=]HOST:PORT,HOST:PORT,...}. The wire protocol version defaults to 0.3, which existing
+     * deployments use.
+     */
     static PeerList parse(String typed) {
         String text = TypedText.plain(typed);
         int equals = text.indexOf('=');
@@ -56,7 +59,7 @@ record PeerList(WireVersion wire, List<HostPort> addresses) {
 
     /**
      * Parses the raft addresses of these nodes. A missing host defaults to the node's client host, and a missing port
-     * to the conventional raft port.
+     * to its client port plus 200.
      */
     List<HostPort> raftAddresses(String text) {
         List<String> parts = AddressText.splitFor(text, addresses.size());

@@ -21,9 +21,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Reads the addresses that a server listens on, and checks that no port is open to other machines without a token. */
+/**
+ * Reads the addresses that a server listens on, and checks that no client or observer port is open to other machines
+ * without a secret access token.
+ */
 final class PortsReader {
-    /** The minimum length of a client token on wire 0.4. See {@code docs/wire.md}. */
+    /** The minimum length of the clients' shared secret on wire protocol 0.4. See {@code docs/wire.md}. */
     private static final int MIN_TOKEN_BYTES = 16;
 
     private final ConfigCheck check;
@@ -61,7 +64,8 @@ final class PortsReader {
     }
 
     /**
-     * Adds a listener at the node's own peer address for each of the cluster's wires that has no configured listener.
+     * Adds the default client ports of a cluster node. For each wire protocol version that has no configured listener,
+     * the node listens on its own address in the list of peers.
      */
     private void addOwnAddresses(ClusterConfig node) {
         for (SourcedValue<Listener> named : listeners) {
@@ -82,7 +86,10 @@ final class PortsReader {
         }
     }
 
-    /** Validates and returns the listeners. The token is empty if it could not be read, which is reported elsewhere. */
+    /**
+     * Validates and returns the client ports. {@code token}, the clients' shared secret, is empty if it could not be
+     * read; that problem is reported elsewhere.
+     */
     List<Listener> listeners(Optional<ClientToken> token) {
         Set<HostPort> seen = new HashSet<>();
         for (SourcedValue<Listener> listener : listeners) {
@@ -114,8 +121,8 @@ final class PortsReader {
     }
 
     /**
-     * Checks that a node without a client token uses only loopback addresses. That includes the raft port, which never
-     * asks for a token.
+     * Checks that a node without a client token (the clients' shared secret) uses only loopback addresses. That
+     * includes the raft port, which never asks for a token.
      */
     private void checkLoopback(ClusterConfig node) {
         ClusterNode self = node.self();
@@ -160,8 +167,8 @@ final class PortsReader {
     }
 
     /**
-     * Returns the metrics address. It may be public without a token, because metrics reveal no keys, tokens, owners or
-     * clients.
+     * Returns the metrics address. It may be public without authentication, because metrics reveal no keys, tokens,
+     * owners or clients.
      */
     Optional<HostPort> metrics(Optional<HostPort> observer) {
         Optional<HostPort> metrics = check.values().get(METRICS);

@@ -29,8 +29,8 @@ final class RaftListenerReader {
     }
 
     /**
-     * Returns a warning if {@code socket_bind} has exposed the raft port on all interfaces. Users who set that variable
-     * think of the client port, which requires a token. The raft port does not.
+     * Returns a warning if {@code socket_bind} has exposed the raft port on all interfaces without TLS. Users who set
+     * that variable think of the client port, which requires a secret token. The raft port requires none.
      */
     static Optional<ConfigProblem> warning(ConfigCheck check, ClusterConfig node) {
         return !check.isSet(RAFT_LISTEN) && node.peerTls().isEmpty() && BindAddress.isWildcard(node.raftListener())

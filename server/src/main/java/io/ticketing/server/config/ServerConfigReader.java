@@ -104,7 +104,10 @@ public final class ServerConfigReader {
                 values.get(ServerSettings.PIPELINED_PER_CONNECTION));
     }
 
-    /** Reads a token from the environment or from its file. Returns empty if a problem was reported. */
+    /**
+     * Reads a secret access token from its environment variable or from its file. Returns empty if a problem was
+     * reported.
+     */
     private Optional<String> token(SecretName name, Setting<String> fileSetting) {
         Optional<SecretFile> file =
                 check.all(fileSetting).stream().findFirst().map(path -> new SecretFile(path.value(), path.source()));

@@ -15,12 +15,12 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /**
- * The table of server settings. Each row has a flag, an environment variable, a key in the configuration file, a type,
- * a default and a help text. The options of {@code serve}, the file's keys, the reference in
- * {@code docs/configuration.md} and the sample file are all derived from this table.
+ * The list of all server settings. Each setting has a flag, an environment variable, a key in the configuration file, a
+ * type, a default and a help text. The options of {@code serve}, the file's keys, the reference in
+ * {@code docs/configuration.md} and the sample file are all derived from this list.
  *
- * <p>A new row is validated automatically at startup; read its value with {@code config.settings().get(ROW)}. The
- * secret tokens are not rows, so that nothing can print them.
+ * <p>A new setting is validated automatically at startup; read its value with {@code config.settings().get(SETTING)}.
+ * The secret tokens are not in this list, so that nothing can print them.
  */
 public final class ServerSettings {
     /** The command-line option that all limits share, as in {@code --limit keys}. */

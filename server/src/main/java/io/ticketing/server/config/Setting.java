@@ -1,7 +1,8 @@
 package io.ticketing.server.config;
 
 /**
- * One row of {@link ServerSettings}. The flag, variable, key and default are empty strings if the setting has none.
+ * The definition of one server setting in {@link ServerSettings}. The flag, variable, key and default are empty strings
+ * if the setting has none.
  *
  * @param flag a flag such as "--listen", or "--limit keys" for a setting that shares its option with others
  * @param variable the name of the environment variable

@@ -33,7 +33,7 @@ public record SettingType<T>(String label, String expected, Shape shape, Functio
         REPEATED,
         /** One address per node. The configuration file may give them as a list. */
         ADDRESSES,
-        /** One list of node addresses per wire. */
+        /** One list of node addresses per wire protocol version. */
         ADDRESSES_BY_WIRE
     }
 
@@ -46,7 +46,10 @@ public record SettingType<T>(String label, String expected, Shape shape, Functio
             "WIRE=HOST:PORT", "a listener such as 0.3=127.0.0.1:5225", Shape.REPEATED, Listener::parse);
     static final SettingType<PeerList> PEER_LISTS =
             new SettingType<>("[WIRE=]HOST:PORT,...", AN_ADDRESS, Shape.ADDRESSES_BY_WIRE, PeerList::parse);
-    /** Raft addresses stay unparsed here, because a missing host or port is filled in later from the peers. */
+    /**
+     * Raft addresses stay unparsed here, because a missing host or port is filled in later from the node's client
+     * address.
+     */
     static final SettingType<String> RAFT_ADDRESSES =
             new SettingType<>("HOST:PORT,...", AN_ADDRESS, Shape.ADDRESSES, text -> text);
 
@@ -98,7 +101,7 @@ public record SettingType<T>(String label, String expected, Shape shape, Functio
                     return value;
                 }
             } catch (NumberFormatException notANumber) {
-                // The exception below covers this case too.
+                // Text that is not a number gets the same error below as a number that is out of range.
             }
             throw new IllegalArgumentException(what + " must be a whole number from " + min + " to " + Integer.MAX_VALUE
                     + ", not \"" + text + "\"; the default is " + byDefault + ".");

@@ -15,9 +15,9 @@ import io.ticketing.server.net.Ports;
 import java.util.function.Consumer;
 
 /**
- * A client connection that has completed its handshake. It turns requests into commands, and sends the replies to one
- * socket read in one flush. It stops reading requests while the client does not read its replies. Use it only on the
- * loop thread.
+ * A client connection that has completed its handshake. It turns requests into commands for the lock table. The replies
+ * to all requests from one socket read are flushed together. It stops reading requests while the client does not read
+ * its replies. Use it only on the lock table's thread.
  */
 public final class ClientConnection extends ChannelInboundHandlerAdapter {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
@@ -39,7 +39,10 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
         this.requests = wire.requests(this);
     }
 
-    /** Registers a connection that has completed its handshake with the lock loop. */
+    /**
+     * Creates the handler for a connection that has completed its handshake, and registers the connection so that it
+     * receives the lock table's replies.
+     */
     public static ClientConnection open(FrontEndContext frontEnd, ServerWire wire, Channel channel) {
         ReplyWriter replies = new ReplyWriter(frontEnd.loop(), channel, wire);
         ConnectionInfo info = frontEnd.loop().connect(Ports.remoteOf(channel), wire.version(), replies);
@@ -56,9 +59,9 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
      * Submits an acquire. The reply is written through {@link ServerWire#encode}, now or later.
      *
      * @param correlation a value that is returned with the reply
-     * @param owner the unsigned owner
+     * @param owner the owner id, as an unsigned number
      * @param waitNanos how long the request may wait; with 0 it is never queued
-     * @param mayReclaim whether the acquire replaces an inherited grant that has the same owner and key
+     * @param mayReclaim whether the acquire replaces a grant that an earlier leader made for the same owner and key
      */
     public void acquire(
             long correlation, KeySet keys, long owner, long waitNanos, int leaseSeconds, boolean mayReclaim) {
@@ -91,8 +94,8 @@ public final class ClientConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Closes the connection after a fatal protocol error. Earlier requests are answered first, unless they are waiting
-     * for the log, and {@code lastReply} is sent after them.
+     * Closes the connection after a fatal protocol error. Earlier requests are answered first, unless they are still
+     * waiting to be committed to the Raft log, and {@code lastReply} is sent after those replies.
      */
     public void end(String reason, Consumer<ByteBuf> lastReply) {
         ended = true;

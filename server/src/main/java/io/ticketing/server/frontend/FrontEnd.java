@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * Initializes each new connection on a client port. It closes the connection if the connection limit is reached, and
- * otherwise starts the handshake. It runs on the lock loop's thread.
+ * otherwise starts the handshake. It runs on the lock table's thread.
  */
 @Sharable
 public final class FrontEnd extends ChannelInitializer<Channel> {
@@ -18,7 +18,7 @@ public final class FrontEnd extends ChannelInitializer<Channel> {
     private final ServerWire wire;
     private final Optional<ServerTls> tls;
 
-    /** Creates an initializer that any number of listeners of this wire can share. */
+    /** Creates an initializer that any number of client ports with this wire protocol can share. */
     public FrontEnd(FrontEndContext context, ServerWire wire, Optional<ServerTls> tls) {
         this.context = context;
         this.wire = wire;

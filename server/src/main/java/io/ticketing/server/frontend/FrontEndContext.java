@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The state that all client ports of a server share. Use it only on the lock loop's thread.
+ * The state that all client ports of a server share. Use it only on the lock table's thread.
  *
  * @param random the source of handshake nonces
  * @param channels all accepted connections that are still open

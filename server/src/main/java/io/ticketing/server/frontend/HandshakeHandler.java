@@ -45,8 +45,8 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Closes the connection without a refusal. A refusal means "wrong token", and a client that was merely slow would
-     * never reconnect.
+     * Closes a connection whose handshake took too long. No refusal is sent, because a refusal means "wrong token", and
+     * a client that was merely slow would never reconnect.
      */
     private void timeOut(ChannelHandlerContext context) {
         note(context, "no handshake within " + LIMIT_SECONDS + " seconds");
@@ -72,8 +72,8 @@ final class HandshakeHandler extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Switches the pipeline to requests. The handshake decoder is removed last, because it may have buffered requests
-     * for the new handlers.
+     * Accepts the client, and replaces the pipeline's handshake handlers with the request handlers. The handshake
+     * decoder is removed last, because it may have buffered requests for the new handlers.
      */
     private void accept(ChannelHandlerContext context) {
         stopLimit();

@@ -16,8 +16,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a connection's replies, using one buffer per batch of commands, and returns undeliverable grants to the lock
- * table. A reply counts as delivered when the socket has accepted its last byte. Use it only on the loop thread.
+ * Writes a connection's replies, using one buffer per batch of commands. If a grant cannot be delivered, it is given
+ * back to the lock table, which frees its keys. A reply counts as delivered when the socket has accepted its last byte.
+ * Use it only on the lock table's thread.
  */
 final class ReplyWriter implements ReplySink {
     private static final int FIRST_BYTES = 512;
@@ -75,8 +76,9 @@ final class ReplyWriter implements ReplySink {
         if (isAcquire) {
             waiting--;
         }
-        // On wire 0.3 a refusal does not identify its request. A client that has had no reply yet would apply it to all
-        // its requests, including one that may have been granted.
+        // On wire protocol 0.3, a "not served" reply does not identify its request. A client that has had no reply yet
+        // would apply it to all its requests, including one that may have been granted. So the outcome is treated as
+        // unknown instead.
         boolean wouldMislead = wire.version() == WireVersion.V0_3 && mayHaveServed && !hasReplied;
         if (!wire.encode(requester, wouldMislead ? new NotServed.Indeterminate() : why, batch().bytes())) {
             loop.execute(() -> {
@@ -95,7 +97,7 @@ final class ReplyWriter implements ReplySink {
         wire.encodeLeader(slot, batch().bytes());
     }
 
-    /** Writes an error reply that does not come from a command. */
+    /** Writes an error reply that does not come from the lock table, such as the reply to a malformed request. */
     void write(Consumer<ByteBuf> reply) {
         reply.accept(batch().bytes());
     }
@@ -136,9 +138,9 @@ final class ReplyWriter implements ReplySink {
     }
 
     /**
-     * Returns the grants that certainly did not reach the client. TLS consumes the whole buffer before the socket
-     * accepts a byte, so with TLS this counts records instead. If any record of the batch was sent, no grant is
-     * returned: returning a grant that may have arrived could create two holders.
+     * Returns the grants in this batch that certainly did not reach the client. TLS consumes the whole buffer before
+     * the socket accepts a byte, so with TLS this counts TLS records instead of bytes. If any record of the batch was
+     * sent, the result is empty, because revoking a grant that may have arrived could create two holders.
      */
     private List<Effect.Granted> undelivered(ReplyBatch sent, long recordsBefore) {
         if (records == null) {
@@ -147,7 +149,7 @@ final class ReplyWriter implements ReplySink {
         return records.tookNoneAfter(recordsBefore) ? sent.grants() : List.of();
     }
 
-    /** Handles the closing of the connection, and returns any unsent grants to the lock table. */
+    /** Handles the closing of the connection, and gives any unsent grants back to the lock table. */
     void closed() {
         ReplyBatch unsent = batch;
         batch = null;
@@ -160,8 +162,8 @@ final class ReplyWriter implements ReplySink {
     }
 
     /**
-     * Returns grants to the lock table. The connection's waiters are dropped first, so that they do not receive the
-     * freed keys.
+     * Gives undelivered grants back to the lock table. The connection's waiters are dropped first, so that they do not
+     * receive the freed keys.
      */
     private void returnGrants(List<Effect.Granted> undelivered) {
         if (connection != null) {

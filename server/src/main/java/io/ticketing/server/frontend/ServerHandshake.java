@@ -17,7 +17,7 @@ public interface ServerHandshake {
     /** Returns whether the answer proves that the client knows the token. The comparison takes constant time. */
     boolean verify(Object answer, byte[] clientToken);
 
-    /** Writes the message that accepts the client, or nothing if the wire has no such message. */
+    /** Writes the message that accepts the client, or nothing if this wire protocol has no such message. */
     void writeAcceptance(ByteBuf out);
 
     /** Writes the message that rejects the client. */

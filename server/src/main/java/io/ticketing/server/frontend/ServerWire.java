@@ -24,12 +24,15 @@ public interface ServerWire {
     void encode(Effect.Reply reply, ByteBuf out);
 
     /**
-     * Writes a reply saying that the request was not served. Returns false, and writes nothing, if the wire can express
-     * the reason only by closing the connection.
+     * Writes a reply saying that the request was not served. Returns false, and writes nothing, if this wire protocol
+     * can express the reason only by closing the connection.
      */
     boolean encode(Requester requester, NotServed why, ByteBuf out);
 
-    /** Writes a leader-change notification, or nothing if the leader has no address on this wire. */
+    /**
+     * Writes a notification that the node with this index is now the leader, or nothing if that node has no address for
+     * this wire protocol.
+     */
     void encodeLeader(int slot, ByteBuf out);
 
     /** Handles the messages that the request decoder emits. */

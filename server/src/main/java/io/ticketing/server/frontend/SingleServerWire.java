@@ -9,8 +9,8 @@ import io.ticketing.server.loop.NotServed;
 import java.security.SecureRandom;
 
 /**
- * Wraps a wire for a single server so that it never mentions a leader, even though a server with a data directory leads
- * its own log.
+ * Wraps a wire protocol for a single server so that clients are never told of a leader, even though a server with a
+ * data directory is the leader of its own one-member Raft log.
  */
 public record SingleServerWire(ServerWire wire) implements ServerWire {
     @Override

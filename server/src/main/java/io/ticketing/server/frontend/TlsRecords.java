@@ -18,7 +18,9 @@ final class TlsRecords extends ChannelOutboundHandlerAdapter {
         return begun;
     }
 
-    /** Returns whether the socket has completely accepted no more than the first {@code first} records. */
+    /**
+     * Returns whether no TLS record after the first {@code first} records has been completely written to the socket.
+     */
     boolean tookNoneAfter(long first) {
         return taken <= first;
     }

@@ -1,6 +1,6 @@
 /**
  * The client ports. This package accepts connections, performs the handshake, turns requests into commands, writes
- * replies, and returns undeliverable grants to the lock table. Each wire's specifics are in a
+ * replies, and gives undeliverable grants back to the lock table. The specifics of each wire protocol version are in a
  * {@link io.ticketing.server.frontend.ServerWire}.
  */
 @NullMarked

@@ -36,9 +36,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores each history segment in a file that is named after the segment's start time. Its methods do not throw: a
- * failed write is retried later, as long as the segment is still in memory. Other files in the directory are left
- * alone.
+ * Stores each segment (a self-contained period) of the server's history in a file that is named after the segment's
+ * start time. The methods do not throw: a failed write is retried later, as long as the segment is still in memory.
+ * Other files in the directory are left alone.
  */
 public final class HistoryDirectory {
     /** The disk space to leave free for a cluster's Raft log, which may be on the same disk and matters more. */
@@ -155,8 +155,9 @@ public final class HistoryDirectory {
     }
 
     /**
-     * Restricts access to the owner, because the files contain data that the observer token protects and an existing
-     * directory may be readable by everyone.
+     * Returns the attribute that gives a new file or directory these POSIX permissions, or none on other file systems.
+     * History files are private to their owner, because they contain data that the observer token protects and an
+     * existing directory may be readable by everyone.
      */
     private FileAttribute<?>[] withPermissions(String permissions) {
         return path.getFileSystem().supportedFileAttributeViews().contains("posix")
@@ -246,7 +247,10 @@ public final class HistoryDirectory {
         }
     }
 
-    /** Deletes finished files until this many bytes have been freed or no finished file is left. */
+    /**
+     * Deletes history files, except the one being written, until this many bytes have been freed or no other file is
+     * left.
+     */
     private void deleteFinished(long bytes) throws IOException {
         long leftBytes = bytes;
         for (var file : finished()) {
@@ -262,8 +266,8 @@ public final class HistoryDirectory {
     }
 
     /**
-     * Returns the finished files in the order of deletion: first the files that are not offered to observers, then the
-     * oldest.
+     * Returns all history files except the one being written, in the order of deletion: first those that are dated in
+     * the future and so are never sent to observers, then the oldest.
      */
     private List<Map.Entry<Long, SegmentFile>> finished() {
         return files.entrySet().stream()

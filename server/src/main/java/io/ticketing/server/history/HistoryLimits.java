@@ -10,13 +10,13 @@ import java.util.concurrent.TimeUnit;
 /**
  * How much history a server keeps, and where.
  *
- * @param memoryBytes the memory for segments, or 0 to keep no history; it is half of {@code --history-memory}, and the
- *     other half is for {@link #maxKeys}
+ * @param memoryBytes the memory for the recorded data, or 0 to keep no history; it is half of {@code --history-memory},
+ *     and the other half is for a copy of the lock table (see {@link #maxKeys})
  * @param perSecond the maximum number of events, and also of changed keys, to keep per second
  */
 public record HistoryLimits(long memoryBytes, Optional<Path> directory, long diskBytes, Duration age, int perSecond) {
     private static final long MIB = 1024 * 1024;
-    /** The heap for one key: its row in the mirror, and its entry in the set of changed keys. */
+    /** The heap that one key takes in the history's copy of the lock table and in its set of changed keys. */
     private static final int BYTES_PER_KEY = 300;
 
     /** Reads the limits from the server's settings. */
@@ -29,14 +29,14 @@ public record HistoryLimits(long memoryBytes, Optional<Path> directory, long dis
                 settings.get(ServerSettings.HISTORY_RATE));
     }
 
-    /** Returns the maximum number of keys in the history's copy of the table, which it needs to detect changes. */
+    /** Returns the maximum number of keys in the copy of the lock table that the history keeps to detect changes. */
     public int maxKeys() {
         return Math.clamp(memoryBytes / BYTES_PER_KEY, 0, Integer.MAX_VALUE);
     }
 
     /**
-     * Returns the target size of a segment. It is a small fraction of every limit, because segments are deleted as a
-     * whole.
+     * Returns the target size of a history segment (one file). It is a small fraction of the memory and disk limits,
+     * because segments are deleted as a whole.
      */
     long segmentBytes() {
         return Math.min(2 * MIB, Math.min(memoryBytes, diskBytes) / 8);

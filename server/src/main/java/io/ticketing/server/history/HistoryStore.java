@@ -21,8 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the segments of a server's history. The newest segments are in memory, and are also written to a directory if
- * one is configured. Instants use the server's monotonic clock. Use it from one thread, which may block on the disk.
+ * Stores a server's history as segments, each of which is a self-contained recording of one period. The newest segments
+ * are in memory, and are also written to a directory if one is configured. Instants use the server's monotonic clock.
+ * Use it from one thread, which may block on the disk.
  */
 public final class HistoryStore implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryStore.class);
@@ -45,15 +46,15 @@ public final class HistoryStore implements AutoCloseable {
         this.directory = limits.directory().map(path -> new HistoryDirectory(path, limits, freeBytes));
     }
 
-    /** Returns whether the next segment is due, which must begin with a block that contains the full state. */
+    /** Returns whether it is time to start a new history segment. Its first block must contain all keys. */
     public boolean isSegmentDue(long nowNanos) {
         return nowNanos >= nextSegmentNanos
                 || (!memory.isEmpty() && memory.lastEntry().getValue().bytes().size() >= fullAtBytes);
     }
 
     /**
-     * Adds the next block, and deletes the segments that exceed the limits. A disk failure is logged, and the write is
-     * retried later.
+     * Appends a block of recorded data, and deletes the oldest segments that exceed the limits. A block that contains
+     * the full state starts a new segment. A disk failure is logged, and the write is retried later.
      */
     public void add(SignalBlock block) throws IOException {
         if (block.isWhole()) {
@@ -79,8 +80,8 @@ public final class HistoryStore implements AutoCloseable {
         RecordingHeader header = new RecordingHeader(whole.lastNanos(), whole.wallMillis());
         Segment segment = new Segment(header, ByteString.copyFrom(RecordingFormat.CURRENT.encode(header))).with(whole);
         long bytes = segment.bytes().size();
-        // Reserve at least half of each segment for changes, so that repeating a large table does not become most of
-        // the work.
+        // Each segment starts with the whole lock table. Reserve at least half of the segment for changes, so that
+        // repeating a large table does not become most of the work.
         fullAtBytes = bytes + Math.max(bytes, limits.segmentBytes());
         if (fullAtBytes > limits.memoryBytes()) {
             LOG.warn(

@@ -7,7 +7,8 @@ import io.ticketing.recording.SignalBlock;
 import java.io.IOException;
 
 /**
- * A period of the history. It begins with all keys, so it is a valid recording by itself.
+ * The recorded data for one period of a server's history. It begins with the state of all keys, so it can be replayed
+ * without earlier segments.
  *
  * @param bytes the contents of the segment's file, including the header
  */
@@ -21,8 +22,8 @@ record Segment(RecordingHeader header, ByteString bytes) {
     }
 
     /**
-     * Returns a copy that is stored in a few large pieces. With one piece per small block, a segment takes a third more
-     * heap than the limit accounts for.
+     * Returns a copy whose bytes are in a few large arrays. With one array for each small appended block, a segment
+     * takes a third more heap than the memory limit accounts for.
      */
     Segment compacted() throws IOException {
         return new Segment(header, ByteString.readFrom(bytes.newInput()));

@@ -39,7 +39,10 @@ public final class SegmentReader {
         }
     }
 
-    /** Leaves a segment as it is unless it has an intact header of format 2. The observer shows what it cannot read as a gap. */
+    /**
+     * Converts the segment's header to recording format 1, and turns on the conversion of its blocks. A segment without
+     * an intact header of format 2 is sent unchanged, and the observer shows a period that it cannot read as missing.
+     */
     private void convertHeader() {
         ByteString stored = read(RecordingHeader.BYTES);
         offset = 0;
@@ -68,7 +71,10 @@ public final class SegmentReader {
         return piece;
     }
 
-    /** Returns nothing at a damaged block. That ends the segment early, which the observer shows as a gap. */
+    /**
+     * Reads the next block and converts it to recording format 1. Returns no bytes if the block is damaged, which ends
+     * the segment early; the observer then shows the rest of that period as missing.
+     */
     private ByteString convertNextBlock() {
         ByteBuffer head = read(Block.HEAD_BYTES).asReadOnlyByteBuffer();
         if (head.remaining() < Block.HEAD_BYTES || head.getLong() != Block.MARK) {

@@ -1,4 +1,7 @@
-/** Keeps a server's recent observer data as recordings, in memory and on disk. See {@code docs/going-back.md}. */
+/**
+ * Keeps a server's recent keys, events and statistics in memory and on disk, so that an observer can replay them later.
+ * See {@code docs/going-back.md}.
+ */
 @NullMarked
 package io.ticketing.server.history;
 

@@ -12,12 +12,15 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Derives liveness and readiness from samples of the lock loop. A server is live while its loop responds. It is ready
- * when it serves clients and, as a follower, knows a leader and has applied everything that was committed at the
- * previous sample.
+ * Derives liveness and readiness from periodic samples of the server's state. A server is live while the lock table's
+ * thread responds. It is ready when it serves clients and, as a follower, knows a leader and has applied everything
+ * that was committed at the previous sample.
  */
 final class HealthCheck {
-    /** The server is not live if its loop has not responded for this long. Either the loop or the machine hangs. */
+    /**
+     * The server is not live if the lock table's thread has not responded for this long. Either that thread or the
+     * machine hangs.
+     */
     static final long HANGING_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private HealthCheck() {}
@@ -25,7 +28,8 @@ final class HealthCheck {
     /**
      * Checks liveness.
      *
-     * @param ageNanos the age of the newest sample, or the time since startup if there is no sample yet
+     * @param ageNanos the time since the lock table's thread last responded, or since startup if it has not responded
+     *     yet
      */
     static Health live(long ageNanos) {
         return new Health(

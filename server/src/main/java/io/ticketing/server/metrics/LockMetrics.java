@@ -16,16 +16,16 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Collects the metrics of locks and clients: the outcomes of requests and their durations. Use it only on the loop
- * thread.
+ * Collects the metrics of locks and clients: the outcomes of requests and their durations. Use it only on the lock
+ * table's thread.
  */
 final class LockMetrics implements LockWatcher {
     private static final List<MatrixRow> REFUSING =
             List.of(MatrixRow.A3, MatrixRow.A4, MatrixRow.A5, MatrixRow.R3, MatrixRow.R4);
 
     /**
-     * Clients release this token as a keep-alive, so its refusal does not indicate a lost lock. See "idle connections"
-     * in {@code docs/wire.md}.
+     * Clients send a release with this fencing token as a keep-alive, so a refusal of such a release does not indicate
+     * a lost lock. See "idle connections" in {@code docs/wire.md}.
      */
     private static final long PROBE_TOKEN = -1L;
 
@@ -44,15 +44,18 @@ final class LockMetrics implements LockWatcher {
 
     /** Why a key was granted. */
     enum GrantCause {
-        /** The key was free (row A1). */
+        /** The key was free (case A1 in {@code docs/matrix.md}). */
         FREE,
-        /** The previous lease had expired (row A2). */
+        /** The previous lease had expired (case A2 in {@code docs/matrix.md}). */
         TAKEOVER,
-        /** The key was handed over after a release (row A4). */
+        /** A waiter got the key when the holder released it (case A4 in {@code docs/matrix.md}). */
         RELEASE,
-        /** The key was handed over when the lease expired (row A4). */
+        /** A waiter got the key when the holder's lease expired (case A4 in {@code docs/matrix.md}). */
         EXPIRY,
-        /** The key was handed over because an earlier waiter timed out or a connection closed (row A4). */
+        /**
+         * A waiter got the key because an earlier waiter timed out or a connection closed (case A4 in
+         * {@code docs/matrix.md}).
+         */
         OTHER
     }
 

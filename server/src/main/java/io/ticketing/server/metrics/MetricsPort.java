@@ -14,13 +14,14 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Serves metrics and health checks over plain HTTP, on its own thread. Responses are built from samples and never wait
- * for the lock loop. Slow and excess connections are closed. One thread opens and closes the port.
+ * Serves metrics and health checks over plain HTTP, on its own thread. Responses are built from periodically sampled
+ * values and never wait for the lock table's thread. Slow and excess connections are closed. One thread opens and
+ * closes the port.
  */
 public final class MetricsPort implements AutoCloseable {
-    /** Further connections are closed immediately. */
+    /** The maximum number of open HTTP connections. Further connections are closed immediately. */
     static final int MAX_CONNECTIONS = 64;
-    /** A connection is closed after this time, whether or not it has been answered. */
+    /** An HTTP connection is closed after this time, whether or not its request has been answered. */
     static final long CONNECTION_TIMEOUT_SECONDS = 10;
 
     private static final long SAMPLE_EVERY_MILLIS = 1_000;

@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Samples the lock loop and keeps the two newest samples. At most one read is pending, so tasks do not pile up on a
- * loop that hangs. This class is thread-safe.
+ * Reads the metrics on the lock table's thread, and keeps the two newest samples. At most one read is pending, so tasks
+ * do not pile up if that thread hangs. This class is thread-safe.
  */
 final class Sampler {
     private final AbstractLockLoop loop;

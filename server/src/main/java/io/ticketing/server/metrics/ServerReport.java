@@ -21,8 +21,8 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
- * Builds a server's metrics and health results from samples and from the JVM. It never waits for the lock loop. This
- * class is thread-safe.
+ * Builds a server's metrics and health results from periodically sampled values and from the JVM. It never waits for
+ * the lock table's thread. This class is thread-safe.
  */
 public final class ServerReport {
     final Sampler sampler;
@@ -36,8 +36,8 @@ public final class ServerReport {
     private volatile ServerPhase phase = ServerPhase.STARTING;
 
     /**
-     * Creates a report. {@code observers} and {@code log} are called on any thread; {@code log} is empty unless a log
-     * is open.
+     * Creates a report. {@code observers} and {@code log} are called on any thread; {@code log} supplies an empty value
+     * unless a Raft log is open.
      */
     public ServerReport(
             StatisticsSource figures,

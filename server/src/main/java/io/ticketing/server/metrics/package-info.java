@@ -1,6 +1,6 @@
 /**
- * Serves metrics and health checks over HTTP. The lock loop is sampled once a second and never waits for an HTTP
- * client. See {@code docs/monitoring.md}.
+ * Serves metrics and health checks over HTTP. The values are read once a second on the lock table's thread, which never
+ * waits for an HTTP client. See {@code docs/monitoring.md}.
  */
 @NullMarked
 package io.ticketing.server.metrics;

@@ -6,14 +6,17 @@ import java.lang.management.ManagementFactory;
 import java.util.Optional;
 
 /**
- * The file descriptors of this process. Each connection uses one, and clients must not use up those that the log, the
- * other nodes, observers and metrics need.
+ * The file descriptors of this process. Each connection uses one, and clients must not use up those that the Raft log,
+ * the other nodes, observers and metrics need.
  *
  * @param limit the operating system's limit, or {@link Long#MAX_VALUE} if it has none
  * @param open the number in use before the server starts
  */
 public record FileHandles(long limit, long open) {
-    /** The descriptors kept back for the log's files and for the maximum number of connections on all other ports. */
+    /**
+     * The file descriptors kept back for the Raft log's files and for the maximum number of connections on all ports
+     * other than the client ports.
+     */
     private static final long RESERVE = 384;
 
     public static FileHandles ofThisProcess() {
@@ -24,8 +27,8 @@ public record FileHandles(long limit, long open) {
     }
 
     /**
-     * Lowers the connection limit to the number of spare descriptors. If very few are free, clients get a quarter of
-     * them.
+     * Returns the limits with the connection limit lowered to the number of spare file descriptors. If very few
+     * descriptors are free, clients get a quarter of the free ones.
      */
     public LockLimits fit(LockLimits wanted) {
         long free = limit - open;

@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the addresses of the connections that appear in the event ring, including a bounded number of closed
- * connections. The lock loop writes it, and the observers' loop reads it.
+ * Remembers the addresses of client connections, including a bounded number of closed ones, so that events can show
+ * which client caused them. The lock table's thread writes this object, and the observer port's thread reads it.
  */
 final class ConnectionNames implements LockWatcher {
     private static final int CLOSED_KEPT = 16_384;
@@ -23,14 +23,14 @@ final class ConnectionNames implements LockWatcher {
     private final ArrayDeque<Long> closed = new ArrayDeque<>();
     private final OwnerSeries series = new OwnerSeries();
     /**
-     * False for a server that started with an empty table. Such a server has no inherited holders, so it need not
-     * inspect each acquire.
+     * Whether the lock table may contain locks that an earlier leader or server process granted. If it cannot, no
+     * holder needs to be matched to a new connection, and acquires are not inspected.
      */
     private boolean inheritsHolders;
 
     /**
-     * Takes note of the initial state, because a single server loads its locks from disk before any watcher is
-     * registered.
+     * Records whether the lock table already contains keys. A single server loads its locks from disk before this
+     * watcher is registered, so the watcher is not notified of those locks.
      */
     void beginWith(LockState state) {
         inheritsHolders = state.keyCount() > 0;
@@ -51,8 +51,8 @@ final class ConnectionNames implements LockWatcher {
     }
 
     /**
-     * Returns whether this is an open connection on wire 0.3. On wire 0.4 an owner belongs to one connection, so it
-     * cannot identify the client's next connection.
+     * Returns whether this connection is open and uses wire protocol 0.3, where the client chooses its owner ids. On
+     * wire 0.4 an owner id belongs to one connection, so it cannot identify the client's next connection.
      */
     private boolean choosesOwners(long number) {
         ConnectionInfo connection = find(number);

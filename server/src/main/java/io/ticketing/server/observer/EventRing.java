@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A ring buffer of the newest requests and outcomes. The lock loop writes it, and any thread may read it. A slow reader
- * can tell from the sequence numbers how many events were overwritten.
+ * A ring buffer of the newest lock requests and their outcomes. The lock table's thread writes it, and any thread may
+ * read it. A slow reader can tell from the sequence numbers how many events were overwritten.
  */
 final class EventRing implements LockWatcher {
     private final AtomicReferenceArray<@Nullable RingEntry> slots;

@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Encodes the events of one tick. Subscribers with the same position and filter share the same encoded bytes, and all
- * subscribers share one budget of batches. This bounds the server's work, regardless of its load and the number of
- * subscribers. Use it only on the observers' loop.
+ * Encodes the events that are sent to subscribers in one tick (one periodic round of sending). Subscribers that need
+ * the same events share the same encoded bytes, and the number of batches per tick is limited for all subscribers
+ * together. This bounds the server's work, regardless of its load and the number of subscribers. Use it only on the
+ * observer port's thread.
  */
 final class EventRound {
     private static final int BATCH_EVENTS = 1_000;
@@ -36,9 +37,9 @@ final class EventRound {
     record Slice(long first, long next, byte[] encoded) {}
 
     /**
-     * Creates the round for the current tick.
+     * Prepares to send the events that the ring buffer contains now.
      *
-     * @param newestBefore the sequence number of the newest event at the previous tick
+     * @param newestBefore the sequence number of the newest event when events were last due to be sent
      */
     EventRound(EventRing ring, EventTranslator translator, int subscribers, long newestBefore) {
         this.ring = ring;
@@ -49,40 +50,49 @@ final class EventRound {
         this.isOverloaded = newest - newestBefore > (long) batchesForEach * BATCH_EVENTS;
     }
 
-    /** Returns the sequence number of the oldest event that was available when the round began. */
+    /** Returns the sequence number of the oldest event that was in the ring buffer when this object was created. */
     long oldest() {
         return oldest;
     }
 
-    /** Returns the sequence number of the newest event in this round. */
+    /** Returns the sequence number of the newest event when this object was created. */
     long newest() {
         return newest;
     }
 
-    /** Returns whether more events happened in this tick than a subscriber can be sent in one tick. */
+    /**
+     * Returns whether more events have happened since the previous round of sending than one subscriber can be sent in
+     * a round.
+     */
     boolean isOverloaded() {
         return isOverloaded;
     }
 
-    /** Returns whether a subscriber at this position has missed events and cannot catch up. */
+    /** Returns whether a subscriber that needs this sequence number next has missed events and cannot catch up. */
     boolean overruns(long sequence) {
         return isOverloaded && sequence < oldest;
     }
 
     /**
-     * Returns how many batches a subscriber at this position gets. A subscriber that cannot catch up gets only one,
-     * because more would help little.
+     * Returns how many batches of events to send to a subscriber that needs this sequence number next. A subscriber
+     * that cannot catch up gets only one batch, because more would help little.
      */
     int batchesFrom(long sequence) {
         return overruns(sequence) ? 1 : batchesForEach;
     }
 
-    /** Returns the events from this position on, or from the oldest available event if that is later. */
+    /**
+     * Returns one batch of events that starts at this sequence number, or at the oldest available event if that is
+     * later.
+     */
     Slice sliceFrom(long sequence, EventSelection selection) {
         return slices.computeIfAbsent(new Start(Math.max(sequence, oldest), selection), this::read);
     }
 
-    /** Copies all entries before translating any, because the lock loop may be about to overwrite the oldest ones. */
+    /**
+     * Reads and encodes one batch of events. All events are copied from the ring buffer before any is converted,
+     * because the lock table's thread may be about to overwrite the oldest ones.
+     */
     private Slice read(Start start) {
         List<RingEntry> entries = new ArrayList<>();
         long next = start.sequence();

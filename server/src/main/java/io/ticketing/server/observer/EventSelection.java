@@ -7,7 +7,11 @@ import io.ticketing.observer.proto.Row;
 import java.util.HashSet;
 import java.util.Set;
 
-/** A subscriber's event filter. An empty set matches everything. This record is immutable. */
+/**
+ * A subscriber's event filter. An empty set matches everything. This record is immutable.
+ *
+ * @param rows the wanted cases of the lock specification in {@code docs/matrix.md}, such as A1
+ */
 record EventSelection(Set<Row> rows, Set<ByteString> keys, ByteString keyPrefix) {
     static EventSelection of(EventFilter filter) {
         return new EventSelection(

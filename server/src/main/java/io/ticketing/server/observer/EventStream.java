@@ -15,8 +15,8 @@ import java.io.UncheckedIOException;
 import java.util.function.Supplier;
 
 /**
- * Sends events to one subscriber. It pauses while the subscriber is not reading, and reports how many events the ring
- * has overwritten in the meantime.
+ * Sends events to one subscriber. It pauses while the subscriber is not reading, and then tells the subscriber how many
+ * events were overwritten in the server's ring buffer in the meantime.
  */
 final class EventStream {
     private static final int HEAD_BYTES = 64;
@@ -64,8 +64,8 @@ final class EventStream {
     }
 
     /**
-     * Returns whether the stream has yet to start with the ring's older events, and can postpone that without losing
-     * new events.
+     * Returns whether sending can be postponed. That is the case if the subscriber asked for the buffered older events,
+     * none has been sent yet, and the events since its subscription are in no danger of being overwritten.
      */
     boolean canWait() {
         return startsAtOldest && next > 1 && ring.published() - next < ring.capacity() / 4;
@@ -115,8 +115,8 @@ final class EventStream {
     }
 
     /**
-     * Wraps the shared bytes in an {@link ObserverReply} without copying them. This works because protobuf merges two
-     * concatenated messages into one.
+     * Builds an {@link ObserverReply} from this subscriber's own fields and the encoded events that all subscribers
+     * share, without copying the events. This works because protobuf merges two concatenated messages into one.
      */
     private static ByteBuf replyOf(EventBatch own, byte[] shared) {
         ByteArrayOutputStream head = new ByteArrayOutputStream();

@@ -11,7 +11,7 @@ import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.Requester;
 import io.ticketing.server.loop.ConnectionInfo;
 
-/** Converts the ring's entries to the events of the observer protocol. */
+/** Converts the requests and outcomes in the event ring buffer to event messages of the observer protocol. */
 final class EventTranslator {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
     private static final long NANOS_PER_MILLI = 1_000_000L;

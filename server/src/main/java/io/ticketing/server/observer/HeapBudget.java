@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Decides which subscribers must be refused for lack of heap, so that observing a server cannot crash it. Use it only
- * on the observers' loop.
+ * Decides which subscribers must be refused because copies of their keys would not fit into the heap, so that observing
+ * a server cannot crash it. Use it only on the observer port's thread.
  */
 final class HeapBudget {
     /**
@@ -52,7 +52,10 @@ final class HeapBudget {
         return refused;
     }
 
-    /** A fast check that avoids counting each subscriber's rows, which would require a pass over all rows. */
+    /**
+     * Returns whether the keys of all subscribers together fit into the heap. This is a fast check: counting the keys
+     * of each subscriber would require a pass over all copied keys.
+     */
     private boolean allFit(Collection<Subscriber> subscribers) {
         boolean anyWantsAll =
                 subscribers.stream().anyMatch(each -> each.state.scope().isAll());
@@ -66,7 +69,10 @@ final class HeapBudget {
         return scope.prefixes().isEmpty() || (!scope.isAll() && copiedKeysOf(scope) <= FEW_KEYS);
     }
 
-    /** Returns how many keys the scope needs. For a prefix, only the keys that have been read so far can be counted. */
+    /**
+     * Returns how many keys must be copied from the lock table for this key filter. For a prefix, only the keys that
+     * have been copied so far can be counted.
+     */
     private long copiedKeysOf(KeyScope scope) {
         return scope.isAll()
                 ? mirror.keysInAll()
@@ -74,8 +80,8 @@ final class HeapBudget {
     }
 
     /**
-     * Returns how many sent keys to count for a subscriber. A few keys count as none, because a subscriber that is
-     * never refused could otherwise keep {@link #allFit} false forever.
+     * Returns how many keys sent to this subscriber count against the heap. With a filter, up to {@link #FEW_KEYS} keys
+     * count as 0. Such a subscriber is never refused, so it could otherwise keep {@link #allFit} false forever.
      */
     private int sentKeysOf(Subscriber subscriber) {
         int keys = subscriber.state.sentKeysOf(mirror.keysInAll());

@@ -7,12 +7,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes since the previous sample, which the observers' loop passes to the history's thread. This record is
- * immutable.
+ * The events and key changes since the previous sample. The observer port's thread passes them to the thread that
+ * writes the server's history. This record is immutable.
  *
  * @param missed the number of events that were skipped before the first event
  * @param changed the changed keys, or null if the rate limit postpones them to a later sample
- * @param all all keys if a segment begins or this node has become the leader; otherwise null
+ * @param all all keys if a new history segment begins or this node has become the leader; otherwise null
  */
 record HistorySample(
         NodeFigures figures,
@@ -22,8 +22,8 @@ record HistorySample(
         List<Key> gone,
         @Nullable List<KeySnapshot> all) {
     /**
-     * Returns whether the node is a single server or the leader. Consoles show the keys of no other node, so the
-     * history does not keep those.
+     * Returns whether the node is a single server or the leader. The history stores keys only while this is true,
+     * because consoles never show a follower's keys.
      */
     static boolean isLeaderOrSingle(NodeFigures figures) {
         return figures.getRole() == Role.ROLE_SINGLE || figures.getRole() == Role.ROLE_LEADER;

@@ -17,9 +17,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes a sample for the history twice a second. The history's rate limits each sample, so that the cost does not grow
- * with the load. During a burst, events wait in the ring and changed keys wait in a set. The sampler has its own
- * bounded feed and mirror. Use it only on the observers' loop.
+ * Collects new events and changed keys for the server's history twice a second. {@code --history-rate} limits how much
+ * is collected, so that the cost does not grow with the load. During a burst, the remaining events stay in the ring
+ * buffer and the remaining changed keys in a set. The sampler keeps its own size-limited copy of the lock table. Use it
+ * only on the observer port's thread.
  */
 final class HistorySampler {
     private static final Logger LOG = LoggerFactory.getLogger(HistorySampler.class);
@@ -32,7 +33,10 @@ final class HistorySampler {
     private final HistoryWriter writer;
     private final HistoryLimits limits;
 
-    /** The changed keys, each mapped to whether the history contains an older state of it. */
+    /**
+     * The keys that have changed since they were last written to the history. A key maps to true if the history
+     * contains an older state of that key.
+     */
     private Map<Key, Boolean> pending = new HashMap<>();
 
     private @Nullable NodeFigures last;
@@ -49,7 +53,7 @@ final class HistorySampler {
         this.limits = limits;
     }
 
-    /** Returns the feed, which must be used only on the lock loop. */
+    /** Returns the tracker of changed keys, which must be used only on the lock table's thread. */
     StateFeed feed() {
         return feed;
     }
@@ -63,11 +67,13 @@ final class HistorySampler {
     }
 
     /**
-     * Applies a batch from the feed, and takes a sample if the batch is complete.
+     * Applies a batch of changed keys to the sampler's copy of the lock table. If no further batch is pending, it
+     * passes a sample to the history.
      *
-     * @param figures the statistics at the time of the batch
-     * @param newestEvent the newest event at that time; later events are held back, because a reader would assume that
-     *     a wait has ended if the sample's keys do not show it
+     * @param figures the server's statistics when the batch was read
+     * @param newestEvent the sequence number of the newest event at that time. Later events are left for the next
+     *     sample: a reader that sees a request being queued, but no such waiter in the sample's keys, would assume that
+     *     the wait has ended.
      */
     void accept(RowBatch batch, NodeFigures figures, long newestEvent) {
         mirror.apply(batch);
@@ -135,8 +141,8 @@ final class HistorySampler {
 
     private List<RingEntry> takeEvents(long newest, int max) {
         if (nextEvent < ring.oldest()) {
-            // The ring has overrun the sampler, so the server is very busy. Keep only a few recent events, because more
-            // would cost CPU and add little.
+            // Events were overwritten before they could be sampled, so the server is very busy. Keep only a few recent
+            // events, because more would cost CPU and add little.
             nextEvent = Math.max(ring.oldest(), newest - max / 50);
         }
         List<RingEntry> events = new ArrayList<>();

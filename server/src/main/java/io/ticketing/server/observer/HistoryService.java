@@ -7,8 +7,8 @@ import io.ticketing.server.loop.AbstractLockLoop;
 import java.util.Set;
 
 /**
- * Keeps the server's history, whether or not observers are connected, and sends it to observers on request. Use it only
- * on the observers' loop.
+ * Records the server's history (its recent keys, events and statistics), whether or not observers are connected, and
+ * sends the history to observers on request. Use it only on the observer port's thread.
  */
 final class HistoryService {
     private final AbstractLockLoop lockLoop;
@@ -32,7 +32,12 @@ final class HistoryService {
         sampleIfDue();
     }
 
-    /** Does the work of one tick, given the owner series whose connection has changed since the last tick. */
+    /**
+     * Takes a sample for the history if one is due. It is called periodically.
+     *
+     * @param changedSeries the clients that have gained or lost a connection since the last call, each identified by
+     *     the upper 32 bits of its owner ids
+     */
     void tick(Set<Long> changedSeries) {
         sampler.mirror().seriesChanged(changedSeries);
         sampleIfDue();
@@ -49,7 +54,9 @@ final class HistoryService {
         isWaitingForLockLoop = true;
     }
 
-    /** Starts again from all keys, because a sample may have been lost when the heap ran out. */
+    /**
+     * Rereads all keys and starts a new history segment, because some changes may have been lost when the heap ran out.
+     */
     void recover() {
         writer.sampleWasLost();
         readAllKeys();
@@ -68,7 +75,7 @@ final class HistoryService {
         return writer.ageMillis(lockLoop.nowNanos());
     }
 
-    /** Writes what is still pending, and stops asking the lock loop. */
+    /** Writes the pending changes to the history, and stops polling the lock table. */
     void stop() {
         stopped = true;
         sampler.finish(reader.clock());

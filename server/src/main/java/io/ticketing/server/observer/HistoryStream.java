@@ -11,8 +11,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends history segments to one observer. Each part is sent only after the previous part has been written, so a slow
- * reader ties up only one part. Use it only on the history's thread.
+ * Sends history segments to one observer in chunks. Each chunk is sent only after the previous chunk has been written,
+ * so a slow reader ties up the memory of only one chunk. Use it only on the history's thread.
  */
 final class HistoryStream {
     private static final int PART_BYTES = 64 * 1024;

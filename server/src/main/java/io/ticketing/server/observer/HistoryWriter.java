@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Converts samples to the signals that an observer would have recorded, and adds them to the history. It is called on
- * the observers' loop, and does its work on the history's thread.
+ * Adds sampled keys, events and statistics to the server's history, in the same format in which an observer would have
+ * recorded them. It is called on the observer port's thread, and does its work on the history's own thread.
  */
 final class HistoryWriter {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryWriter.class);
@@ -41,7 +41,10 @@ final class HistoryWriter {
     private final AtomicBoolean needsFullState = new AtomicBoolean(true);
     private volatile OptionalLong startNanos = OptionalLong.empty();
     private @Nullable NodeFigures last;
-    /** Whether some key changes were lost. Only a new segment, which starts with all keys, repairs that. */
+    /**
+     * Whether some key changes are missing from the history. Only a new history segment, which starts with all keys,
+     * repairs that.
+     */
     private boolean lacksChanges;
 
     HistoryWriter(HistoryStore history, Executor thread, Signal.Connected welcome, ConnectionNames names) {
@@ -58,7 +61,7 @@ final class HistoryWriter {
     }
 
     /**
-     * Returns whether the next sample must contain all keys, and clears that request. It is true once for each segment.
+     * Returns whether the next sample must contain all keys because a new history segment is due, and resets that flag.
      */
     boolean takeFullStateRequest() {
         return needsFullState.getAndSet(false);
@@ -89,7 +92,7 @@ final class HistoryWriter {
         waiting.incrementAndGet();
     }
 
-    /** Requests a new segment with all keys, to make up for the key changes in a lost sample. */
+    /** Requests a new history segment, which starts with all keys, to make up for the key changes in a lost sample. */
     void sampleWasLost() {
         thread.execute(this::requestFullState);
     }
@@ -132,8 +135,9 @@ final class HistoryWriter {
     }
 
     /**
-     * Returns the entries for a sample. A reader accepts events only from the leader, so events are placed after the
-     * statistics of a new leader and before the statistics of a former leader.
+     * Converts a sample to history entries. A reader of the history accepts events only from a node whose latest
+     * statistics show it as the leader. The events are therefore placed before the sample's statistics if the node was
+     * already the leader, and after them otherwise.
      */
     private List<SignalEntry> news(HistorySample sample) {
         NodeFigures figures = sample.figures();
@@ -185,8 +189,8 @@ final class HistoryWriter {
     }
 
     /**
-     * Returns a list that translates each key on access. Translating all keys at once would put another copy of the
-     * table on the heap.
+     * Returns a list that converts each key when it is accessed. Converting all keys at once would put another copy of
+     * the lock table on the heap.
      */
     private List<ReportedKey> keys(List<KeySnapshot> rows, Clock clock) {
         MessageDecoder reader = reader(clock);

@@ -8,10 +8,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The keys that are copied from the lock table for observers, so that observing a few keys does not copy a million.
- * This record is immutable.
+ * A filter for the keys that are copied from the lock table for observers, so that observing a few keys does not copy a
+ * million. This record is immutable.
  *
- * @param prefixes includes the keys that begin with one of these prefixes
+ * @param prefixes a key is included if it begins with one of these prefixes
  * @param includesContended whether the keys with waiters are included too
  */
 record KeyScope(Set<ByteString> prefixes, boolean includesContended) {
@@ -36,7 +36,7 @@ record KeyScope(Set<ByteString> prefixes, boolean includesContended) {
                 includesContended || other.includesContended);
     }
 
-    /** Returns whether adding the other scope would leave this scope unchanged. */
+    /** Returns whether merging the other key filter into this one would leave this filter unchanged. */
     boolean includes(KeyScope other) {
         return equals(with(other));
     }

@@ -8,7 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one key when the feed read it. This record is immutable, so it can be passed between threads.
+ * The state of one key when it was read from the lock table. This record is immutable, so it can be passed between
+ * threads.
  *
  * @param wasExpired whether the lease had ended; it distinguishes two snapshots that are otherwise equal
  * @param holderConnection the holder's connection, open or closed; null if the key has no holder

@@ -10,16 +10,19 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Indexes the keys of a {@link Mirror} by holder. A holder is a connection to this server or, for a lock that an
- * earlier leader granted, an {@link OwnerSeries}. Clients connect and disconnect too often to scan the table each time.
- * This class is not thread-safe.
+ * Indexes the keys in the observers' copy of the lock table by holder. A holder is identified by its connection to this
+ * server or, for a lock that an earlier leader granted, by the upper 32 bits of its owner id (see {@link OwnerSeries}).
+ * Clients connect and disconnect too often to scan the table each time. This class is not thread-safe.
  */
 final class KeysByHolder {
     private final Map<Origin, Set<Key>> keys = new HashMap<>();
 
     private record Origin(boolean isSeries, long number) {}
 
-    /** Updates the index after a key has changed. Null means that the key is not in the mirror. */
+    /**
+     * Updates the index after a key has changed. {@code before} is null for a new key, and {@code after} is null for a
+     * removed key.
+     */
     void changed(Key key, @Nullable KeySnapshot before, @Nullable KeySnapshot after) {
         Origin from = originOf(before);
         Origin to = originOf(after);

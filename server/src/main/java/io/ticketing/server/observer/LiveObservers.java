@@ -16,11 +16,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the connected observers. At each tick it asks the lock loop what has changed, with one request at a time, and sends each
- * subscriber what is due. It keeps a mirror of the table only while a subscriber wants keys. Use it only on the observers' loop.
+ * Serves the connected observers. It periodically asks the lock table's thread what has changed, with one request at a
+ * time, and sends each subscriber what is due. It keeps a copy of the lock table (the mirror) only while a subscriber
+ * wants keys. Use it only on the observer port's thread.
  */
 final class LiveObservers {
-    /** This many ticks are skipped after a tick in which the server was too busy for its observers to follow. */
+    /**
+     * The number of ticks (periodic rounds of sending) to skip when the server produces events so fast that no observer
+     * can receive them all anyway.
+     */
     static final int SKIPPED_TICKS = 3;
 
     private static final long HEARTBEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(ObserverHub.HEARTBEAT_MILLIS);
@@ -55,12 +59,18 @@ final class LiveObservers {
         this.budget = new HeapBudget(heap, mirror);
     }
 
-    /** Returns the feed that the lock loop must notify of changes. */
+    /** Returns the tracker of changed keys, which must be registered as a watcher of the lock table. */
     StateFeed feed() {
         return feed;
     }
 
-    /** Does the work of one tick, given the owner series whose connection has changed since the last tick. */
+    /**
+     * Asks the lock table's thread for changes to send to the subscribers, unless this call is skipped because of
+     * overload. It is called periodically.
+     *
+     * @param changedSeries the clients that have gained or lost a connection since the last call, each identified by
+     *     the upper 32 bits of its owner ids
+     */
     void tick(Set<Long> changedSeries) {
         reportFinalStateSent();
         mirror.seriesChanged(changedSeries);
@@ -73,17 +83,20 @@ final class LiveObservers {
         }
     }
 
-    /** Stops asking the lock loop. */
+    /** Stops polling the lock table for changes. */
     void stop() {
         stopped = true;
     }
 
-    /** Frees the mirror after the heap ran out. This method allocates nothing. */
+    /** Discards the observers' copy of the lock table after the heap ran out. This method allocates nothing. */
     void dropMirror() {
         mirror.dropRows();
     }
 
-    /** Disconnects the observers of keys, whose copies are wrong after {@link #dropMirror}. */
+    /**
+     * Disconnects the observers that subscribe to keys. They cannot be kept up to date after {@link #dropMirror} has
+     * discarded the server's copy of the lock table.
+     */
     void refuseObserversOfKeys() {
         subscribers.values().stream()
                 .filter(subscriber -> subscriber.state.isSubscribed())
@@ -93,9 +106,9 @@ final class LiveObservers {
     }
 
     /**
-     * Makes the feed reread the table when the subscribers need other keys. A wider scope waits for the current reading
-     * to finish, because a stream of new subscribers would otherwise restart it forever. A narrower scope applies at
-     * once, because the keys of a departed subscriber may not fit into the heap.
+     * Starts copying the lock table again when the subscribers need a different set of keys. A larger set waits until
+     * the current copying has finished, because a stream of new subscribers would otherwise restart the copying
+     * forever. A smaller set applies at once, because the keys of a departed subscriber may not fit into the heap.
      */
     private void mirrorIfWanted() {
         KeyScope wanted = subscribers.values().stream()
@@ -118,9 +131,10 @@ final class LiveObservers {
     }
 
     /**
-     * Sends the final state without pauses. The caller must already have told the lock loop to freeze its table.
+     * Starts sending the lock table's last state before shutdown, ignoring the subscribers' update intervals. The
+     * caller must already have asked for the table to be frozen.
      *
-     * @param sent runs at least once, when every observer has the final state
+     * @param sent runs at least once, when every observer has that last state
      */
     void sendFinalState(Runnable sent) {
         onFinalStateSent = sent;
@@ -149,8 +163,8 @@ final class LiveObservers {
     }
 
     /**
-     * Returns whether the lock loop has answered within the last heartbeat interval. If it has not, the observers' data
-     * may be stale.
+     * Returns whether the lock table's thread has answered within the last heartbeat interval. If it has not, the
+     * observers' data may be stale.
      */
     boolean isAlive() {
         return lockLoop.nowNanos() - servedNanos <= HEARTBEAT_NANOS;
@@ -204,7 +218,8 @@ final class LiveObservers {
             if (askedEpoch == epoch) {
                 serve(reading.batch(), reading.figures(), frozen);
             } else {
-                // The feed has restarted and will report all keys again, so only the closed connections are needed.
+                // Copying of the lock table has restarted since this request and will report all keys again, so only
+                // the closed connections are needed from this answer.
                 mirror.connectionsClosed(reading.batch().closed());
             }
         });
@@ -224,7 +239,7 @@ final class LiveObservers {
         mirror.apply(batch);
         budget.subscribersToRefuse(subscribers.values()).forEach(this::refuse);
         if (!batch.complete()) {
-            // Let the lock loop read the next batch while this batch is being sent.
+            // Let the lock table's thread read the next batch of keys while this batch is being sent.
             askForSubscribers();
         }
         if (!frozen) {

@@ -6,11 +6,17 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A copy of the lock table that is updated from a {@link StateFeed}. Use it only on the observers' loop. */
+/**
+ * A copy of the lock table, or of the keys that observers need, which is updated with batches of changed keys from a
+ * {@link StateFeed}. Use it only on the observer port's thread.
+ */
 final class Mirror {
     private final Listener listener;
     private KeyMap<KeySnapshot> rows = new KeyMap<>();
-    /** Built on first use, so that it does not slow down the first reading of the table. */
+    /**
+     * An index of the keys by holder. It is built on first use, so that it does not slow down the initial copying of
+     * the lock table.
+     */
     private @Nullable KeysByHolder byHolder;
 
     private KeyScope scope = KeyScope.NONE;
@@ -20,7 +26,7 @@ final class Mirror {
     private int keysInAll;
     private long changes;
 
-    /** Is called after a key in the mirror was added, removed or changed. */
+    /** Is called after a key in this copy of the lock table was added, removed or changed. */
     interface Listener {
         void changed(Key key, boolean wasThere);
     }
@@ -77,15 +83,18 @@ final class Mirror {
     }
 
     /**
-     * Reports as changed the inherited keys of these {@link OwnerSeries}, which have gained or lost their connection.
+     * Notifies the listener of the keys that an earlier leader granted to these clients, because the clients have
+     * gained or lost a connection.
+     *
+     * @param series the clients, each identified by the upper 32 bits of its owner ids
      */
     void seriesChanged(Set<Long> series) {
         series.forEach(each -> holderChanged(byHolder().ofSeries(each)));
     }
 
     /**
-     * Reports keys whose holder's connection has closed or been identified. Observers must see this although the table
-     * has not changed.
+     * Notifies the listener of keys whose holder has disconnected or has been matched to a new connection. Observers
+     * must be sent these keys again although the lock table has not changed.
      */
     private void holderChanged(Set<Key> keys) {
         keys.forEach(key -> listener.changed(key, true));
@@ -112,23 +121,32 @@ final class Mirror {
         expectRereading();
     }
 
-    /** Marks the mirror as incomplete. The existing rows stay and continue to be updated. */
+    /**
+     * Marks this copy of the lock table as incomplete, because the table is about to be read again. The existing keys
+     * stay and continue to be updated.
+     */
     void expectRereading() {
         shardsRead = 0;
         complete = false;
     }
 
-    /** Returns whether the shards that have been read contain all keys of this scope, and also the given keys. */
+    /**
+     * Returns whether the part of the lock table that has been copied so far omits none of the keys that match
+     * {@code wanted}, and none of {@code keys}.
+     */
     boolean covers(KeyScope wanted, Set<Key> keys) {
         return scope.includes(wanted) && (scope.isAll() || watched.containsAll(keys));
     }
 
-    /** Returns whether the whole table has been read once, after which the mirror receives only changes. */
+    /** Returns whether the whole lock table has been read once, after which this copy receives only changes. */
     boolean isComplete() {
         return complete;
     }
 
-    /** Returns the number of shards, counted from shard 0, that have been read and are being kept up to date. */
+    /**
+     * Returns how many shards (hash partitions) of the lock table, counted from shard 0, have been copied and are being
+     * kept up to date.
+     */
     int shardsRead() {
         return shardsRead;
     }

@@ -6,12 +6,12 @@ import io.ticketing.observer.proto.Role;
 /** Supplies a server's Raft state for its statistics. */
 @FunctionalInterface
 public interface NodeFacts {
-    /** The facts of a single server, which is its own leader and has no replicated state to checksum. */
+    /** Describes a single server, which is its own leader and has no replicated state to checksum. */
     NodeFacts SINGLE = figures -> figures.setRole(Role.ROLE_SINGLE).setLeaderSlot(0);
 
     /**
-     * Fills in the role, term, leader, indexes, checksum and followers. It is called on the lock loop, so it must be
-     * fast and must not block.
+     * Fills in the Raft role, term, leader, log indexes, state checksum and followers. It is called on the lock table's
+     * thread, so it must be fast and must not block.
      */
     void describe(NodeFigures.Builder figures);
 }

@@ -23,8 +23,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles one connection to the observer port. The observer must send Hello within ten seconds. Its requests affect
- * only what it is sent, never the locks.
+ * Handles one connection to the observer port. The observer must send a Hello message within ten seconds. An observer's
+ * requests affect only what that observer is sent, never the locks.
  */
 final class ObserverConnection extends SimpleChannelInboundHandler<ObserverRequest> {
     static final int PROTOCOL_VERSION = 1;
@@ -61,8 +61,8 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
     }
 
     /**
-     * Closes the connection without a refusal, because an observer that was merely slow would not reconnect after a
-     * refusal.
+     * Closes a connection whose Hello message did not arrive in time. No refusal is sent, because an observer that was
+     * merely slow would not reconnect after a refusal.
      */
     private void timeOut(ChannelHandlerContext context) {
         ended = true;
@@ -153,7 +153,10 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
                 .toString();
     }
 
-    /** Answers a ping unless the lock loop is stuck. The silence then tells the observer that its data is stale. */
+    /**
+     * Answers a ping unless the lock table's thread is stuck. The missing answer then tells the observer that its data
+     * is stale.
+     */
     private void pong(ChannelHandlerContext context, long id) {
         if (context.channel().isWritable() && hub.live().isAlive()) {
             var _ = write(
@@ -172,7 +175,10 @@ final class ObserverConnection extends SimpleChannelInboundHandler<ObserverReque
         end(context, reason, sentence);
     }
 
-    /** Tells a welcomed observer why it is being disconnected, so that it knows whether to reconnect. */
+    /**
+     * Tells an observer that has completed the handshake why it is being disconnected, so that it knows whether to
+     * reconnect.
+     */
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (!welcomed || ended) {

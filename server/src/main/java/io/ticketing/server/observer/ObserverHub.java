@@ -15,15 +15,21 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 
 /**
- * Connects the lock loop with its two consumers, {@link LiveObservers} and {@link HistoryService}. It owns what they share: the ring
- * of events, the names of connections, the tick, and the recovery from a full heap. Use it only on the observers' loop.
+ * Passes the lock table's changes to two consumers: the connected observers ({@link LiveObservers}) and the server's
+ * history ({@link HistoryService}). It owns what they share: the ring buffer of events, the addresses of client
+ * connections, the periodic tick, and the recovery from a full heap. Use it only on the observer port's thread.
  */
 final class ObserverHub implements StateReader {
-    /** The shortest time between two deltas to one observer. */
+    /**
+     * The interval at which changes are collected and sent, and so the shortest time between two updates to one
+     * observer.
+     */
     static final int TICK_MILLIS = 40;
     /** The server sends each observer something at least this often. */
     static final int HEARTBEAT_MILLIS = 1_000;
-    /** The number of recent events that can be read again. */
+    /**
+     * The capacity of the ring buffer of recent events, from which an observer can still get the events that it missed.
+     */
     static final int RING_EVENTS = 1 << 16;
 
     private final Executor observersLoop;
@@ -33,7 +39,10 @@ final class ObserverHub implements StateReader {
     private final EventRing ring;
     private final ConnectionNames names = new ConnectionNames();
     private final LiveObservers live;
-    /** Created once, because a tick on a full heap must not allocate before it is guarded. */
+    /**
+     * Created once, because allocating it for each call could throw OutOfMemoryError outside the code that handles that
+     * error.
+     */
     private final Runnable tick = this::tickConsumers;
 
     private Optional<HistoryService> history = Optional.empty();
@@ -54,7 +63,10 @@ final class ObserverHub implements StateReader {
         this.live = new LiveObservers(lockLoop, this, ring, names, heap);
     }
 
-    /** Starts watching the lock loop. From now on, call {@link #tick} every {@link #TICK_MILLIS}. */
+    /**
+     * Registers the watchers of the lock table. From now on, call {@link #tick} every {@link #TICK_MILLIS}
+     * milliseconds.
+     */
     void start() {
         lockLoop.execute(() -> {
             names.beginWith(lockLoop.state());
@@ -91,13 +103,16 @@ final class ObserverHub implements StateReader {
         live.tick(changedSeries);
     }
 
-    /** Starts {@link LiveObservers#sendFinalState} without waiting for the next tick. */
+    /**
+     * Starts sending observers the lock table's last state before shutdown, without waiting for the next periodic call
+     * of {@link #tick}. See {@link LiveObservers#sendFinalState}.
+     */
     void sendFinalState(Runnable sent) {
         live.sendFinalState(sent);
         tick();
     }
 
-    /** Stops asking the lock loop. */
+    /** Stops polling the lock table for changes, and writes the pending changes to the history. */
     void stop() {
         live.stop();
         history.ifPresent(HistoryService::stop);
@@ -125,7 +140,7 @@ final class ObserverHub implements StateReader {
                     survivingExhaustion(answering);
                 });
             } catch (RejectedExecutionException _) {
-                // The port was closed during the reading, so nobody needs the answer.
+                // The observer port was closed while the keys were being read, so nobody needs the answer.
             }
         });
     }
@@ -136,8 +151,9 @@ final class ObserverHub implements StateReader {
     }
 
     /**
-     * Runs a task and recovers if the heap runs out. Netty would log the error and then either stop the ticks or go on with a mirror
-     * that lacks a batch, and observers would see a wrong table.
+     * Runs a task and recovers if the heap runs out. Otherwise Netty would log the error and then either cancel the
+     * periodic task or go on with a copy of the lock table that lacks some changes, and observers would see a wrong
+     * table.
      */
     private void survivingExhaustion(Runnable task) {
         try {
@@ -148,8 +164,8 @@ final class ObserverHub implements StateReader {
             }
             task.run();
         } catch (OutOfMemoryError _) {
-            // This handler must not allocate. The rest of the recovery is tried before each later task until it
-            // succeeds.
+            // This handler must not allocate. The rest of the recovery, at the start of the try block, is attempted
+            // before each later task until it succeeds.
             isExhausted = true;
             live.dropMirror();
         }

@@ -28,11 +28,12 @@ import java.util.function.Supplier;
 import org.slf4j.LoggerFactory;
 
 /**
- * The port that observers connect to. It has its own thread, the observers' loop. Open and close it from one thread.
+ * The port that observers (read-only clients such as the console) connect to. It is served by its own event loop
+ * thread. Call {@link #open} and {@link #close} from one thread.
  */
 public final class ObserverPort implements AutoCloseable {
     private static final int MAX_OBSERVERS = 32;
-    /** The limit on connections, including those that have not sent Hello yet. */
+    /** The limit on connections, including those that have not completed the handshake yet. */
     private static final int MAX_CONNECTIONS = 2 * MAX_OBSERVERS;
 
     private static final long FINAL_STATE_SECONDS = 5;
@@ -42,8 +43,8 @@ public final class ObserverPort implements AutoCloseable {
     private final EventLoop thread = ports.thread();
 
     /**
-     * Writes and sends the history. The thread starts with its first task. Tasks after shutdown are dropped, because
-     * their observers are gone.
+     * The thread that writes the history and sends it to observers. It starts with its first task. Tasks that are
+     * submitted after shutdown are dropped, because their observers are gone.
      */
     private final ExecutorService historyThread = new ThreadPoolExecutor(
             1,
@@ -84,7 +85,10 @@ public final class ObserverPort implements AutoCloseable {
                 hub::tick, ObserverHub.TICK_MILLIS, ObserverHub.TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Starts keeping a history, unless the port is closed or the limits give the history no memory. */
+    /**
+     * Starts recording the server's history, unless the observer port has not been opened or the limits give the
+     * history no memory.
+     */
     public void keepHistory(HistoryLimits limits, Welcome welcome) {
         address.filter(_ -> limits.memoryBytes() > 0).ifPresent(own -> {
             HistoryStore kept = new HistoryStore(limits);
@@ -101,7 +105,7 @@ public final class ObserverPort implements AutoCloseable {
         return address;
     }
 
-    /** Returns the number of connected observers that have been welcomed. Any thread may call this method. */
+    /** Returns the number of connected observers that have completed the handshake. Any thread may call this method. */
     public int observerCount() {
         return hub.live().observerCount();
     }
@@ -128,8 +132,8 @@ public final class ObserverPort implements AutoCloseable {
     }
 
     /**
-     * Sends observers the latest state of the table and tells them that it is final, waiting at most five seconds. The
-     * lock loop must already have been told to freeze the table.
+     * Sends observers the latest state of the lock table and tells them that it is final, waiting at most five seconds.
+     * The caller must already have asked for the table to be frozen.
      */
     public void sendFinalState() {
         Promise<Boolean> sent = thread.newPromise();

@@ -7,13 +7,16 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Finds the connection of a client whose lock was granted by another leader. Connections are not replicated, but owners
- * are, and all owners of one client share their upper 32 bits, called the series (see {@code docs/wire.md}). The
+ * Finds the connection of a client whose lock was granted by another leader. Connections are not replicated, but owner
+ * ids are, and all owner ids of one client share their upper 32 bits, called the series (see {@code docs/wire.md}). The
  * client's next acquire therefore reveals its current connection. At most one series is kept for each open connection.
- * The lock loop writes this object, and the observers' loop reads it.
+ * The lock table's thread writes this object, and the observer port's thread reads it.
  */
 final class OwnerSeries {
-    /** Far more than the number of clients that connect between two ticks. */
+    /**
+     * Limits the set of clients whose connection has changed. Far fewer clients connect between two calls of
+     * {@link #takeChanged}.
+     */
     private static final int MAX_CHANGED = 16_384;
 
     private final Map<Long, Long> connectionOfSeries = new ConcurrentHashMap<>();
@@ -25,8 +28,8 @@ final class OwnerSeries {
     }
 
     /**
-     * Links the owner's series to this connection. Series 0 is ignored, because small owners are chosen by hand and do
-     * not identify a client.
+     * Records that the client with this owner id uses this connection. The upper 32 bits of the id identify the client.
+     * If they are 0 the id is ignored, because small ids are chosen by hand and do not identify a client.
      */
     void acquired(long connection, long owner) {
         long series = of(owner);
@@ -52,12 +55,15 @@ final class OwnerSeries {
         }
     }
 
-    /** Returns an open connection of this owner's client, or 0 if none is known. */
+    /** Returns the number of an open connection of the client that uses this owner id, or 0 if none is known. */
     long connectionOf(long owner) {
         return connectionOfSeries.getOrDefault(of(owner), 0L);
     }
 
-    /** Returns the series that have gained or lost their connection since the last call. */
+    /**
+     * Returns the clients that have gained or lost their connection since the last call, each as the upper 32 bits of
+     * its owner ids.
+     */
     Set<Long> takeChanged() {
         Set<Long> taken = new HashSet<>(changed);
         changed.removeAll(taken);

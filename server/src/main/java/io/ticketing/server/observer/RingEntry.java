@@ -10,7 +10,7 @@ sealed interface RingEntry {
     /** Returns the entry's instant on the server's monotonic clock. */
     long atNanos();
 
-    /** A request that the lock loop received. */
+    /** An acquire or release request that the server received. */
     record RequestReceived(long sequence, long atNanos, Command.Request command) implements RingEntry {}
 
     /** An outcome that the lock table produced. */

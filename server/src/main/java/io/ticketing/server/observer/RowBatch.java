@@ -6,17 +6,18 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a feed has read since its previous batch.
+ * The keys that were read from the lock table since the previous batch. They are used to update the observers' copy of
+ * the table.
  *
- * @param rows the keys that may have changed
+ * @param rows the current state of the keys that may have changed
  * @param gone the keys that are no longer in the table or no longer wanted
- * @param shards the shards that were reread; their keys that are not in {@code rows} are gone too
- * @param scope the keys that the feed tracks
- * @param watched the keys that the feed also tracks because their queues are watched
+ * @param shards the hash partitions of the table that were reread; their keys that are not in {@code rows} are gone too
+ * @param scope the filter for the keys that are copied
+ * @param watched the keys that are also copied because observers watch their queues
  * @param closed the connections that have closed while holding keys
- * @param complete whether no further changes were pending, so that the mirror now equals the table
+ * @param complete whether no further changes were pending, so that the copy now equals the table
  * @param changes the number of state changes since the server started
- * @param isStale whether the feed has missed changes, so that the mirror is behind even after a complete batch
+ * @param isStale whether some changes were not tracked, so that the copy is out of date even after a complete batch
  */
 record RowBatch(
         Map<Key, KeySnapshot> rows,

@@ -39,8 +39,9 @@ final class Selection {
     }
 
     /**
-     * Returns the keys that must be mirrored for this selection. Expiry and the window cannot narrow the scope, because
-     * they can change without a notification from the table.
+     * Returns which keys must be copied from the lock table for this subscriber. The options "only expired keys" and
+     * "only the first few keys" cannot reduce that set, because their result can change without a notification from the
+     * table.
      */
     KeyScope scope() {
         return contendedOnly ? KeyScope.CONTENDED : KeyScope.beginningWith(prefix);
@@ -52,7 +53,9 @@ final class Selection {
                 && (!expiredOnly || row.view().isExpired(nowNanos));
     }
 
-    /** Returns the first matching keys in the requested order. Ties are broken by key, so that the window is stable. */
+    /**
+     * Returns the first few matching keys in the requested order. Ties are broken by key, so that the result is stable.
+     */
     Set<Key> window(Stream<KeySnapshot> rows, long nowNanos) {
         return FirstFew.of(
                         rows.filter(row -> matches(row, nowNanos)),

@@ -23,21 +23,22 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks which keys have changed, and reads them on request. A key that changes a thousand times between two requests
- * is read once. While the feed is inactive it tracks nothing. Use it only on the lock loop.
+ * Tracks which keys of the lock table have changed, and reads their state on request. A key that changes a thousand
+ * times between two requests is read once. Nothing is tracked before {@link #activate}. Use it only on the lock table's
+ * thread.
  *
- * <p>Tracking every change costs a busy loop about a tenth of its time. The feed therefore stops tracking when
- * rereading the whole table shard by shard is cheaper, or when the changes exceed the feed's rate. That rate also makes
- * rereading less frequent for larger tables.
+ * <p>Tracking every change costs that thread about a tenth of its time under load. This class therefore stops tracking
+ * and rereads the whole table in small steps when that is cheaper, or when the changes exceed its limit of keys per
+ * second. That limit also makes rereading less frequent for larger tables.
  */
 final class StateFeed implements LockWatcher {
     /**
-     * The approximate number of keys per batch. It is small enough that the lock loop never keeps its clients waiting
-     * for long.
+     * The approximate number of keys to read per batch. It is small enough that reading never delays lock requests,
+     * which run on the same thread, for long.
      */
     static final int SLICE_KEYS = 2_000;
 
-    /** The approximate number of prefix comparisons per batch. */
+    /** The approximate limit on how often keys are compared with a wanted prefix while one batch of keys is read. */
     private static final int SLICE_COMPARISONS = 10 * SLICE_KEYS;
 
     private static final int MAX_DIRTY = 65_536;
@@ -65,16 +66,17 @@ final class StateFeed implements LockWatcher {
     private int rereadKeys;
     private long rereadNanos;
 
-    /** Creates a feed without limits on its rate or on the number of keys. */
+    /** Creates a change tracker without limits on the keys read per second or on the total number of keys. */
     StateFeed(AbstractLockLoop loop) {
         this(loop, Integer.MAX_VALUE, Integer.MAX_VALUE);
     }
 
     /**
-     * Creates a bounded feed.
+     * Creates a change tracker with limits.
      *
-     * @param perSecond the approximate number of keys to read per second, assuming two requests per second
-     * @param maxKeys if the table is larger than this, only keys with waiters are read, and at most this many
+     * @param perSecond the approximate number of keys to read per second, assuming two calls of {@link #take} per
+     *     second
+     * @param maxKeys if the lock table is larger than this, only keys with waiters are read, and at most this many
      */
     StateFeed(AbstractLockLoop loop, int perSecond, int maxKeys) {
         this.loop = loop;
@@ -114,8 +116,8 @@ final class StateFeed implements LockWatcher {
     }
 
     /**
-     * Returns whether the effect changes what observers see. Refusals do not, but a lapsed lease changes its key's
-     * status.
+     * Returns whether this outcome of a lock operation changes a key's state as observers see it. A refused request
+     * does not, but the end of a lease does.
      */
     private static boolean changesState(Effect effect) {
         return switch (effect) {
@@ -138,7 +140,7 @@ final class StateFeed implements LockWatcher {
         }
     }
 
-    /** Starts tracking changes, and schedules every existing key of the scope to be read once. */
+    /** Starts tracking changes, and schedules every existing key that matches the filter to be read once. */
     void activate(KeyScope wanted) {
         active = true;
         scope = wanted;
@@ -158,8 +160,8 @@ final class StateFeed implements LockWatcher {
     }
 
     /**
-     * Sets the keys that are read with their queues, even outside the scope, each with its maximum number of waiters.
-     * The next batch contains these keys.
+     * Sets the keys that are read together with their waiters, even if they do not match the key filter. Each key maps
+     * to the maximum number of waiters to read. The next batch contains these keys.
      */
     void watchQueues(Map<Key, Integer> limits) {
         watchChanged.addAll(watchedQueues.keySet());
@@ -167,7 +169,10 @@ final class StateFeed implements LockWatcher {
         watchedQueues = limits;
     }
 
-    /** Reads a slice of the changed keys and, while the table is being reread, a slice of the table. */
+    /**
+     * Reads the next batch: a limited number of changed keys and, while the whole lock table is being reread, the next
+     * portion of the table.
+     */
     RowBatch take() {
         long nowNanos = loop.nowNanos();
         int keyCount = loop.state().keyCount();
@@ -199,7 +204,10 @@ final class StateFeed implements LockWatcher {
                 hasLostTrack);
     }
 
-    /** Limits the shards per batch, because skipping the keys that do not match a prefix also takes time. */
+    /**
+     * Returns how many shards (hash partitions) of the lock table one batch may scan. They are limited because skipping
+     * the keys that do not match a prefix also takes time.
+     */
     private int maxShards(int keyCount) {
         if (!scansEveryKey()) {
             return KeyMap.SHARDS;
@@ -254,7 +262,9 @@ final class StateFeed implements LockWatcher {
         return keys.subList(0, taken);
     }
 
-    /** Returns the wanted keys of a shard, possibly with duplicates. */
+    /**
+     * Returns the keys that observers need from one shard (hash partition) of the lock table, possibly with duplicates.
+     */
     private List<Key> wantedKeys(int shard) {
         if (scope.isAll()) {
             return isTooLarge ? loop.state().contendedKeys(shard) : loop.state().keys(shard);
@@ -270,7 +280,10 @@ final class StateFeed implements LockWatcher {
         return keys;
     }
 
-    /** Adds the key to {@code rows}, or returns false if it is not in the table or not wanted. */
+    /**
+     * Puts the key's current state into {@code rows} and returns true, or returns false if the key is not in the lock
+     * table or no observer needs it.
+     */
     private boolean read(Key key, Map<Key, KeySnapshot> rows, long nowNanos) {
         Optional<KeyView> found =
                 loop.state().view(key).filter(view -> scope.has(view) || watchedQueues.containsKey(key));

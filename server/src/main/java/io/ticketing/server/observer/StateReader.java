@@ -4,13 +4,19 @@ import io.ticketing.observer.proto.Clock;
 import io.ticketing.observer.proto.NodeFigures;
 import java.util.function.Consumer;
 
-/** Fetches changed keys and statistics from the lock loop. It is called on the observers' loop, and answers there. */
+/**
+ * Fetches changed keys and statistics from the lock table's thread. It is called on the observer port's thread, and
+ * runs its callbacks there.
+ */
 interface StateReader {
-    /** Everything that was read at one instant on the lock loop. The clock in {@code figures} contains that instant. */
+    /**
+     * The changed keys, the statistics and the newest event's sequence number, all read at the same instant. The clock
+     * in {@code figures} contains that instant.
+     */
     record Reading(RowBatch batch, NodeFigures.Builder figures, long newestEvent) {}
 
     /**
-     * Takes the next batch from a feed.
+     * Asynchronously reads the next batch of changed keys from {@code feed}, and passes it to {@code answer}.
      *
      * @param arrived runs before {@code answer}, even if the heap has no room for the answer
      */

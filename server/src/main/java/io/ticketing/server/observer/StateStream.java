@@ -20,27 +20,30 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Sends the key state to one subscriber: a snapshot in parts, followed by deltas. While the subscriber is not reading,
- * its changed keys wait in a set. That set contains only keys that are in the table or were sent earlier, so a slow
- * subscriber needs bounded memory and gets the newest state when it resumes.
+ * Sends the state of the keys to one subscriber: a snapshot in several messages, followed by deltas. While the
+ * subscriber is not reading, its changed keys wait in a set. That set contains only keys that are in the lock table or
+ * were sent earlier, so a slow subscriber needs bounded memory and gets the newest state when it resumes.
  *
- * <p>The snapshot is sent shard by shard as the mirror fills, so the subscriber receives the first keys of a large
- * table while the last keys are still being read.
+ * <p>The snapshot is sent while the lock table is still being copied, so the subscriber receives the first keys of a
+ * large table before the last keys have been read.
  */
 final class StateStream {
     private static final int FRAME_KEYS = 1_000;
     /**
-     * A frame ends as soon as it exceeds this size. Otherwise long queues for sets of long keys could exceed the
-     * protocol's frame limit.
+     * No more keys are added to a message once it has reached this size. Otherwise long queues of waiters that each ask
+     * for many long keys could exceed the protocol's frame limit.
      */
     private static final int FRAME_BYTES = ObserverFrames.MAX_REPLY_BYTES / 4;
 
     private static final int FRAMES_PER_TICK = 50;
-    /** The minimum interval between two computations of the window, each of which scans all keys. */
+    /**
+     * For a subscriber that wants only the first few keys in some order, the minimum interval between two selections of
+     * those keys. Each selection scans all keys.
+     */
     private static final long WINDOW_EVERY_NANOS = 200_000_000L;
     /**
-     * Lengthens that interval for large tables, to 2 s for a million keys, so that the thread stays available for other
-     * observers.
+     * Lengthens the interval between two selections of the first few keys by this much per key in the lock table (2 s
+     * for a million keys), so that the thread stays available for other observers.
      */
     private static final long WINDOW_NANOS_PER_KEY = 2_000;
 
@@ -50,7 +53,10 @@ final class StateStream {
     private final Supplier<Clock> clock;
     private final LinkedHashSet<Key> pending = new LinkedHashSet<>();
     private final Set<Key> shown = new HashSet<>();
-    /** The snapshot's unsent keys from the shards below {@link #nextShard}. */
+    /**
+     * The keys that have been collected for the snapshot but not sent yet. They come from the lock table's hash
+     * partitions below {@link #nextShard}.
+     */
     private final ArrayDeque<Key> snapshot = new ArrayDeque<>();
 
     private int nextShard;
@@ -58,8 +64,8 @@ final class StateStream {
     private Map<Key, Integer> watchedQueues = Map.of();
     private Set<Key> windowKeys = Set.of();
     /**
-     * Whether the window must be recomputed. Even a key that came and went without being sent may have kept another key
-     * out of the window.
+     * Whether the window (the first few keys in the subscriber's order) must be recomputed. Even a key that came and
+     * went without being sent may have kept another key out of the window.
      */
     private boolean windowDue;
 
@@ -99,7 +105,7 @@ final class StateStream {
         pending.clear();
     }
 
-    /** Sets the keys whose queues are sent, each with its maximum number of waiters. */
+    /** Sets the keys whose waiters are sent too. Each key maps to the maximum number of waiters to send. */
     void watchQueues(Map<Key, Integer> limits) {
         if (subscribed) {
             pending.addAll(watchedQueues.keySet());
@@ -127,7 +133,10 @@ final class StateStream {
         }
     }
 
-    /** Removes all delays between deltas. */
+    /**
+     * Makes changes go out as soon as possible from now on, regardless of the update interval that the subscriber asked
+     * for.
+     */
     void sendWithoutPauses() {
         deltasEveryNanos = 0;
         windowNanosPerKey = 0;
@@ -209,8 +218,8 @@ final class StateStream {
     }
 
     /**
-     * Collects keys for the next part, and returns whether the part can be sent: either more than a full part is
-     * waiting, or the mirror is complete.
+     * Collects keys for the snapshot's next message, and returns whether that message can be sent: either more keys are
+     * waiting than one message takes, or the whole lock table has been copied.
      */
     private boolean fillPart(long nowNanos) {
         while (snapshot.size() <= FRAME_KEYS && nextShard < mirror.shardsRead()) {
@@ -259,7 +268,10 @@ final class StateStream {
         return sent;
     }
 
-    /** Recomputes the window, and marks the keys that have entered or left it as pending. */
+    /**
+     * Recomputes the window (the first few keys in the subscriber's order), and marks the keys that have entered or
+     * left it to be sent.
+     */
     private void moveWindow(long nowNanos) {
         windowDue = false;
         chooseWindow(nowNanos);

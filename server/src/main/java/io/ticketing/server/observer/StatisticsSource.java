@@ -9,7 +9,7 @@ import io.ticketing.server.loop.AbstractLockLoop;
 import io.ticketing.server.loop.FrontEndCounters;
 import io.ticketing.server.loop.RowCounts;
 
-/** Collects a server's statistics. Read them only on the lock loop. */
+/** Collects a server's statistics. Read them only on the lock table's thread. */
 public record StatisticsSource(
         AbstractLockLoop loop, FrontEndCounters frontEnds, RowCounts rows, NodeFacts node, long startedNanos) {
     private static final long NANOS_PER_MILLI = 1_000_000L;

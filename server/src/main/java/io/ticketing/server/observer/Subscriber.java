@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The subscriptions of one welcomed observer. Use it only on the observers' loop. */
+/** The subscriptions of one observer that has completed the handshake. Use it only on the observer port's thread. */
 final class Subscriber {
     static final int DEFAULT_QUEUE_LIMIT = 200;
     static final int MAX_QUEUE_LIMIT = 1_000;
@@ -91,16 +91,17 @@ final class Subscriber {
     }
 
     /**
-     * Returns whether the observer subscribes to keys and statistics, and has not yet been sent the confirmation that
-     * they are final.
+     * Returns whether the observer subscribes to keys and statistics, and has not yet been told that it has their last
+     * state before the server's shutdown.
      */
     boolean lacksFinalState() {
         return state.isSubscribed() && figuresEveryNanos > 0 && (finalFigures == null || !finalFigures.isDone());
     }
 
     /**
-     * Confirms once that the state is final, as soon as all of it has been sent. Call it only when the mirror equals
-     * the frozen table. See {@code docs/observer.md}.
+     * Tells the observer, once, that it has the last state before the server's shutdown. It does nothing until all keys
+     * have been sent. Call it only when the observers' copy of the lock table equals the frozen table. See
+     * {@code docs/observer.md}.
      */
     void confirmFinalState(NodeFigures.Builder figures) {
         if (finalFigures == null && lacksFinalState() && state.isUpToDate()) {
@@ -115,7 +116,10 @@ final class Subscriber {
                 .build());
     }
 
-    /** Returns whether skipping a tick would make this subscriber miss events or delay its first snapshot. */
+    /**
+     * Returns whether skipping a periodic round of sending would make this subscriber miss events or delay its first
+     * snapshot.
+     */
     boolean needsEveryTick(EventRound round) {
         return state.lacksSnapshot() || events.keepsUp(round);
     }
@@ -138,8 +142,8 @@ final class Subscriber {
     }
 
     /**
-     * Sends an empty delta if the subscriber is up to date. Otherwise it sends an unsolicited pong, because an empty
-     * delta would claim that nothing has changed.
+     * Sends a heartbeat. It is an empty delta if the subscriber is up to date. Otherwise it is an unsolicited pong,
+     * because an empty delta would claim that nothing has changed.
      */
     private void sendHeartbeat() {
         if (state.isUpToDate()) {

@@ -13,9 +13,9 @@ import java.io.UncheckedIOException;
 import java.util.function.Consumer;
 
 /**
- * Warms up the JVM by running an in-memory node through following, election, leading and serving. Java loads and links
- * code on first use, which takes longer than running it. Without a warm-up, clients would wait for that when the node
- * is first elected.
+ * Warms up the JVM by running an in-memory cluster node that is first a follower, is then elected leader, and serves
+ * requests. Java loads and links code on first use, which takes longer than running the code. Without a warm-up,
+ * clients would wait for that loading when the real node is first elected.
  */
 public final class WarmUp {
     private static final int TURNS = 20;
@@ -29,8 +29,8 @@ public final class WarmUp {
     private long index;
 
     /**
-     * Runs the warm-up for this wire on the calling thread. It takes a few tenths of a second, or less with a JVM start
-     * cache.
+     * Runs the warm-up for this wire protocol on the calling thread. It takes a few tenths of a second, or less with
+     * the JVM's AOT cache or class archive.
      */
     public static void on(ServerWire wire) {
         var _ = new WarmUp().run(wire);

@@ -8,7 +8,10 @@ import io.ticketing.wire.v03.reply.Released;
 import io.ticketing.wire.v03.reply.Reply;
 import io.ticketing.wire.v03.reply.TimedOut;
 
-/** Converts effects to wire 0.3 replies. This wire has no key sets, so each effect has one key. */
+/**
+ * Converts the lock table's outcomes to replies of wire protocol 0.3. That protocol has no requests for several keys,
+ * so each outcome has one key.
+ */
 final class Replies03 {
     private Replies03() {}
 

@@ -14,11 +14,14 @@ import io.ticketing.wire.v03.request.Request;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Turns one connection's wire 0.3 requests into commands. Clients match replies to requests only by the owner or the
- * token.
+ * Turns one connection's wire 0.3 requests into commands for the lock table. Clients match replies to requests only by
+ * the owner id or the fencing token.
  */
 final class Requests03 implements ServerWire.Requests {
-    /** About 68 years, which is longer than any server runs and does not overflow in nanoseconds. */
+    /**
+     * The wait that represents "forever". It is about 68 years, which is longer than any server runs and does not
+     * overflow in nanoseconds.
+     */
     private static final int FOREVER_SECONDS = Integer.MAX_VALUE;
 
     private final ClientConnection connection;

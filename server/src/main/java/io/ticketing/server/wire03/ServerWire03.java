@@ -24,15 +24,16 @@ public final class ServerWire03 implements ServerWire {
     private final Listener.Options options;
     private final List<HostPort> nodes;
 
-    /** Creates the wire for a single server. */
+    /** Creates the protocol implementation for a single server. */
     public ServerWire03(Listener.Options options) {
         this(options, List.of());
     }
 
     /**
-     * Creates the wire for a cluster node.
+     * Creates the protocol implementation for a cluster node.
      *
-     * @param nodes each node's wire 0.3 address in slot order, spelled exactly as in the clients' configuration
+     * @param nodes each node's wire 0.3 address in the order of the cluster's configuration, spelled exactly as in the
+     *     clients' configuration
      */
     public ServerWire03(Listener.Options options, List<HostPort> nodes) {
         this.options = options;
@@ -65,8 +66,8 @@ public final class ServerWire03 implements ServerWire {
     }
 
     /**
-     * Writes the refusal. Wire 0.3 has no reply for an unknown outcome, and a leader without a 0.3 address is reported
-     * as no leader.
+     * Writes a reply saying that the request was not served. Returns false if the request's outcome is unknown, because
+     * wire 0.3 has no reply for that. A leader without a 0.3 address is reported as no leader.
      */
     @Override
     public boolean encode(Requester requester, NotServed why, ByteBuf out) {

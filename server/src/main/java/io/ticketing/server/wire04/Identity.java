@@ -6,8 +6,8 @@ import io.ticketing.wire.v04.WireLimits;
 /**
  * The identity that a server presents in the wire 0.4 handshake. See {@code docs/wire.md}.
  *
- * @param slot the node's slot, or {@link WireLimits#NO_SLOT} for a single server
- * @param fingerprint the 32 bytes that clients must also know
+ * @param slot the node's index in the cluster, or {@link WireLimits#NO_SLOT} for a single server
+ * @param fingerprint the 32 bytes that identify the cluster, which clients must also know
  */
 @SuppressWarnings("ArrayRecordComponent") // The bytes are never changed.
 public record Identity(boolean isCluster, int slot, byte[] fingerprint) {

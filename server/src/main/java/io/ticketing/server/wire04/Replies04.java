@@ -16,7 +16,10 @@ import io.ticketing.wire.v04.reply.SetGranted;
 import io.ticketing.wire.v04.reply.SetReleased;
 import io.ticketing.wire.v04.reply.TimedOut;
 
-/** Converts effects to wire 0.4 replies. Replies carry the request id, and key sets have their own reply types. */
+/**
+ * Converts the lock table's outcomes to replies of wire protocol 0.4. Replies carry the request id, and requests for
+ * several keys have their own reply types.
+ */
 final class Replies04 {
     private Replies04() {}
 

@@ -17,9 +17,9 @@ final class Requests04 implements ServerWire.Requests {
     private static final long ID_MASK = 0xFFFF_FFFFL;
 
     /**
-     * Waits time out this much early. The published client starts its timer before it sends, and if no reply arrives in
-     * time it closes the connection, which fails all its other requests. The margin covers a commit and two round trips
-     * of 100 ms, the first of them to a follower.
+     * The server ends each wait this much earlier than the client asked for. The published client starts its timer
+     * before it sends, and if no reply arrives in time it closes the connection, which fails all its other requests.
+     * The margin covers a Raft commit and two round trips of 100 ms, the first of them to a follower.
      */
     private static final long WAIT_MARGIN_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -67,8 +67,8 @@ final class Requests04 implements ServerWire.Requests {
     }
 
     /**
-     * Makes up an owner for observers, since wire 0.4 has none. The upper 32 bits identify the connection, and the
-     * lower 32 bits the request.
+     * Makes up an owner id to show to observers, since wire 0.4 requests have none. The upper 32 bits identify the
+     * connection, and the lower 32 bits the request.
      */
     private long ownerOf(long requestId) {
         return ((ownerOffset + connection.number()) << CONNECTION_SHIFT) | (requestId & ID_MASK);

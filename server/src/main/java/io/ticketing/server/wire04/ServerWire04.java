@@ -20,8 +20,9 @@ public final class ServerWire04 implements ServerWire {
     private final Identity identity;
 
     /**
-     * A random offset for made-up owners. Each node numbers its connections from 1, so without it an inherited holder
-     * would look like an unrelated client of the next leader.
+     * A random offset for the owner ids that the server derives from connection numbers. Each node numbers its
+     * connections from 1, so without the offset a holder from before a failover would look like an unrelated client of
+     * the next leader.
      */
     private final int ownerOffset = ThreadLocalRandom.current().nextInt(1 << 30);
 

@@ -1,5 +1,6 @@
 /**
- * The server's side of wire 0.4: the handshake, and the conversion of requests to commands and of effects to replies.
+ * The server's side of wire protocol 0.4: the handshake, and the conversion of requests to lock table commands and of
+ * their outcomes to replies.
  */
 @NullMarked
 package io.ticketing.server.wire04;

@@ -72,7 +72,10 @@ final class DamagedDataTest {
         startsAndHasAll();
     }
 
-    /** Writes the log as a power failure would leave it, without the snapshot that a node takes at a clean stop. */
+    /**
+     * Writes the Raft log as a power failure would leave it, and deletes the snapshot that a node takes at a clean
+     * stop.
+     */
     private void tear(byte[] log) throws IOException {
         Files.write(logFile(), log);
         delete(logFile().resolveSibling("../sm"), "*");
@@ -120,7 +123,9 @@ final class DamagedDataTest {
                 .isEqualTo(KEYS);
     }
 
-    /** A node that is killed just after receiving a snapshot leaves such a log. */
+    /**
+     * A node that is killed just after receiving a snapshot leaves a Raft log that ends before the snapshot's index.
+     */
     @Test
     void aLogThatEndsBeforeItsSnapshotIsGoneOnFrom() throws IOException {
         Path early = logFile();

@@ -32,7 +32,7 @@ final class SlowLinkTest {
 
     private static final int KEYS = 30_000;
     private static final int KEY_BYTES = 128;
-    /** Leases are longer than the test. */
+    /** Leases are longer than the test, so that none expires. */
     private static final int LEASE_SECONDS = 3_600;
 
     @TempDir
@@ -67,7 +67,8 @@ final class SlowLinkTest {
     @Test
     void itCatchesUpFromASnapshot() throws IOException {
         holdKeys();
-        // A new term starts a new log segment. The old segment is purged at a stop if enough entries follow it.
+        // A new term starts a new Raft log segment. When a node stops, it purges the old segment if enough entries
+        // follow that segment.
         cluster.stopAll();
         List.of(0, 1).forEach(cluster::start);
         hold(KEYS, KEYS + 2_100, 1);
@@ -75,7 +76,10 @@ final class SlowLinkTest {
         assertCatchesUp(false);
     }
 
-    /** Acquires a few megabytes of maximum-length keys, in so few entries that a stop does not purge the log. */
+    /**
+     * Acquires a few megabytes of maximum-length keys, in so few Raft entries that stopping a node does not purge its
+     * log.
+     */
     private void holdKeys() {
         hold(0, KEYS, 1_000);
     }

@@ -76,12 +76,12 @@ final class TestCluster implements AutoCloseable {
         return start(directory, Collections.nCopies(SIZE, Optional.empty()));
     }
 
-    /** Starts all three nodes, each with the raft TLS settings for its slot. */
+    /** Starts all three nodes, each with the raft TLS settings at its index in the list. */
     static TestCluster start(Path directory, List<Optional<PeerTls>> tls) {
         return started(new TestCluster(directory, tls, _ -> Clocks.system()));
     }
 
-    /** Starts all three nodes, each with the clocks for its slot. */
+    /** Starts all three nodes, each with the clocks that the function returns for its index. */
     static TestCluster start(Path directory, IntFunction<Clocks> clocks) {
         return started(new TestCluster(directory, Collections.nCopies(SIZE, Optional.empty()), clocks));
     }
@@ -151,7 +151,7 @@ final class TestCluster implements AutoCloseable {
         start(slot, configOf(slot));
     }
 
-    /** Starts a replacement for the node, which has no data and waits to be added. */
+    /** Starts a replacement for this node. The replacement has no data and waits to be added to the cluster. */
     void startSuccessor(int slot) {
         ClusterConfig place = ClusterConfigs.plain(slot, nodes, directory.resolve("successor-" + slot), FINGERPRINT);
         start(slot, configOf(slot).withCluster(ClusterConfigs.joining(place)));
@@ -247,7 +247,7 @@ final class TestCluster implements AutoCloseable {
         return servers.get(slot).orElseThrow();
     }
 
-    /** Opens a client that knows all nodes' addresses for this wire. */
+    /** Opens a client that knows all nodes' addresses for this wire protocol version. */
     TicketingClient client(WireVersion wire) {
         return NettyTicketingClient.open(clientOptions(wire));
     }
@@ -279,7 +279,7 @@ final class TestCluster implements AutoCloseable {
         return IntStream.range(0, SIZE).filter(this::leads).findFirst();
     }
 
-    /** Waits for a leader and returns its slot. */
+    /** Waits for a leader and returns its index among the nodes. */
     int awaitLeader() {
         return await().atMost(PATIENCE)
                 .until(this::leader, OptionalInt::isPresent)

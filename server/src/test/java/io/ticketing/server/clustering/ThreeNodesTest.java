@@ -100,7 +100,8 @@ final class ThreeNodesTest {
                 await().atMost(TestCluster.PATIENCE).until(() -> holder.get() != null);
                 assertThat(holder).hasValueMatching(seen -> seen.presence() == ObservedHolder.Presence.NOT_SEEN);
             }
-            // On a busy machine the leader may change again, and the test must then repeat this with the new leader.
+            // On a busy machine the leader may change again, and the test must then repeat the check with the new
+            // leader.
             long term = term();
             while (!isFoundByAnAcquire(client, "stock", token)) {
                 long missedIn = term;

@@ -11,7 +11,7 @@ import java.util.Optional;
 public final class ClusterConfigs {
     private ClusterConfigs() {}
 
-    /** Returns the configuration of a founding member with default timing and no TLS. */
+    /** Returns the configuration of one of a new cluster's initial members, with default timing and no TLS. */
     public static ClusterConfig plain(int slot, List<ClusterNode> nodes, Path data, IdentityFingerprint fingerprint) {
         ClusterTiming timing = TimingReader.read(new ConfigCheck(Optional.empty(), Map.of(), ServerFlags.NONE));
         return new ClusterConfig(

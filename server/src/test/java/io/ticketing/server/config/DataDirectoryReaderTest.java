@@ -49,7 +49,10 @@ class DataDirectoryReaderTest {
                 .contains(folder.resolve("single"));
     }
 
-    /** The container image and the sample file turn this setting on for all their users. */
+    /**
+     * The container image and the sample file turn keep-locks on for all their users, so it must not change an existing
+     * data directory.
+     */
     @Test
     void keepLocksGivesASingleServerADirectoryAndMovesNobodysData() throws IOException {
         Map<String, String> image = Map.of("TICKETING_KEEP_LOCKS", "on", "XDG_STATE_HOME", folder.toString());

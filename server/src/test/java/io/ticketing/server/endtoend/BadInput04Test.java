@@ -33,8 +33,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Sends invalid input on wire 0.4. The server must reply as {@code docs/wire.md} says or close the connection, and log
- * at most one line. A bystander holds one lock and waits for another during every test, and must be unaffected.
+ * Sends invalid input on wire protocol 0.4. The server must reply as {@code docs/wire.md} says or close the connection,
+ * and log at most one line. A second, well-behaved client holds one lock and waits for another during every test, and
+ * must be unaffected.
  */
 class BadInput04Test {
     private static final int BAD_KEY = 1;

@@ -31,8 +31,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Sends invalid input on wire 0.3. The server must reply as {@code docs/wire.md} says or close the connection, and log
- * at most one line. A bystander holds one lock and waits for another during every test, and must be unaffected.
+ * Sends invalid input on wire protocol 0.3. The server must reply as {@code docs/wire.md} says or close the connection,
+ * and log at most one line. A second, well-behaved client holds one lock and waits for another during every test, and
+ * must be unaffected.
  */
 class BadInputTest {
     private static final String LONGEST_KEY = "k".repeat(128);

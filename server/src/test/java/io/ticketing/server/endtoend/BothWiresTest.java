@@ -8,7 +8,10 @@ import java.io.IOException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** Tests the hello of each wire, and clients of both wires on one lock table. */
+/**
+ * Tests the server's first handshake message in each wire protocol version, and clients of both versions on one lock
+ * table.
+ */
 class BothWiresTest {
     @AutoClose
     private final TestServer server = TestServer.start();

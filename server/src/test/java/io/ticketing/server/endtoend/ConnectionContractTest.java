@@ -138,8 +138,9 @@ class ConnectionContractTest extends WireContract {
     }
 
     /**
-     * Runs on the server's loop thread, so that the server has not seen the reset when it hands the key over. The
-     * kernel has seen it, because it has accepted another connection since.
+     * Resets the waiter's connection and then releases the key. It runs on the server's event loop, so the server has
+     * not noticed the reset when it hands the key over. The kernel has processed the reset, because it has accepted
+     * another connection since.
      */
     private boolean releaseBehindAReset(TicketingServer busy, CuttableRelay relay, long token) {
         relay.reset();
@@ -159,8 +160,8 @@ class ConnectionContractTest extends WireContract {
                 options().withoutRetry().withReplyGrace(Duration.ofMillis(50)).withOnConnection(states::add));
         states.clear();
 
-        // Block the server until the client reconnects. The client reports the outcome just before it sends the reset,
-        // and a grant that the socket accepts in between would count as delivered.
+        // Block the server until the client reconnects. The client reports the request's outcome just before it resets
+        // the old connection, and a grant that the server wrote in between would count as delivered.
         AcquireOutcome lost = server.read(_ -> {
             CompletableFuture<AcquireOutcome> asked = impatient.acquire(request("k", 0, 4 * LONG_SECONDS));
             await().until(() -> states.stream().anyMatch(ConnectionState.Connecting.class::isInstance));

@@ -20,7 +20,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests every row of {@code docs/matrix.md} by the bytes that a client sends and receives. */
+/**
+ * Tests every case in the lock specification, {@code docs/matrix.md}, by the bytes that a client sends and receives.
+ */
 class MatrixRowsOverTcpTest {
     private static final long OWNER = 0xF00D_0A0D_0000_0A01L; // Contains line feeds, which must not end the frame.
 

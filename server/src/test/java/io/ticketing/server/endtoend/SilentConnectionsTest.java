@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests that a client is served while thousands of connections stay silent, on either wire. */
+/**
+ * Tests that a client is served while thousands of other connections send nothing, with either wire protocol version.
+ */
 @Tag("slow")
 class SilentConnectionsTest {
     private static final int SILENT = 5_000;
@@ -96,8 +98,8 @@ class SilentConnectionsTest {
     }
 
     /**
-     * A client that numbers its requests, as wire 0.4 requires. It can predict its tokens, because no other client gets
-     * any.
+     * A client that numbers its requests, as wire 0.4 requires. It can predict its fencing tokens, because no other
+     * client acquires a lock.
      */
     private static final class Worker implements AutoCloseable {
         private final RawSocket socket;

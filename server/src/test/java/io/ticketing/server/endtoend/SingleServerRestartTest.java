@@ -213,7 +213,10 @@ class SingleServerRestartTest {
         }
     }
 
-    /** Uses consecutive tokens, which reveal a lost entry. Tokens based on the time of day would hide it. */
+    /**
+     * Returns the flags for a server with a data directory. It uses consecutive fencing tokens, which reveal a lost log
+     * entry. Tokens based on the time of day would hide the loss.
+     */
     private ServerFlags durable() {
         return IN_MEMORY.with(DATA_DIRECTORY, directory.toString()).with(CONSECUTIVE_TOKENS, "on");
     }

@@ -120,8 +120,8 @@ final class TestServer implements AutoCloseable {
     }
 
     /**
-     * Advances the server's clock. It first waits until the next sweep is seconds away, because a sweep would delete
-     * the keys that this expires.
+     * Advances the server's clock. It first waits until the next periodic cleanup of expired keys is seconds away,
+     * because that cleanup would delete the keys whose leases the jump ends.
      */
     void jump(Duration time) {
         await().atMost(PATIENCE).until(() -> System.nanoTime() - sweptNanos < InMemoryLockLoop.SWEEP_EVERY_NANOS / 5);
@@ -159,14 +159,14 @@ final class TestServer implements AutoCloseable {
         await().atMost(PATIENCE).until(() -> read(it -> it.figures().openCount()) == count);
     }
 
-    /** Returns how often this row has been applied. */
+    /** Returns how many requests have matched this case of the lock specification, such as A1. */
     long count(MatrixRow row) {
         return read(it -> it.rows().of(row));
     }
 
     /**
-     * Waits until the row has been applied this often. Unlike a passing state, a count only increases and cannot be
-     * missed.
+     * Waits until this case of the lock specification has occurred {@code count} times. Unlike a temporary state, a
+     * count only increases and cannot be missed.
      */
     void awaitCount(MatrixRow row, long count) {
         await().atMost(PATIENCE).until(() -> count(row) >= count);

@@ -3,8 +3,8 @@ package io.ticketing.server.endtoend;
 import io.ticketing.protocol.WireVersion;
 
 /**
- * Lists every difference between the wires that an application can notice through the client library. Everything else
- * is the same on both wires, and the {@link WireContract} tests verify that.
+ * Lists every difference between the two wire protocol versions that an application can notice through the client
+ * library. Everything else is the same in both versions, and the {@link WireContract} tests verify that.
  *
  * <p>Applications cannot see two further differences. A line feed between frames is a keep-alive on 0.3 but closes a
  * 0.4 connection ({@link BadInputTest}, {@link BadInput04Test}). And only on 0.4 does an error reply identify its
@@ -25,8 +25,8 @@ enum Wire {
     }
 
     /**
-     * Wire 0.3 sends and echoes the owner. Wire 0.4 has none, and the server derives one from the connection and the
-     * request id.
+     * Wire 0.3 sends and echoes the owner id. Wire 0.4 has no owner id, and the server derives one from the connection
+     * and the request id.
      */
     boolean carriesTheOwner() {
         return this == V0_3;
@@ -46,7 +46,8 @@ enum Wire {
     }
 
     /**
-     * Wire 0.3 sends a release of token 0, which is never current. Wire 0.4 has no token 0, and the client refuses it.
+     * On wire 0.3 the client sends a release of fencing token 0, although that token never belongs to a holder. Wire
+     * 0.4 has no token 0, and the client refuses such a release.
      */
     boolean asksForTokenZero() {
         return this == V0_3;
@@ -62,17 +63,23 @@ enum Wire {
         return this == V0_3 ? 65_535 : 250;
     }
 
-    /** Wire 0.4 requires a client token to have at least 16 bytes. The client does not even try a shorter one. */
+    /**
+     * Wire 0.4 requires the clients' shared secret to have at least 16 bytes. The client does not even try a shorter
+     * one.
+     */
     int shortestTokenBytes() {
         return this == V0_3 ? 1 : 16;
     }
 
-    /** The digest of wire 0.4 pads a token with NULs to 64 bytes, so trailing NULs make no difference there. */
+    /**
+     * The handshake digest of wire 0.4 pads the shared secret with NULs to 64 bytes, so trailing NULs make no
+     * difference there.
+     */
     boolean tellsTokensApartByNulsAtTheEnd() {
         return this == V0_3;
     }
 
-    /** Returns the wire's label, as used in the configuration. */
+    /** Returns the protocol version as it is written in the configuration, such as "0.3". */
     @Override
     public String toString() {
         return version.label();

@@ -25,7 +25,8 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The base of tests that run the client library against the server over both wires. {@link Wire} lists the differences.
+ * The base of tests that run the client library against the server with both wire protocol versions. {@link Wire} lists
+ * the differences between the versions.
  */
 @ParameterizedClass(name = "wire {0}")
 @EnumSource(Wire.class)

@@ -1,4 +1,6 @@
-/** Tests of a whole server over TCP, byte by byte. They cover the rows of the specification and invalid input. */
+/**
+ * Tests of a whole server over TCP, byte by byte. They cover each case of the lock specification, and invalid input.
+ */
 @NullMarked
 package io.ticketing.server.endtoend;
 

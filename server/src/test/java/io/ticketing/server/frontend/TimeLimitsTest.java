@@ -158,7 +158,10 @@ class TimeLimitsTest {
         return replies04(peer);
     }
 
-    /** Returns a connection that holds the key with token 1, and waits for the same key with request 2. */
+    /**
+     * Returns a wire 0.4 connection that holds the key with fencing token 1, and waits for the same key with request id
+     * 2.
+     */
     private EmbeddedChannel waiting04(int waitSeconds) {
         EmbeddedChannel peer = connect(WireVersion.V0_4);
         say(peer, Handshake.answer(new byte[0], Handshake.singleModeFingerprint(), ServerHello.read(heard(peer))));

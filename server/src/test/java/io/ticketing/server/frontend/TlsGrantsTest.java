@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** Tests that, when the socket below TLS fails, no grant is returned that the client may have read. */
+/** Tests that, when the socket below TLS fails, the server takes back no grant that the client may have read. */
 class TlsGrantsTest {
     /** This many requests fit into one TLS record, but their replies do not. */
     private static final int MANY = 800;

@@ -47,9 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Tests a server and an observer session over a real connection, while simulated clients acquire and release at random.
- */
+/** Tests a server and an observer over a real connection, while simulated clients acquire and release at random. */
 class BothEndsTest {
     private static final ObserverToken TOKEN = ObserverToken.of("look");
     private static final long SECOND = 1_000_000_000L;
@@ -107,8 +105,8 @@ class BothEndsTest {
     void aRunThatTheRingCannotHoldLeavesAGapOfExactlyTheRest() {
         try (ObservedState state = new ObservedState(observerAddress(), TOKEN)) {
             await().until(state::isConnected);
-            // Run everything in one task, so that the ring is overwritten. The observer gets early events only if a
-            // reading was already due.
+            // Run everything in one task, so that the ring buffer of events is overwritten before it can be sent. The
+            // observer gets early events only if the server was already about to read them.
             long grants = onLoop(loop -> new RandomClients(loop, 1).acquireAndRelease(Key.of("busy"), 30_000));
             await().untilAsserted(() -> assertThat(state.lastSequence()).isEqualTo(4 * grants));
 
@@ -170,7 +168,9 @@ class BothEndsTest {
         return "%s token %d owner %d waiters %d".formatted(holding, token, owner, waiters);
     }
 
-    /** Simulates clients directly on the lock loop, without sockets. Use it only on that loop. */
+    /**
+     * Simulates clients by calling the lock table directly, without sockets. Use it only on the lock table's thread.
+     */
     private static final class RandomClients implements ReplySink {
         @Override
         public void notServed(Requester requester, boolean isAcquire, NotServed why) {}
@@ -249,7 +249,7 @@ class BothEndsTest {
         public void flush() {}
     }
 
-    /** Collects an observer session's signals, as a console would. */
+    /** Collects the keys and events that an observer receives, as a console would. */
     private static final class ObservedState implements AutoCloseable {
         private final ObserverClient session;
         private final Map<Key, ReportedKey> keys = new HashMap<>();

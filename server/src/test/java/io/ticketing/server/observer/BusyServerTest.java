@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Tests how often observers are served while the server produces more events than it can send them. */
 class BusyServerTest {
     private static final int RING = 1 << 15;
-    /** More events than one observer can be sent in a tick. */
+    /** More events than one observer can be sent in one tick (periodic round of sending). */
     private static final int BURST = 20_000;
 
     private static final int FLOOD = RING + 2;
@@ -63,7 +63,10 @@ class BusyServerTest {
         assertThat(IntStream.of(FLOOD, FLOOD).mapToObj(this::isServedAfter)).containsOnly(true);
     }
 
-    /** Produces this many events and a new key, runs one tick, and returns whether the observer was served. */
+    /**
+     * Produces this many events and a new key, runs one round of sending, and returns whether the observer was served
+     * in that round.
+     */
     private boolean isServedAfter(int events) {
         for (int i = 0; i < events / 2; i++) {
             fixture.release(999, "nobody-has-it");

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class EventRoundTest {
     private final EventRing ring = new EventRing(4_096);
 
-    /** Overfills the ring, so that it contains the events 905 to 5,000. */
+    /** Overfills the ring buffer, so that it contains the events 905 to 5,000. */
     @BeforeEach
     void overrun() {
         IntStream.range(0, 5_000).forEach(i -> ring.onEffect(new Effect.Expired(HubFixture.keySet("k"), i, i, 0), 0));

@@ -60,7 +60,7 @@ class HistorySamplerTest {
         fixture.pass(1);
     }
 
-    /** Returns the signals of this kind in the newest segment. */
+    /** Returns the recorded messages of this type in the newest history segment. */
     private <S> List<S> kept(Class<S> kind) throws IOException {
         return kept(2, RecordingFormat.V2).stream()
                 .map(SignalEntry::signal)

@@ -28,8 +28,8 @@ import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.LoggerFactory;
 
 /**
- * A test fixture that runs a lock loop and an observer hub in virtual time on the test's thread. Observers connect
- * without sockets.
+ * A test fixture that runs a lock table and the server's code for observers ({@link ObserverHub}) in virtual time on
+ * the test's thread. Observers connect without sockets.
  */
 final class HubFixture implements AutoCloseable {
     static final long SECOND = 1_000_000_000L;
@@ -78,7 +78,7 @@ final class HubFixture implements AutoCloseable {
         }
     }
 
-    /** Runs one tick of the hub, and all tasks that are due. */
+    /** Runs one of the server's periodic rounds of sending to observers, and all tasks that are due. */
     void tick() {
         hub.tick();
         time.runTasks();
@@ -95,31 +95,39 @@ final class HubFixture implements AutoCloseable {
         }
     }
 
-    /** Holds back the lock loop's answers to the observers' loop from now on. */
+    /**
+     * From now on, holds back the keys that are read from the lock table instead of delivering them to the code that
+     * serves observers.
+     */
     void holdAnswers() {
         answersWait = true;
     }
 
-    /** Makes the observers' loop reject all further tasks. */
+    /** Simulates a closed observer port, whose thread rejects all further tasks. */
     void closePort() {
         portClosed = true;
     }
 
-    /** Delivers the answers that were held back, and continues to hold back later answers. */
+    /**
+     * Delivers the lock table's answers that {@link #holdAnswers} has held back, and continues to hold back later
+     * answers.
+     */
     void letOneAnswerArrive() {
         letAnswersArrive();
         holdAnswers();
         time.runTasks();
     }
 
-    /** Delivers the answers that were held back, and stops holding back answers. */
+    /** Delivers the lock table's answers that {@link #holdAnswers} has held back, and stops holding back answers. */
     void letAnswersArrive() {
         answersWait = false;
         underWay.forEach(Runnable::run);
         underWay.clear();
     }
 
-    /** Advances the time, and ticks at the hub's normal interval. */
+    /**
+     * Advances the virtual time, and runs the server's periodic sending to observers at its normal interval meanwhile.
+     */
     void pass(double seconds) {
         double step = ObserverHub.TICK_MILLIS / 1_000.0;
         for (double left = seconds; left > 0; left -= step) {
@@ -135,7 +143,7 @@ final class HubFixture implements AutoCloseable {
         return observer;
     }
 
-    /** Returns an observer that has been welcomed. */
+    /** Returns an observer that has completed the handshake. */
     Observer observer() {
         Observer observer = beforeHandshake();
         observer.hello(token);

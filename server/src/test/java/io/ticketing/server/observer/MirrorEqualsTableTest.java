@@ -34,8 +34,8 @@ class MirrorEqualsTableTest {
     /** Waits and leases last whole seconds, so every timeout and expiry happens at a multiple of this interval. */
     private static final double STEP_SECONDS = 0.5;
     /**
-     * The quiet period must extend past the last timeout or expiry by more than the delta interval of an observer with
-     * a window.
+     * The time without activity before the keys are compared. It must extend past the last timeout or expiry by more
+     * than the update interval of an observer that wants only the first few keys.
      */
     private static final double QUIET_SECONDS = 0.9;
 

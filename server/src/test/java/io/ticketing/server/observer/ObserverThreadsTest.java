@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests the data that the lock loop writes while the observers' loop reads it without locking. */
+/** Tests the data that the lock table's thread writes while the observer port's thread reads it without locking. */
 @Tag("slow")
 class ObserverThreadsTest {
     private static final long OWNER = 7L << Integer.SIZE;

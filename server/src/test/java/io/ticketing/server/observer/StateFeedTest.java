@@ -28,7 +28,7 @@ class StateFeedTest {
         IntStream.range(from, to).forEach(i -> fixture.hold(i, 60, "k" + i));
     }
 
-    /** Reads batches until the feed has caught up, and returns the number of keys in the largest batch. */
+    /** Reads batches of keys until no changes are pending, and returns the number of keys in the largest batch. */
     private int catchUp(StateFeed feed) {
         int max = 0;
         RowBatch batch;

@@ -99,7 +99,7 @@ class StateStreamTest {
         fixture.holdAnswers();
         fixture.tick();
 
-        // The table is read in three slices.
+        // The lock table is large enough to be read in three batches.
         List<Observer> newcomers = List.of(fixture.observer(), fixture.observer());
         for (Observer newcomer : newcomers) {
             fixture.letOneAnswerArrive();

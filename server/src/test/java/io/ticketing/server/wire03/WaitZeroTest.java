@@ -27,7 +27,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests two ports that share one table, where a wait of 0 waits forever on one of the ports. */
+/**
+ * Tests two client ports that share one lock table, where an acquire with a wait of 0 waits forever on one of the
+ * ports.
+ */
 class WaitZeroTest {
     private static final HostPort FREE = new HostPort("127.0.0.1", 0);
     private static final KeySet KEY = KeySet.of(Key.of("order-1"));
