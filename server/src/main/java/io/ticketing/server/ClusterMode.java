@@ -73,7 +73,7 @@ final class ClusterMode implements ServingMode {
     }
 
     /**
-     * Advertises the configured addresses rather than the bound ones, because others reach the nodes at the configured
+     * Advertises the configured addresses rather than the bound ones, because clients reach the nodes at the configured
      * addresses.
      */
     @Override

@@ -25,8 +25,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Connects the lock loop to a Raft log on disk, so that every change to the locks is logged. Cluster nodes use it, and
- * so does a single server with a data directory. One thread opens and closes it; the other methods are thread-safe.
+ * Connects the loop that handles lock requests to a Raft log on disk, so that every change to the locks is stored.
+ * Cluster nodes use this class, and so does a single server with a data directory. One thread opens and closes it; the
+ * other methods are thread-safe.
  */
 final class LoggedLocks {
     private static final Logger LOG = LoggerFactory.getLogger(LoggedLocks.class);
@@ -83,12 +84,14 @@ final class LoggedLocks {
         raft = RaftNodeFactory.start(cluster, replica, new Events(), clocks.nanoTime());
     }
 
-    /** Returns a stage that completes when this server first becomes leader, after it has applied the whole log. */
+    /** Returns a future that completes when this server first becomes leader, after it has applied the whole log. */
     CompletionStage<Void> firstLeadership() {
         return firstLeadership;
     }
 
-    /** Returns a stage that completes with a message for the user if the loop or the log fails fatally. */
+    /**
+     * Returns a future that completes with a message for the user if request handling or the Raft log fails fatally.
+     */
     CompletionStage<String> broken() {
         return broken;
     }

@@ -16,23 +16,28 @@ import java.util.concurrent.CompletionStage;
  * Unless a method says otherwise, only the thread that starts and stops the server calls it.
  */
 interface ServingMode {
-    /** Returns the lock loop that all listeners share. Any thread may call this. */
+    /** Returns the loop that handles the lock requests of all client ports. Any thread may call this. */
     AbstractLockLoop loop();
 
-    /** Returns the source of this server's role and progress. Use the result only on the loop thread. */
+    /**
+     * Returns the object that reports this server's Raft role and log progress. Use the result only on the loop thread.
+     */
     NodeFacts facts();
 
     /** Returns the Raft log, or empty if the server has none or it is not open. Any thread may call this. */
     Optional<RaftNode> log();
 
-    /** Returns the protocol implementation for a listener. */
+    /** Returns the protocol implementation for a client port. */
     ServerWire wireOf(Listener listener);
 
-    /** Adds the mode and the addresses of all nodes to an observer's welcome message. Any thread may call this. */
+    /**
+     * Adds the server's mode (single or cluster) and the addresses of all nodes to the welcome message for a monitoring
+     * client. Any thread may call this.
+     */
     void addNodeAddresses(Welcome.Builder welcome, List<Listener> own, Optional<String> ownObserver, boolean tls);
 
     /**
-     * Runs the startup steps that must finish before clients and observers can connect.
+     * Runs the startup steps that must finish before lock clients and monitoring clients can connect.
      *
      * @throws IOException with a message for the user
      */
@@ -54,6 +59,6 @@ interface ServingMode {
     /** Closes the log, if there is one. It is called after the server has stopped accepting connections. */
     void close();
 
-    /** Returns a stage that completes with a message for the user if the server has failed and must be closed. */
+    /** Returns a future that completes with a message for the user if the server has failed and must be closed. */
     CompletionStage<String> broken();
 }

@@ -44,8 +44,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A single server or a cluster node, with its listeners, the lock loop that they share, and the observer port. This
- * class is thread-safe.
+ * A single server or a cluster node, with its client ports, the loop that handles their lock requests, and the
+ * read-only observer port for monitoring. This class is thread-safe.
  */
 public final class TicketingServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TicketingServer.class);
@@ -115,7 +115,7 @@ public final class TicketingServer implements AutoCloseable {
 
     /**
      * Opens the ports. The metrics port opens first, so that a slow start can be monitored. The observer port opens
-     * before the client ports, so that observers miss no events.
+     * before the client ports, so that its monitoring clients miss no events.
      */
     private StartOutcome open(Clocks clocks, SecureRandom random) throws IOException {
         loop().execute(() -> List.of(rows(), new ConnectionLog()).forEach(loop()::watch));
@@ -200,12 +200,12 @@ public final class TicketingServer implements AutoCloseable {
         return Objects.requireNonNullElse(TicketingServer.class.getPackage().getImplementationVersion(), "development");
     }
 
-    /** Returns the listeners in configuration order, with port 0 replaced by the port that was bound. */
+    /** Returns the client ports in configuration order, with port 0 replaced by the port that was bound. */
     public List<Listener> addresses() {
         return List.copyOf(listeners);
     }
 
-    /** Returns the address of the observer port, or empty if it is turned off. */
+    /** Returns the address of the read-only port for monitoring clients, or empty if that port is turned off. */
     public Optional<HostPort> observerAddress() {
         return observerPort.address();
     }
@@ -215,7 +215,7 @@ public final class TicketingServer implements AutoCloseable {
         return metricsPort.flatMap(MetricsPort::address);
     }
 
-    /** Returns the lock loop that all listeners share. */
+    /** Returns the loop that handles the lock requests of all client ports. */
     public AbstractLockLoop loop() {
         return mode.loop();
     }
@@ -230,13 +230,16 @@ public final class TicketingServer implements AutoCloseable {
         return figures.raftState();
     }
 
-    /** Returns how often each row of the specification has been applied. Read the counts only on the loop thread. */
+    /**
+     * Returns how often each numbered case (row) of the specification has been applied. Read the counts only on the
+     * loop thread.
+     */
     public RowCounts rows() {
         return figures.rows();
     }
 
     /**
-     * Returns a stage that completes with a message for the user if the server fails fatally, because it ran out of
+     * Returns a future that completes with a message for the user if the server fails fatally, because it ran out of
      * memory or cannot read or write its log. The caller must then close the server.
      */
     public CompletionStage<String> broken() {
@@ -259,8 +262,8 @@ public final class TicketingServer implements AutoCloseable {
             loop().execute(loop()::stop);
             mode.close();
             if (mode instanceof SingleMode) {
-                // Observers cannot get the final state from another node, and the loop that reads the table stops when
-                // the ports close.
+                // Send the final state now. Monitoring clients cannot get it from another node, and the thread that
+                // reads the lock table stops when the ports close.
                 observerPort.sendFinalState();
             }
             loop().dropReserve();

@@ -1,6 +1,6 @@
 /**
- * Starts and stops a Ticketing server: a single server or a cluster node, with any number of listeners and a read-only
- * observer port.
+ * Starts and stops a Ticketing server: a single server or a cluster node, with any number of client ports and a
+ * read-only observer port for monitoring.
  */
 @NullMarked
 package io.ticketing.server;

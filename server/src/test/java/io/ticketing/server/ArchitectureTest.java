@@ -63,7 +63,8 @@ class ArchitectureTest {
             .callMethod(Clocks.class, "since2026");
 
     /**
-     * The time of day is used only to timestamp what is sent. See {@code docs/adr/0004-times-on-the-observer-port.md}.
+     * The time of day is used only to timestamp what is sent to monitoring clients. See
+     * {@code docs/adr/0004-times-on-the-observer-port.md}.
      */
     @ArchTest
     static final ArchRule ONE_CLASS_TELLS_OBSERVERS_THE_TIME_OF_DAY = noClasses()

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that Ratis does not depend on the time of day either, since it times the log's elections, timeouts and
- * retries.
+ * Checks that Ratis, like the server's own code, does not depend on the time of day, since Ratis times the elections,
+ * timeouts and retries.
  */
 @Tag("slow")
 final class ClocksOfTheLogTest {

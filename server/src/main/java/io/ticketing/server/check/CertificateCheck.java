@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Checks the dates of the server's certificate chain and of the nodes' authorities, and whether all clients accept the
- * certificate.
+ * Checks the validity dates of the server's certificate chain and of the certificate authorities for nodes, and whether
+ * all clients accept the certificate.
  */
 final class CertificateCheck {
     private static final String WHAT = "certificate";
@@ -23,7 +23,7 @@ final class CertificateCheck {
         this.wall = wall;
     }
 
-    /** Returns the findings, or an empty list if TLS is off. */
+    /** Returns the results of the certificate checks, or an empty list if TLS is off. */
     List<StartFinding> check() {
         if (config.tls().isEmpty()) {
             return List.of();

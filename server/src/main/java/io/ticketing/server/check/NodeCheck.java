@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Checks the data directory and, for a cluster node, asks the other nodes whether it is a member. */
+/** Checks the data directory and, for a cluster node, asks the other nodes whether this node is a member. */
 final class NodeCheck {
     private static final String DATA = "data directory";
     private static final String CLUSTER = "cluster";

@@ -40,7 +40,8 @@ public final class StartCheck {
     }
 
     /**
-     * Checks the history directory. A problem is only a warning, because the server can start without the directory.
+     * Checks the directory in which the server records past lock events. A problem is only a warning, because the
+     * server can start without the directory.
      */
     private static StartFinding history(Path directory) {
         String what = "history directory";

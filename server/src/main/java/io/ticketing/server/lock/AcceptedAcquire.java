@@ -5,8 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data that the table keeps for an acquire that holds or waits. There may be millions, so this copies the command's
- * values and keeps none of its objects, which would more than double the memory needed.
+ * The data that the lock table keeps for an acquire request that holds a lock or waits for one. There may be millions,
+ * so this class copies the command's values and keeps none of its objects, which would more than double the memory
+ * needed.
  */
 abstract class AcceptedAcquire extends DeadlineItem {
     private final long connection;
@@ -14,7 +15,7 @@ abstract class AcceptedAcquire extends DeadlineItem {
     private final long owner;
     private final long leaseNanos;
     private final KeyEntry first;
-    /** The entries of all keys, or null if the acquire is for a single key. */
+    /** The lock table's entries for all requested keys, or null if the acquire is for a single key. */
     private final @Nullable List<KeyEntry> set;
 
     AcceptedAcquire(Command.Acquire request, List<KeyEntry> entries) {

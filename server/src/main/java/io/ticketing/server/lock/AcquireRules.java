@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Implements rows A1 to A5 of {@code docs/matrix.md}, which define the outcome of an acquire. */
+/**
+ * Decides whether an acquire is granted, queued or refused. It implements cases A1 to A5 of the specification,
+ * {@code docs/matrix.md}.
+ */
 final class AcquireRules {
     private final LockLimits limits;
     private final LockTableStore store;
@@ -35,11 +38,16 @@ final class AcquireRules {
 
     /** The combined state of a request's keys. */
     private enum State {
-        /** At least one key has a valid holder or is reserved for its first waiter. */
+        /**
+         * At least one key has a holder whose lease is still running, or is kept free for a first waiter that still
+         * needs other keys.
+         */
         TAKEN,
-        /** None of the keys is registered. */
+        /** The lock table has no entry for any of the keys. */
         UNREGISTERED,
-        /** At least one key has an expired holder, and the other keys are unregistered. */
+        /**
+         * At least one key has a holder whose lease has expired, and the lock table has no entry for the other keys.
+         */
         EXPIRED
     }
 
@@ -159,7 +167,8 @@ final class AcquireRules {
         for (Key key : request.keys().keys()) {
             needed += store.find(key) == null ? 1 : 0;
         }
-        // A new leader may inherit more keys than its limit allows. A request that adds no key is still served.
+        // A request that adds no key is served even above the limit, because a new leader may start with more keys than
+        // its limit allows.
         return needed > 0 && store.keys() + needed > limits.keys();
     }
 }

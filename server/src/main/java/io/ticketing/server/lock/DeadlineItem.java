@@ -7,7 +7,10 @@ abstract class DeadlineItem {
     /** The item's index in its heap. Only the heap writes this field. */
     int heapIndex = IN_NO_HEAP;
 
-    /** Returns the deadline on the table's clock. It must not change while the item is in a heap. */
+    /**
+     * Returns the deadline on the lock table's monotonic clock. The deadline must not change while the item is in a
+     * heap.
+     */
     abstract long endNanos();
 
     /**
@@ -16,7 +19,7 @@ abstract class DeadlineItem {
      */
     abstract long order();
 
-    /** Returns whether the item is in a heap. Its deadline applies only while it is. */
+    /** Returns whether the item is in a heap. The item's deadline applies only during that time. */
     final boolean isPending() {
         return heapIndex != IN_NO_HEAP;
     }

@@ -20,8 +20,8 @@ final class DisconnectRules {
     }
 
     /**
-     * Drops the connection's waiters and keeps its grants. All of the waiters are removed before any key that they
-     * reserved is offered, so that none of them can be granted a key.
+     * Drops the connection's waiters and keeps its grants. Free keys that were kept for those waiters go to the next in
+     * line, but only after all of the connection's waiters are removed, so that none of them can be granted a key.
      */
     void dropWaiters(long connection, long nowNanos) {
         List<KeyEntry> left = new ArrayList<>();
@@ -40,8 +40,9 @@ final class DisconnectRules {
     }
 
     /**
-     * Releases a grant that could not be delivered, if it is still current. A reclaimed grant stays, because the client may be
-     * working under the grant that it replaced; see {@link ReclaimRules}.
+     * Releases a grant whose reply could not be delivered, if the grant is still current. A grant that went to a retry
+     * and replaced the same client's earlier grant stays, because the client may be working under that earlier grant;
+     * see {@link ReclaimRules}.
      */
     void returnGrant(Command.ReturnGrant undelivered, long nowNanos) {
         Grant grant = store.findGrant(undelivered.keys(), undelivered.fencingToken());

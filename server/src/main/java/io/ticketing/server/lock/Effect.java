@@ -5,23 +5,30 @@ import io.ticketing.protocol.MatrixRow;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that a command caused. Effects are emitted in the order in which they happen, and each names its row of the
- * specification. A {@link Reply} is also sent to the client whose request it answers.
+ * Something that a command caused in the lock table, such as a grant or a timeout. Effects are emitted in the order in
+ * which they happen, and each names the numbered case (row) of the specification that produced it. A {@link Reply} is
+ * also sent to the client whose request it answers.
  */
 public sealed interface Effect {
-    /** Returns the row of {@code docs/matrix.md} that produced this effect. */
+    /**
+     * Returns the case of the specification ({@code docs/matrix.md}) that produced this result, such as A4 for a queued
+     * acquire.
+     */
     MatrixRow row();
 
     KeySet keys();
 
-    /** An effect that answers a request. Each request gets exactly one, immediately or later. */
+    /**
+     * A result that is sent to a client as the reply to its request. Each request gets exactly one, immediately or
+     * later.
+     */
     sealed interface Reply extends Effect {
         Requester requester();
     }
 
     /**
-     * The request was queued (row A4). Position 1 is the head; for a key set it is the position in the longest of its
-     * queues.
+     * The request was queued (case A4 of the specification). Position 1 is the front of the queue. A request for
+     * several keys gets its position in the longest of their queues.
      */
     record Queued(Requester requester, KeySet keys, long owner, long waitNanos, long leaseNanos, int position)
             implements Effect {
@@ -32,11 +39,13 @@ public sealed interface Effect {
     }
 
     /**
-     * The keys were granted, either immediately (rows A1 and A2) or from the queue (row A4).
+     * The keys were granted, either immediately (cases A1 and A2 of the specification) or from the queue (A4).
      *
-     * @param cause for a grant from the queue, what freed the keys: R1, EXPIRY, DISCONNECT, or A4 if a key set ahead in
-     *     the queue timed out; null for an immediate grant, except for a {@linkplain #isReclaim reclaim}
-     * @param previousToken the token of the keys' previous grant (the highest, for a key set), or 0 if there was none
+     * @param cause for a grant from the queue, what freed the keys: a release (R1), EXPIRY, DISCONNECT, or the timeout
+     *     of an earlier request for several keys (A4); null for an immediate grant, except for a retry that
+     *     {@linkplain #isReclaim replaces its client's earlier grant}
+     * @param previousToken the token of the keys' previous grant (the highest, for several keys), or 0 if there was
+     *     none
      * @param waitedNanos the time spent in the queue, or 0 for an immediate grant
      */
     record Granted(
@@ -51,7 +60,8 @@ public sealed interface Effect {
             long waitedNanos)
             implements Reply {
         /**
-         * Returns whether this grant replaces an inherited grant, which the preceding {@link GrantReturned} has ended.
+         * Returns whether this grant went to a retry and replaces the same client's grant from an earlier leader. The
+         * preceding {@link GrantReturned} has ended that earlier grant.
          */
         public boolean isReclaim() {
             return row == MatrixRow.A2 && cause == MatrixRow.DISCONNECT;
@@ -59,12 +69,12 @@ public sealed interface Effect {
     }
 
     /**
-     * The keys were not granted, either because the request would not wait (row A3) or because its wait timed out (row
-     * A4).
+     * The keys were not granted, either because the request did not want to wait (case A3 of the specification) or
+     * because its wait timed out (A4).
      */
     record TimedOut(Requester requester, MatrixRow row, KeySet keys, long owner, long waitedNanos) implements Reply {}
 
-    /** The acquire was refused because a limit was reached (row A5). */
+    /** The acquire was refused because a limit was reached (case A5 of the specification). */
     record Busy(Requester requester, KeySet keys, long owner, Limit limit) implements Reply {
         @Override
         public MatrixRow row() {
@@ -73,23 +83,23 @@ public sealed interface Effect {
     }
 
     /**
-     * The keys were released. In row R2 they are deleted. In row R1 they have waiters, and a {@link Granted} follows
-     * unless all the waiters still need other keys.
+     * The keys were released. If they have no waiters, they are deleted (case R2 of the specification). If they have
+     * waiters (R1), a {@link Granted} follows unless all the waiters still need other keys.
      */
     record Released(Requester requester, MatrixRow row, KeySet keys, long owner, long fencingToken, long heldNanos)
             implements Reply {}
 
     /**
-     * The release had no effect (row R3 or R4). {@code currentToken} and {@code currentOwner} identify the current
-     * holder, or are 0 if there is none.
+     * The release changed nothing, because its token does not hold the keys (case R3 or R4 of the specification).
+     * {@code currentToken} and {@code currentOwner} identify the current holder, or are 0 if there is none.
      */
     record NotCurrent(
             Requester requester, MatrixRow row, KeySet keys, long fencingToken, long currentToken, long currentOwner)
             implements Reply {}
 
     /**
-     * The release named a current token but the wrong set of keys (row R3). Wire 0.4 has an error for this; wire 0.3
-     * answers N.
+     * The release named a current token but the wrong set of keys (case R3 of the specification). Protocol version 0.4
+     * has an error for this; version 0.3 answers N ("not current").
      */
     record OtherKeySet(Requester requester, KeySet keys, long fencingToken, KeySet granted) implements Reply {
         @Override
@@ -98,7 +108,10 @@ public sealed interface Effect {
         }
     }
 
-    /** An expired grant was ended by a new acquire (row A2), a handover or the sweep. */
+    /**
+     * A grant whose lease had expired was ended: by a new acquire (case A2 of the specification), by a handover to a
+     * waiter, or by the periodic cleanup of expired keys.
+     */
     record Expired(KeySet keys, long owner, long fencingToken, long heldNanos) implements Effect {
         @Override
         public MatrixRow row() {
@@ -106,7 +119,10 @@ public sealed interface Effect {
         }
     }
 
-    /** A lease expired and the key has no waiters. The key stays registered until it is acquired, released or swept. */
+    /**
+     * A lease expired and the key has no waiters. The key stays in the lock table until it is acquired, released, or
+     * deleted by the cleanup of expired keys.
+     */
     record Lapsed(KeySet keys, long owner, long fencingToken) implements Effect {
         @Override
         public MatrixRow row() {
@@ -123,8 +139,8 @@ public sealed interface Effect {
     }
 
     /**
-     * A grant that never reached its client has ended, because it could not be delivered or because the client
-     * reclaimed it.
+     * A grant that never reached its client has ended, because the reply could not be delivered or because the client's
+     * retry replaced the grant.
      */
     record GrantReturned(KeySet keys, long owner, long fencingToken) implements Effect {
         @Override

@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Times out waits and expires leases. See row A4 and "when expiry is processed" in {@code docs/matrix.md}. */
+/**
+ * Times out waits and expires leases. See case A4 and "when expiry is processed" in the specification,
+ * {@code docs/matrix.md}.
+ */
 final class ExpiryRules {
     /**
      * The maximum number of leases that one command expires, so that requests do not wait behind a million expiries.
@@ -24,8 +27,8 @@ final class ExpiryRules {
     }
 
     /**
-     * Answers T to the waiters that have timed out. All of them are removed before any key that they reserved is
-     * offered, so that none of them can be granted a key.
+     * Answers "timed out" to the waiters whose wait has ended. Free keys that were kept for those waiters go to the
+     * next in line, but only after all of those waiters are removed, so that none of them can be granted a key.
      */
     void endWaits(long nowNanos) {
         Waiter waiter = store.pollEndedWait(MatrixRow.A4, nowNanos);
@@ -47,8 +50,8 @@ final class ExpiryRules {
     }
 
     /**
-     * Ends expired grants that have waiters, and hands their keys over. An expired key without waiters stays until the
-     * next acquire (A2), its release (R2) or the sweep.
+     * Ends expired grants that have waiters, and hands their keys over. An expired key without waiters stays until it
+     * is acquired (case A2 of the specification), released (R2) or deleted by {@link #sweep}.
      */
     void endLeases(long nowNanos) {
         List<KeyEntry> freed = new ArrayList<>();

@@ -36,7 +36,7 @@ sealed class Grant extends AcceptedAcquire permits InheritedGrant {
         return leaseEndNanos(grantedNanos, leaseNanos());
     }
 
-    /** Computes when a lease expires. Both the table and the views for observers use this. */
+    /** Computes when a lease expires. Both the lock table and its read-only {@link KeyView}s use this method. */
     static long leaseEndNanos(long grantedNanos, long leaseNanos) {
         return grantedNanos + leaseNanos;
     }

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Grants freed keys to their waiters in order of arrival. A key without waiters is deleted, and a key whose first
- * waiter still needs other keys stays reserved. One pass is enough: a waiter that leaves the queues with a grant holds
- * its keys, so it cannot unblock another waiter.
+ * waiter still needs other keys is kept free for that waiter. One pass is enough: a waiter that leaves the queues with
+ * a grant holds its keys, so it cannot unblock another waiter.
  */
 final class Handover {
     private final LockTableStore store;
@@ -21,8 +21,8 @@ final class Handover {
     }
 
     /**
-     * Offers the keys to their first waiters. The list may contain held keys and duplicates. {@code cause} is the row
-     * that freed the keys.
+     * Offers the keys to their first waiters. The list may contain held keys and duplicates. {@code cause} is the case
+     * of the specification that freed the keys, such as a release or an expiry.
      */
     void offer(List<KeyEntry> keys, MatrixRow cause, long nowNanos) {
         if (keys.size() == 1) {

@@ -3,8 +3,8 @@ package io.ticketing.server.lock;
 import java.util.List;
 
 /**
- * A grant that an earlier leader made, or one that has replaced such a grant. It is a class of its own so that the millions of
- * ordinary grants need no memory for its state.
+ * A grant that an earlier leader made, or one that has replaced such a grant. It has a class of its own so that the
+ * millions of ordinary grants need no memory for its extra field.
  */
 final class InheritedGrant extends Grant {
     private boolean holderSeen;
@@ -13,7 +13,10 @@ final class InheritedGrant extends Grant {
         super(request, entries, token, grantedNanos);
     }
 
-    /** Returns whether this table has given the token to a client, or a client has presented it. */
+    /**
+     * Returns whether a client is known to have this grant's token: this leader has sent the token to a client, or a
+     * client has presented it.
+     */
     boolean isHolderSeen() {
         return holderSeen;
     }

@@ -5,7 +5,7 @@ import io.ticketing.protocol.KeySet;
 /**
  * A holder that a lock table starts with. It has no connection to this server.
  *
- * @param owner the unsigned owner
+ * @param owner the unsigned id that the client sent with its acquire
  * @param fencingToken the unsigned token
  * @param grantedNanos the time of the grant on the table's clock; the lease expires {@code leaseNanos} later
  */

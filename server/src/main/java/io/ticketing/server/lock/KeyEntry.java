@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A registered key with its holder and its waiters. If it has no holder, it is reserved for its first waiter. */
+/**
+ * The lock table's entry for one key, with its holder and its waiters. A key without a holder is kept free for its
+ * first waiter, which still needs other keys.
+ */
 final class KeyEntry {
     final Key key;
     /** Null while the key has no waiters, which is the usual case. */
@@ -27,12 +30,15 @@ final class KeyEntry {
         return grant;
     }
 
-    /** Returns the token of a free key's last holder, or 0 if it has had no holder since it was registered. */
+    /**
+     * Returns the token of a free key's last holder, or 0 if the key has had no holder since it was added to the lock
+     * table.
+     */
     long previousToken() {
         return previous == null ? 0 : previous.token();
     }
 
-    /** Returns the row of the specification that last changed this key. */
+    /** Returns the case of the specification that last changed this key, such as A4 for a queued acquire. */
     MatrixRow lastRow() {
         return lastRow;
     }
@@ -74,7 +80,7 @@ final class KeyEntry {
         return queue == null ? null : queue.head();
     }
 
-    /** Returns up to {@code limit} waiters from the head of the queue. */
+    /** Returns the first waiters in the queue, at most {@code limit} of them. */
     List<Waiter> waiters(int limit) {
         return queue == null ? List.of() : queue.first(limit);
     }

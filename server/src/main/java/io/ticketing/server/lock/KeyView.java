@@ -6,13 +6,13 @@ import io.ticketing.protocol.MatrixRow;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable view of one registered key. Times are on the table's clock.
+ * An immutable snapshot of one key in the lock table. Times are on the table's clock.
  *
- * @param holder the holder, or null if the key is reserved for a waiter that still needs other keys
+ * @param holder the holder, or null if the key is kept free for a waiter that still needs other keys
  * @param waiters the length of the key's queue
  * @param oldestWaiterSinceNanos when the first waiter was queued; undefined if there are no waiters
  * @param changedNanos when the holder or the queue last changed
- * @param lastRow the row of the specification that made that change
+ * @param lastRow the case of the specification that made that change
  */
 public record KeyView(
         Key key,
@@ -22,7 +22,7 @@ public record KeyView(
         long changedNanos,
         MatrixRow lastRow) {
     /**
-     * The holder of a key. The owner and the fencing token are unsigned.
+     * The holder of a key. The fencing token and the owner (the id that the client sent with its acquire) are unsigned.
      *
      * @param keys all keys of the grant
      */
@@ -45,7 +45,7 @@ public record KeyView(
     }
 
     /**
-     * A waiter in a key's queue. The owner is unsigned.
+     * A waiter in a key's queue. The owner (the id that the client sent with its acquire) is unsigned.
      *
      * @param keys all keys that the request waits for
      */

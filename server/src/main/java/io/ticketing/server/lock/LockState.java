@@ -6,15 +6,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Read-only access to the holders and waiters. The provider of the state defines which thread may read it. */
+/**
+ * Read-only access to the lock holders and waiters. The class that hands out an instance defines which thread may read
+ * it.
+ */
 public interface LockState {
-    /** Returns the number of registered keys, whether held, expired or reserved. */
+    /** Returns the number of keys in the lock table, whether they are held, expired, or kept free for a waiter. */
     int keyCount();
 
     /** Returns the number of keys that have a holder, including expired holders. */
     int grantedKeyCount();
 
-    /** Returns the number of keys that were found expired without waiters and now await the sweep. */
+    /** Returns the number of keys whose lease has expired without waiters, and that have not been deleted yet. */
     int lapsedCount();
 
     /** Returns the number of current grants, including expired ones. A grant of a key set counts once. */
@@ -26,20 +29,25 @@ public interface LockState {
     /** Returns the unsigned token of the latest grant, or 0 if there has been none. */
     long highestToken();
 
-    /** Returns the key's current state, or empty if it is not registered. */
+    /** Returns the key's current state, or empty if the lock table has no entry for the key. */
     Optional<KeyView> view(Key key);
 
     /**
-     * Returns the key's waiters in queue order, or an empty list if the key is not registered.
+     * Returns the key's waiters in queue order, or an empty list if the lock table has no entry for the key.
      *
      * @param limit the maximum number of waiters to return, 0 or more
      */
     List<WaiterView> queue(Key key, int limit);
 
-    /** Returns an unordered copy of the registered keys in one shard of a {@link KeyMap}. */
+    /**
+     * Returns an unordered copy of the lock table's keys that fall into one shard (hash partition) of a {@link KeyMap}.
+     */
     List<Key> keys(int shard);
 
-    /** Returns an unordered copy of all registered keys. This is too slow to call on a server's loop. */
+    /**
+     * Returns an unordered copy of all keys in the lock table. This is too slow to call on the thread that serves lock
+     * requests.
+     */
     default List<Key> keys() {
         List<Key> all = new ArrayList<>();
         for (int shard = 0; shard < KeyMap.SHARDS; shard++) {
@@ -48,7 +56,7 @@ public interface LockState {
         return all;
     }
 
-    /** Returns an unordered copy of the keys in one shard that have waiters. */
+    /** Returns an unordered copy of the keys that have waiters and fall into one shard (hash partition). */
     List<Key> contendedKeys(int shard);
 
     /** Returns whether the connection, which may be closed, has a current grant. */

@@ -56,8 +56,8 @@ public final class LockTable implements LockState {
     /**
      * Creates an empty table whose leases start when they are granted.
      *
-     * @param highestToken the unsigned token just below the first grant's, or 0 to start at 1
-     * @param sink receives every effect as it happens
+     * @param highestToken the unsigned fencing token just below the first grant's, or 0 to start at 1
+     * @param sink receives every result of a command, such as a grant or a timeout, as it happens
      */
     public LockTable(LockLimits limits, long highestToken, Consumer<? super Effect> sink) {
         this(limits, new LockTableStore(highestToken, true), sink);
@@ -120,8 +120,8 @@ public final class LockTable implements LockState {
     }
 
     /**
-     * Returns when {@link Command.Advance} next has work to do. The time may be in the past, and is
-     * {@link Long#MAX_VALUE} if there are no deadlines.
+     * Returns the earliest time at which a lease or a wait ends, so that {@link Command.Advance} must be applied. The
+     * time may be in the past, and is {@link Long#MAX_VALUE} if there are no deadlines.
      */
     public long nextDeadlineNanos() {
         return store.nextDeadlineNanos();

@@ -31,7 +31,7 @@ final class LockTableStore {
     private int lapsedKeys;
 
     /**
-     * Creates an empty registry.
+     * Creates an empty store.
      *
      * @param leasesBeginAtOnce whether a lease starts with its grant, rather than with {@link #beginLease}
      */
@@ -100,8 +100,8 @@ final class LockTableStore {
     }
 
     /**
-     * Grants the free keys to the request under the next token. For a request that was not queued, the cause is null
-     * and the wait is 0.
+     * Grants the free keys to the request under the next fencing token. For a request that was not queued, the
+     * arguments for the cause and the time waited are null and 0.
      */
     Effect.Granted grant(
             Command.Acquire request,
@@ -114,8 +114,8 @@ final class LockTableStore {
     }
 
     /**
-     * Grants a key to the retry that reclaims it, under the next token. The key's inherited grant must just have been
-     * ended.
+     * Grants a key under the next fencing token to a retry that replaces its client's grant from an earlier leader. The
+     * caller must just have ended that earlier grant.
      */
     Effect.Granted grantAgain(Command.Acquire retry, List<KeyEntry> free, long nowNanos) {
         InheritedGrant grant = new InheritedGrant(retry, free, nextToken(), nowNanos);
@@ -177,7 +177,7 @@ final class LockTableStore {
         return highestToken;
     }
 
-    /** Ends the grant. Its keys stay registered until the caller deletes them or grants them again. */
+    /** Ends the grant. Its keys stay in the lock table until the caller deletes them or grants them again. */
     void end(Grant grant, MatrixRow row, long nowNanos) {
         grant.end(row, nowNanos);
         count(grant, -1);
@@ -185,13 +185,19 @@ final class LockTableStore {
         removeLapsed(grant);
     }
 
-    /** Returns the earliest expired grant that has not been marked as lapsed, or null. */
+    /**
+     * Returns the grant whose lease expired first, or null if there is none. It skips grants that {@link #lapse} has
+     * already set aside because they have no waiters.
+     */
     @Nullable
     Grant firstEndedLease(long nowNanos) {
         return leases.firstEnded(nowNanos);
     }
 
-    /** Marks an expired grant without waiters as lapsed. It no longer has a deadline, and stays until the sweep. */
+    /**
+     * Sets aside an expired grant that has no waiters. The grant no longer has a deadline, and stays until expired keys
+     * are next cleaned up.
+     */
     void lapse(Grant grant) {
         leases.remove(grant);
         lapsed.add(grant);
@@ -204,7 +210,10 @@ final class LockTableStore {
         return wasLapsed;
     }
 
-    /** Returns the lapsed grant that expired first. There must be one. */
+    /**
+     * Of the expired grants that were set aside because they have no waiters, returns the one that expired first. There
+     * must be one.
+     */
     Grant firstLapsed() {
         return lapsed.first();
     }
@@ -227,7 +236,10 @@ final class LockTableStore {
 
     // ---- waiters
 
-    /** Adds the request to the queues of its keys. A lapsed grant on any of those keys becomes due for expiry again. */
+    /**
+     * Adds the request to the queues of its keys. If one of those keys has an expired grant that was set aside for lack
+     * of waiters, that grant becomes due for expiry again.
+     */
     Waiter enqueue(Command.Acquire request, List<KeyEntry> keys, long nowNanos) {
         WaitQueue own = waitersByConnection.computeIfAbsent(request.requester().connection(), _ -> new WaitQueue());
         Waiter waiter = new Waiter(request, keys, own, ++arrivals, nowNanos);

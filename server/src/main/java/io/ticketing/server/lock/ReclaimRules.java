@@ -5,11 +5,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles a client that repeats an acquire because the reply was lost with an earlier leader. See "reclaiming a grant"
- * in {@code docs/matrix.md}.
+ * Handles a reclaim: a client repeats an acquire because the reply was lost with an earlier leader, and the retry
+ * replaces the grant of the first attempt. See "reclaiming a grant" in {@code docs/matrix.md}.
  *
- * <p>The table cannot distinguish a retry from an abandoned attempt that arrives late, while its client works under the
- * grant of a later attempt. So a reclaim must never free the key before the replaced lease would have expired.
+ * <p>The lock table cannot distinguish a retry from an abandoned attempt that arrives late, while its client works
+ * under the grant of a later attempt. So a reclaim must never free the key before the replaced lease would have
+ * expired.
  */
 final class ReclaimRules {
     private final LockTableStore store;
@@ -20,7 +21,10 @@ final class ReclaimRules {
         this.sink = sink;
     }
 
-    /** Answers the request if it reclaims a grant, and returns whether it did. The key's waiters keep their places. */
+    /**
+     * Grants the key if the request is a retry that may replace its client's grant from an earlier leader, and returns
+     * whether it did. The key's waiters keep their positions.
+     */
     boolean reclaim(Command.Acquire request, long nowNanos) {
         InheritedGrant lost = reclaimableBy(request, nowNanos);
         if (lost == null) {

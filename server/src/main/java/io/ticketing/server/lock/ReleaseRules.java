@@ -6,7 +6,10 @@ import io.ticketing.protocol.MatrixRow;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Implements rows R1 to R4 of {@code docs/matrix.md}, which define the outcome of a release. */
+/**
+ * Decides whether a release succeeds, and what happens to its keys. It implements cases R1 to R4 of the specification,
+ * {@code docs/matrix.md}.
+ */
 final class ReleaseRules {
     private final LockTableStore store;
     private final Handover handover;
@@ -33,8 +36,8 @@ final class ReleaseRules {
     }
 
     /**
-     * Returns whether the keys are exactly the grant's keys. They are known to overlap, so two single keys need no
-     * comparison.
+     * Returns whether the given keys are exactly the grant's keys. The two sets are known to overlap, so two single
+     * keys need no comparison.
      */
     private static boolean isOf(Grant grant, KeySet someOfThem) {
         boolean isSingle = grant.keyCount() == 1 && someOfThem.isSingle();

@@ -68,7 +68,7 @@ final class WaitQueue {
         return size == 0;
     }
 
-    /** Returns up to {@code limit} waiters from the head of the queue. */
+    /** Returns the first waiters in the queue, at most {@code limit} of them. */
     List<Waiter> first(int limit) {
         List<Waiter> waiters = new ArrayList<>(Math.min(limit, size));
         for (QueueLink link = first; link != null && waiters.size() < limit; link = link.after) {

@@ -5,7 +5,10 @@ import io.ticketing.server.lock.WaitQueue.QueueLink;
 import java.util.Comparator;
 import java.util.List;
 
-/** A waiting request (row A4). It is in the queue of each of its keys, and in the queue of its connection. */
+/**
+ * An acquire that waits for its keys (case A4 of the specification). It is in the queue of each of its keys, and in a
+ * list of all waiters of its connection.
+ */
 final class Waiter extends AcceptedAcquire {
     /** Orders waiters by arrival, which is the order of every queue. */
     static final Comparator<Waiter> BY_ARRIVAL = Comparator.comparingLong(Waiter::order);
@@ -60,8 +63,8 @@ final class Waiter extends AcceptedAcquire {
     }
 
     /**
-     * Returns the waiter's position in the longest of its queues, where 1 is the head. It is valid only right after the
-     * waiter has joined.
+     * Returns the waiter's position in the longest of its keys' queues, where 1 is the front. The result is valid only
+     * right after the waiter has joined.
      */
     int position() {
         int worst = 0;
@@ -71,7 +74,7 @@ final class Waiter extends AcceptedAcquire {
         return worst;
     }
 
-    /** Returns whether the waiter can be granted: all its keys are free, and it is at the head of all their queues. */
+    /** Returns whether the waiter can be granted: all its keys are free, and it is first in all their queues. */
     boolean isNext() {
         for (KeyEntry entry : entries()) {
             if (entry.isHeld() || entry.head() != this) {

@@ -13,9 +13,10 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The base of the lock loop, for both a single server and a cluster. It processes commands in order of arrival, and
- * delivers each effect to the watchers and each reply to its connection. Call its methods only on the loop thread,
- * except for {@link #execute}, {@link #nowNanos} and methods that say otherwise.
+ * The base class of the single-threaded loop that handles all lock requests, for both a single server and a cluster. It
+ * processes commands in order of arrival, and delivers each result to the registered listeners and each reply to its
+ * connection. Call its methods only on the loop thread, except for {@link #execute}, {@link #nowNanos} and methods that
+ * say otherwise.
  */
 public abstract class AbstractLockLoop implements Executor {
     private static final int RESERVE_BYTES = 4 << 20;
@@ -34,7 +35,7 @@ public abstract class AbstractLockLoop implements Executor {
     private boolean applying;
 
     /** Creates a loop. {@code nanoTime} must be monotonic. */
-    @SuppressWarnings("this-escape") // The directory calls state() only when connections close.
+    @SuppressWarnings("this-escape") // ConnectionDirectory calls state() only later, when connections close.
     protected AbstractLockLoop(LoopThread thread, LongSupplier nanoTime) {
         this.thread = new WatchedThread(thread);
         this.nanoTime = nanoTime;
@@ -45,19 +46,24 @@ public abstract class AbstractLockLoop implements Executor {
     /** Returns the holders and waiters, for reading on the loop thread. Changes go through {@link #apply}. */
     public abstract LockState state();
 
-    /** Ends a batch of commands: flushes each connection that has pending replies once, and arms the timer. */
+    /**
+     * Ends a batch of commands: flushes each connection that has pending replies once, and sets the timer for the next
+     * lease or wait that ends.
+     */
     public abstract void flush();
 
     /**
-     * Freezes the table. Existing grants stay, and current waiters and all later requests are told that they had no
-     * effect.
+     * Freezes the lock table. Existing grants stay. Current waiters and all later requests get the reply that they were
+     * not served.
      */
     public abstract void stop();
 
     /** Applies or declines the next command. It is never called reentrantly. */
     protected abstract void applyNext(Command command);
 
-    /** Returns the reason to give for a request that is declined now. */
+    /**
+     * Returns the reason to send to a client whose request is not served now, such as that another node is the leader.
+     */
     protected abstract NotServed notServedReason();
 
     /**
@@ -98,13 +104,16 @@ public abstract class AbstractLockLoop implements Executor {
         reserve = null;
     }
 
-    /** Returns whether the loop has run out of memory. After that, none of its decisions may be published. */
+    /**
+     * Returns whether the loop has run out of memory. After that, none of its results may be sent to clients or
+     * listeners.
+     */
     protected final boolean isBroken() {
         return broken.isDone();
     }
 
     /**
-     * Returns a stage that completes with a message for the user if the loop runs out of memory. Any thread may call
+     * Returns a future that completes with a message for the user if the loop runs out of memory. Any thread may call
      * this.
      */
     public final CompletionStage<String> broken() {
@@ -112,8 +121,8 @@ public abstract class AbstractLockLoop implements Executor {
     }
 
     /**
-     * Fails the server when a task runs out of memory. Netty would only log the error and continue, and a new leader
-     * that failed to build its table would then keep every other node from leading.
+     * Wraps the loop's thread so that the server fails when a task runs out of memory. Netty would only log the error
+     * and continue, and a new leader that failed to build its lock table would then keep every other node from leading.
      */
     private final class WatchedThread implements LoopThread {
         private final LoopThread real;
@@ -141,7 +150,7 @@ public abstract class AbstractLockLoop implements Executor {
         }
     }
 
-    /** Registers a watcher for all later commands and effects. */
+    /** Registers a listener for all later commands and their results. */
     public final void watch(LockWatcher watcher) {
         watchers.add(watcher);
     }
@@ -176,7 +185,8 @@ public abstract class AbstractLockLoop implements Executor {
 
     /**
      * Applies the command and writes its replies, now or later; {@link #flush} sends them. A command that is submitted
-     * while another is being applied, such as the return of an undeliverable grant, is applied right after that one.
+     * while another is being applied, such as one that takes back an undeliverable grant, is applied right after that
+     * one.
      */
     public final void apply(Command command) {
         if (isBroken()) {
@@ -198,8 +208,8 @@ public abstract class AbstractLockLoop implements Executor {
     }
 
     /**
-     * Answers B (row A5) without consulting the table, for example when the connection has too many unanswered
-     * requests.
+     * Answers "busy" (case A5 of the specification) without consulting the lock table, for example when the connection
+     * has too many unanswered requests.
      */
     public void refuse(Command.Acquire command, Effect.Limit limit) {
         long now = nowNanos();
@@ -208,8 +218,8 @@ public abstract class AbstractLockLoop implements Executor {
     }
 
     /**
-     * Passes the effect to the watchers and, if it is a reply, to its connection. A grant for a closed connection is
-     * returned.
+     * Passes a command's result to the listeners and, if it is a reply, to its connection. If that connection has
+     * closed and the reply is a grant, the grant is taken back.
      */
     protected final void publish(Effect effect, long atNanos) {
         watchers.onEffect(effect, atNanos);
@@ -226,8 +236,8 @@ public abstract class AbstractLockLoop implements Executor {
     }
 
     /**
-     * Tells a client that its request was not served. Internal commands are dropped; a grant that is therefore not
-     * returned ends with its lease.
+     * Replies to a client that its request was not served. Internal commands are dropped, so an undelivered grant that
+     * such a command would have released stays until its lease ends.
      */
     protected final void decline(Command command) {
         switch (command) {

@@ -4,7 +4,7 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.WireVersion;
 
 /**
- * A client connection as observers see it. Immutable.
+ * A client connection as it is shown to monitoring clients. Immutable.
  *
  * @param number the server's number for the connection; numbers start at 1 and are never reused
  * @param remote the client's address

@@ -10,20 +10,26 @@ import org.jspecify.annotations.Nullable;
  * {@code docs/service.md}.
  *
  * @param bytes the maximum heap size
- * @param historyBytes the maximum heap that the history uses
+ * @param historyBytes the maximum heap that the server's record of past lock events uses
  * @param hasLog whether the server stores its locks in a Raft log
  */
 public record HeapEstimator(long bytes, long historyBytes, boolean hasLog) {
     private static final String ADVICE =
             "Increase the heap, for example with JAVA_TOOL_OPTIONS=-Xmx2g, or lower limits.keys.";
 
-    /** The heap per key, assuming short keys and no observers. */
+    /** The heap that one key needs, assuming that keys are short and no monitoring client is connected. */
     private static final long BYTES_PER_KEY = 250;
-    /** A leader stores each key twice: in its lock table and in its replica. */
+    /**
+     * The heap that one key needs on a server with a Raft log. A leader stores each key twice: in its lock table, and
+     * in the state that it has applied from the log.
+     */
     private static final long BYTES_PER_KEY_WITH_LOG = 400;
-    /** The heap per key in the copy of the table that observers share, including its index by holder. */
+    /**
+     * The heap that one key needs in the copy of the lock table that all observers (monitoring clients) share,
+     * including that copy's index by holder.
+     */
     private static final long BYTES_PER_OBSERVED_KEY = 300;
-    /** The heap needed to remember that a key has been sent to one observer. */
+    /** The heap needed to remember that a key has been sent to one observer (monitoring client). */
     private static final long BYTES_PER_SENT_KEY = 45;
 
     private static final String OBSERVER_ADVICE =
@@ -31,8 +37,8 @@ public record HeapEstimator(long bytes, long historyBytes, boolean hasLog) {
                     + " --prefix, or restart the server with a larger heap: JAVA_TOOL_OPTIONS=-Xmx2g.";
 
     /**
-     * The message for observers if the heap runs out although {@link #shortageToShow} passed. That estimate assumes
-     * short keys.
+     * The message for monitoring clients if the heap runs out while keys are sent to them. That can happen although
+     * {@link #shortageToShow} found enough heap, because its estimate assumes short keys.
      */
     public static final String EXHAUSTED_BY_SHOWING =
             "The server ran out of memory while sending its keys to observers. " + OBSERVER_ADVICE;
@@ -43,7 +49,7 @@ public record HeapEstimator(long bytes, long historyBytes, boolean hasLog) {
         return "The server has run out of memory" + which + " and must stop. " + ADVICE;
     }
 
-    /** Returns the budget of this process for a server with this configuration. */
+    /** Returns an estimator for the maximum heap of this JVM and a server with this configuration. */
     public static HeapEstimator of(ServerConfig config) {
         return new HeapEstimator(
                 Runtime.getRuntime().maxMemory(),
@@ -62,13 +68,15 @@ public record HeapEstimator(long bytes, long historyBytes, boolean hasLog) {
     }
 
     /**
-     * Returns a message for the user if the heap is too small to hold the keys and also show them to observers.
+     * Returns a message for the user if the heap is too small to hold the keys and also send them to observers
+     * (monitoring clients).
      *
      * @param copiedKeys the number of keys that observers subscribe to
      * @param sentKeys the number of keys sent to observers, summed over all observers
      */
     public Optional<String> shortageToShow(int keys, long copiedKeys, long sentKeys) {
-        // Cap the history's share, so that a heap that is too small for a full history can still show a few keys.
+        // Count at most a quarter of the heap for the record of past events, so that a server whose heap is too small
+        // for the full record can still show a few keys.
         long needed = Math.min(historyBytes, bytes / 4)
                 + keys * bytesPerKey()
                 + copiedKeys * BYTES_PER_OBSERVED_KEY

@@ -6,7 +6,10 @@ import io.ticketing.server.lock.Effect;
 import io.ticketing.server.lock.LockState;
 import java.util.Arrays;
 
-/** Forwards events to all watchers of a loop, in the order in which they were added. Use it only on the loop thread. */
+/**
+ * Forwards lock table events to all registered listeners, in the order in which the listeners were added. Use it only
+ * on the loop thread.
+ */
 public final class LockWatchers implements LockWatcher {
     private LockWatcher[] watchers = {};
 

@@ -4,7 +4,7 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Uses the Netty event loop that serves the client connections as the lock loop's thread. */
+/** Runs the lock table's tasks on the Netty event loop that also serves the client connections. */
 public record NettyLoopThread(EventLoop eventLoop) implements LoopThread {
 
     @Override

@@ -1,8 +1,10 @@
 package io.ticketing.server.loop;
 
-/** The reason why a server did not serve a request. See the replies M, E and I in {@code docs/wire.md}. */
+/**
+ * The reason why a server did not serve a request. {@code docs/wire.md} describes the corresponding replies M, E and I.
+ */
 public sealed interface NotServed {
-    /** The request had no effect, because the node in this slot is the leader. */
+    /** The request had no effect, because another node is the leader. {@code leaderSlot} is that node's number. */
     record Moved(int leaderSlot) implements NotServed {}
 
     /** The request had no effect, because no leader is known or the leader is not ready yet. */

@@ -5,7 +5,8 @@ final class OpenConnection {
     final ConnectionInfo info;
     final ReplySink sink;
     /**
-     * Whether replies were written since the last flush. It ensures that each batch flushes the connection only once.
+     * Whether replies were written since the last flush. This flag ensures that the connection is flushed only once per
+     * batch of commands.
      */
     boolean written;
 

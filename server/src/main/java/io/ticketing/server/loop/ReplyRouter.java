@@ -25,7 +25,7 @@ public final class ReplyRouter {
         write(requester.connection(), sink -> sink.notServed(requester, isAcquire, why));
     }
 
-    /** Records that the outcome of this request is in doubt. */
+    /** Records on the request's connection that the request may have taken effect, although it has no reply yet. */
     public void mayHaveServed(Requester requester) {
         write(requester.connection(), ReplySink::mayHaveServed);
     }
@@ -54,8 +54,8 @@ public final class ReplyRouter {
     }
 
     /**
-     * Flushes each connection that has pending replies. A failed write returns its grants, which may produce replies
-     * for other connections; this call sends those too. A reentrant call does nothing.
+     * Flushes each connection that has pending replies. If a write fails, the grants in it are taken back, which may
+     * produce replies for other connections; this call sends those too. A reentrant call does nothing.
      */
     public void flush() {
         if (flushing) {

@@ -4,8 +4,8 @@ import io.ticketing.protocol.MatrixRow;
 import io.ticketing.server.lock.Effect;
 
 /**
- * Counts how often each row of the specification has been applied. A4 counts once, when the request is queued, and not
- * again for the grant or timeout that ends the wait. Use it only on the loop thread.
+ * Counts how often each numbered case (row) of the specification has been applied. A queued acquire (A4) counts once,
+ * when it is queued, and not again for the grant or timeout that ends the wait. Use it only on the loop thread.
  */
 public final class RowCounts implements LockWatcher {
     private final EnumCounts<MatrixRow> counts = new EnumCounts<>(MatrixRow.class);
@@ -21,7 +21,7 @@ public final class RowCounts implements LockWatcher {
         counts.add(effect.row(), times);
     }
 
-    /** Returns the row's count since the server started. */
+    /** Returns how often this case of the specification has been applied since the server started. */
     public long of(MatrixRow row) {
         return counts.of(row);
     }

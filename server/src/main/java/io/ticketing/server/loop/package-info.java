@@ -1,4 +1,7 @@
-/** The single-threaded lock loop that all server modes share: connections, reply routing and watchers. */
+/**
+ * The single-threaded loop that handles lock requests in all server modes: connections, reply routing and listeners for
+ * lock events.
+ */
 @NullMarked
 package io.ticketing.server.loop;
 

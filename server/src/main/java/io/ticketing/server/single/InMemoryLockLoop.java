@@ -12,8 +12,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lock loop of an in-memory single server, and the only writer of its lock table. One timer wakes the table at its
- * next deadline, and a sweep runs every five seconds. See "when expiry is processed" in {@code docs/matrix.md}.
+ * The single-threaded loop that handles lock requests on an in-memory single server, and the only writer of its lock
+ * table. One timer fires when the next lease or wait ends, and expired keys are deleted every five seconds. See "when
+ * expiry is processed" in {@code docs/matrix.md}.
  */
 public final class InMemoryLockLoop extends AbstractLockLoop {
     /** How often expired keys without waiters are deleted. See {@code docs/matrix.md}. */
@@ -26,9 +27,9 @@ public final class InMemoryLockLoop extends AbstractLockLoop {
     private LoopThread.@Nullable Scheduled nextSweep;
 
     /**
-     * Creates a loop with an empty table. Call {@link #start} to schedule the sweep.
+     * Creates a loop with an empty lock table. Call {@link #start} to schedule the periodic deletion of expired keys.
      *
-     * @param lastToken the unsigned token just below the first grant's
+     * @param lastToken the unsigned fencing token just below the first grant's
      * @param nanoTime a monotonic clock
      */
     public InMemoryLockLoop(LockLimits limits, long lastToken, LoopThread thread, LongSupplier nanoTime) {
@@ -37,7 +38,7 @@ public final class InMemoryLockLoop extends AbstractLockLoop {
         this.deadline = new DeadlineTimer(this.thread, nanoTime, this::advance);
     }
 
-    /** Schedules the periodic sweep. */
+    /** Schedules the periodic deletion of expired keys. */
     public void start() {
         nextSweep = thread.schedule(this::sweep, SWEEP_EVERY_NANOS);
     }
@@ -93,7 +94,8 @@ public final class InMemoryLockLoop extends AbstractLockLoop {
 
     private void sweep() {
         apply(new Command.Sweep());
-        // Continue an unfinished sweep in a new task, so that requests do not wait until a million keys are deleted.
+        // If expired keys remain, continue to delete them in a new task, so that requests do not wait until a million
+        // keys are deleted.
         nextSweep = thread.schedule(this::sweep, table.lapsedCount() > 0 ? 0 : SWEEP_EVERY_NANOS);
         flush();
     }

@@ -68,7 +68,10 @@ class BatchingPolicyTest {
         assertThat(waits(100, MANY - 1)).isEqualTo(100);
     }
 
-    /** Returns how many of the entries were delayed, if {@code comingBack} clients send their next request in time. */
+    /**
+     * Simulates this many log entries, and returns how many of them the leader delayed to wait for more requests. After
+     * each entry, {@code comingBack} clients send their next request in time.
+     */
     private int waits(int entries, int comingBack) {
         int waits = 0;
         for (int i = 0; i < entries; i++) {

@@ -32,8 +32,8 @@ import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
 /**
- * A fixture that runs the loop of node 1 in virtual time. The test controls the log, and the fixture records the
- * replies to one client.
+ * A fixture that runs the request loop of node 1 in virtual time. The test controls the Raft log, and the fixture
+ * records the replies to one client.
  */
 final class ClusterLoopFixture implements ReplySink {
     static final int SLOT = 1;
@@ -64,14 +64,17 @@ final class ClusterLoopFixture implements ReplySink {
         }
     }
 
-    /** Returns a leader with no pending proposals. */
+    /** Returns a fixture whose node is the leader and has no pending proposals. */
     static ClusterLoopFixture leading() {
         ClusterLoopFixture fixture = new ClusterLoopFixture();
         fixture.lead();
         return fixture;
     }
 
-    /** Returns a follower whose leader has granted "a" to this client's owner, with token 1, for 5 seconds. */
+    /**
+     * Returns a fixture whose node is a follower. Its leader has granted "a" to the owner id that the test's client
+     * uses, with token 1, for 5 seconds.
+     */
     static ClusterLoopFixture followingAGrant() {
         ClusterLoopFixture fixture = new ClusterLoopFixture();
         fixture.commit(new LogEntry.Takeover(0));
@@ -97,7 +100,10 @@ final class ClusterLoopFixture implements ReplySink {
         commit(proposed.remove().entry());
     }
 
-    /** Commits and applies the pending takeover and the empty entry that follows it. */
+    /**
+     * Commits and applies the two entries with which a new leader starts to serve: its takeover entry and the empty
+     * entry that follows.
+     */
     void takeOver() {
         commit();
         commit();
@@ -111,7 +117,7 @@ final class ClusterLoopFixture implements ReplySink {
 
     record Applied(LogEntry entry, long index, boolean counted) {}
 
-    /** Applies an entry to the replica without notifying the loop. */
+    /** Applies an entry to the node's lock state without notifying the loop. */
     Applied apply(LogEntry entry) {
         long at = ++index;
         return new Applied(entry, at, replica.apply(entry, at, thread.getAsLong()));
@@ -141,14 +147,14 @@ final class ClusterLoopFixture implements ReplySink {
         return one.entry();
     }
 
-    /** Returns the decisions of the oldest pending proposal. */
+    /** Returns the starts and ends of grants in the oldest pending proposal. */
     List<Decision> deciding() {
         return proposed.element().decisions();
     }
 
     // ---- the client
 
-    /** Connects the channel as another client, whose bytes go through the real front end. */
+    /** Connects the channel as another client, whose bytes go through the server's real protocol handlers. */
     void serve(Channel channel, ServerWire wire) {
         FrontEndContext context = new FrontEndContext(
                 loop,
@@ -171,7 +177,10 @@ final class ClusterLoopFixture implements ReplySink {
                 new Requester(by.number(), ++requests), key(key), 7, waitSeconds * SECOND, leaseSeconds * SECOND);
     }
 
-    /** Submits an acquire for 5 seconds as if from a port with {@code retry=reclaim}, without flushing the loop. */
+    /**
+     * Submits an acquire with a 5-second lease that may replace the client's grant from an earlier leader, as at a port
+     * with {@code retry=reclaim}. It does not flush the loop.
+     */
     void retry(ConnectionInfo by, String key) {
         loop.apply(new Command.Acquire(new Requester(by.number(), ++requests), key(key), 7, SECOND, 5 * SECOND, true));
     }

@@ -509,7 +509,7 @@ class ClusterLoopTest {
         assertThat(node.thread.timerCount()).as("in doubt, lease").isEqualTo(2);
     }
 
-    // ---- reclaiming an inherited grant
+    // ---- retries that replace a grant of an earlier leader
 
     @Test
     void aReclaimIsOneEntryOfOrdinaryDecisionsAndIsAnsweredWhenThatIsCommitted() {

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests deposing the leader while a client waits for the inherited key "a" on a connection that has had no reply yet.
+ * Tests deposing the leader while a client waits for the key "a", which an earlier leader granted. The client's
+ * connection has had no reply yet.
  */
 class DeposedLeaderOnWire03Test {
     private final ClusterLoopFixture node = ClusterLoopFixture.followingAGrant();

@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests the lazy expiry of a single server with a log. {@link ClusterLoopTest} covers expiry in a cluster. */
+/**
+ * Tests how a single server with a Raft log deletes expired keys, which it does only periodically.
+ * {@link ClusterLoopTest} covers expiry in a cluster.
+ */
 class LeaseExpiryTest {
     private static final long SECOND = 1_000_000_000L;
     private static final Requester CLIENT = new Requester(1, 1);

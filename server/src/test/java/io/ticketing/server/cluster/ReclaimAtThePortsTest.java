@@ -28,7 +28,10 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Tests that a listener's retry option reaches the lock table. The node has inherited "a" with token 1 and owner 7. */
+/**
+ * Tests that a client port's option {@code retry=reclaim} reaches the lock table. An earlier leader has granted "a"
+ * with token 1 to the owner id 7.
+ */
 class ReclaimAtThePortsTest {
     private static final Options RECLAIMING = new Options(WaitZero.SPECIFICATION, Retry.RECLAIM);
     private static final Acquire RETRY = new Acquire(10, 5, 7, Key.of("a"));
@@ -88,8 +91,8 @@ class ReclaimAtThePortsTest {
     }
 
     /**
-     * The grant of "b" reveals which owners the server makes up for this connection. The inherited "c" then gets the
-     * next of those owners.
+     * For protocol version 0.4, the server generates the owner ids itself. The grant of "b" reveals this connection's
+     * ids, and the test then lets an earlier leader grant "c" to the next of those ids.
      */
     @Test
     void aRequestOfWire04DoesNotReclaimEvenIfItsMadeUpOwnerMatches() {

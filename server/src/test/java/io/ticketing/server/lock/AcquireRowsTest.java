@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests rows A1 to A5 of {@code docs/matrix.md} and the notes below their table. */
+/** Tests the outcomes of an acquire: cases A1 to A5 of {@code docs/matrix.md} and the notes below their table. */
 class AcquireRowsTest {
     private final TableDriver driver = new TableDriver();
 

@@ -12,8 +12,9 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Builds the client history of a run. Each request is called shortly before it is applied, its reply arrives shortly
- * after, and some replies are lost. Times are multiplied by {@value #SCALE} to leave gaps between them.
+ * Converts a test run of the lock table into a client history, which is the record of calls and replies that the
+ * checker reads. Each request is called shortly before it is applied, its reply arrives shortly after, and some replies
+ * are lost. Times are multiplied by {@value #SCALE} to leave gaps between them.
  */
 public final class ClientHistoryBuilder {
     private static final long SCALE = 10;
@@ -34,7 +35,7 @@ public final class ClientHistoryBuilder {
         return new ArrayList<>(seen.operations.values());
     }
 
-    /** Records the grants that were returned because they could not be delivered. */
+    /** Records the grants that were taken back because they could not be delivered. */
     private void noteGivenBack(Run.Applied applied) {
         if (applied.command() instanceof Command.ReturnGrant returned) {
             givenBack.add(returned.fencingToken());

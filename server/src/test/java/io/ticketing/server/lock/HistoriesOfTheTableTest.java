@@ -19,8 +19,8 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the history checker against the table. It must accept every history that the table produces, and reject
- * impossible ones with a small counterexample.
+ * Tests the checker of client histories (records of requests and replies) against the lock table. The checker must
+ * accept every history that the table produces, and reject impossible ones with a small counterexample.
  */
 class HistoriesOfTheTableTest {
     private static final LockLimits LIMITS = new LockLimits(3, 6, 3, 100, 100);
@@ -106,8 +106,8 @@ class HistoriesOfTheTableTest {
     }
 
     /**
-     * Returns whether the expired grant is in the history, cannot have been released, and had one of its keys granted
-     * again later.
+     * Returns whether the expired grant appears in the clients' operations, cannot have been released, and had one of
+     * its keys granted again later.
      */
     private static boolean isOvertaken(Effect.Expired expired, List<Operation> operations) {
         boolean known = only(operations, Outcome.Granted.class).stream()
@@ -138,7 +138,7 @@ class HistoriesOfTheTableTest {
                                 && release.fencingToken() == request.fencingToken());
     }
 
-    /** Returns the same history with leases so long that none expires. */
+    /** Returns the same client operations with leases so long that none expires. */
     private static List<Operation> longLeases(List<Operation> operations) {
         return operations.stream()
                 .map(it -> it.request() instanceof Request.Acquire acquire ? longLease(it, acquire) : it)
@@ -179,8 +179,8 @@ class HistoriesOfTheTableTest {
     }
 
     /**
-     * Asserts that the evidence alone shows the violation, and no longer does if any one grant or refused release is
-     * removed.
+     * Asserts that the operations reported as evidence show the violation on their own, and no longer do if any one
+     * grant or refused release is removed.
      */
     private static void isMinimal(Violation violation) {
         assertThat(check(violation.evidence())).isInstanceOf(Verdict.Broken.class);

@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests that a leader's table inherits holders, and starts leases when their grants are committed. */
+/**
+ * Tests that a new leader's lock table starts with the existing holders, and starts new leases when their grants are
+ * committed.
+ */
 class LeaderTableTest {
     private static final InitialHolder INHERITED = new InitialHolder(keys("a", "b"), 1, 5, 10, 1_000);
 

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Checks the table's invariants on random runs, using only the effects and not the reference model. */
+/**
+ * Checks the lock table's invariants on random command sequences, using only the results that the table emits and not
+ * the reference implementation.
+ */
 class LockInvariantsTest {
     private static final LockLimits TIGHT = new LockLimits(3, 5, 4, 1, 1);
 

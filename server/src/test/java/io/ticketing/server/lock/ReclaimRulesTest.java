@@ -12,8 +12,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests reclaims at a new leader. It has inherited "a" with token 50, and the set of "b" and "c" with token 51, both
- * for 30 seconds.
+ * Tests retries that replace their client's grant from an earlier leader. The new leader starts with "a" held under
+ * token 50, and the set of "b" and "c" under token 51, both for 30 seconds.
  */
 class ReclaimRulesTest {
     private static final long OWNER = 7;

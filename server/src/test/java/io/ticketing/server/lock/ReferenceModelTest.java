@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the table has the same effects and the same visible state as the simple reference model. */
+/**
+ * Checks that the lock table emits the same results and has the same visible state as the simple reference
+ * implementation.
+ */
 class ReferenceModelTest {
     private record Change(MatrixRow row, long nanos) {}
 
@@ -63,7 +66,10 @@ class ReferenceModelTest {
         assertThat(table.keys()).containsExactlyInAnyOrderElementsOf(model.registered());
     }
 
-    /** Checks the table's counts and indexes against its key views, which are already known to match the model. */
+    /**
+     * Checks the lock table's counts and indexes against the state of its individual keys, which is already known to
+     * match the reference implementation.
+     */
     private static void assertIndexesAgree(LockTable table) {
         List<KeyView> views =
                 table.keys().stream().flatMap(key -> table.view(key).stream()).toList();
@@ -121,7 +127,7 @@ class ReferenceModelTest {
                 waiting.request().leaseNanos());
     }
 
-    /** Records each key's last change according to the effects. */
+    /** Records the last change of each key that this result of a command has changed. */
     private static void note(Effect effect, long nowNanos, Map<Key, Change> changes) {
         boolean changesKeys =
                 switch (effect) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * order of arrival, and answers every question by scanning them.
  */
 public final class ReferenceTable {
-    /** A grant. {@code leaseRuns} is false until a leader's grant is committed. */
+    /** A grant. In a leader's table, {@code leaseRuns} is false until the grant is committed. */
     record Held(Command.Acquire request, long token, long grantedNanos, boolean leaseRuns) {
         long endNanos() {
             return leaseRuns ? grantedNanos + request.leaseNanos() : Long.MAX_VALUE;
@@ -92,7 +92,7 @@ public final class ReferenceTable {
                 old -> old.token() == token && !old.leaseRuns() ? new Held(old.request(), token, now, true) : old);
     }
 
-    /** Applies the command and returns its effects in order. */
+    /** Applies the command and returns its results, such as grants and timeouts, in order. */
     public List<Effect> apply(Command command, long now) {
         effects = new ArrayList<>();
         endWaits(now);
@@ -157,7 +157,7 @@ public final class ReferenceTable {
         grant(retry, MatrixRow.A2, MatrixRow.DISCONNECT, 0, now);
     }
 
-    /** Returns whether the key has a valid holder, or is free but reserved for a waiter. */
+    /** Returns whether the key has a holder whose lease is still running, or is free but kept for a waiter. */
     private boolean isTaken(Key key, long now) {
         Held holder = holderOf(key);
         return holder == null ? waiting.stream().anyMatch(waiter -> waiter.covers(key)) : !holder.hasEnded(now);

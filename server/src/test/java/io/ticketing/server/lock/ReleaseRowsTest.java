@@ -11,7 +11,9 @@ import io.ticketing.protocol.MatrixRow;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests rows R1 to R4 of {@code docs/matrix.md}, and grants that could not be delivered. */
+/**
+ * Tests the outcomes of a release (cases R1 to R4 of {@code docs/matrix.md}), and grants that could not be delivered.
+ */
 class ReleaseRowsTest {
     private final TableDriver driver = new TableDriver();
 

@@ -6,9 +6,9 @@ import io.ticketing.server.config.LockLimits;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Applies random steps to a table and records all effects. */
+/** Applies random commands to a lock table and records all their results. */
 final class Run {
-    /** A command with its time and its effects. */
+    /** A command with the time at which it was applied, and its results. */
     record Applied(Command command, long nowNanos, List<Effect> effects) {}
 
     final LockTable table;
@@ -33,7 +33,10 @@ final class Run {
         return apply(commandOf(step));
     }
 
-    /** Like {@link #take}, but first advances the table at each deadline that falls into the pause. */
+    /**
+     * Applies the step like {@link #take}, but first processes each lease or wait that ends during the step's pause,
+     * exactly at its deadline.
+     */
     Applied takePunctually(Step step) {
         long until = nowNanos + step.pause();
         advanceUntil(until);
@@ -41,7 +44,7 @@ final class Run {
         return apply(commandOf(step));
     }
 
-    /** Advances the table at each deadline up to and including this time. */
+    /** Processes each lease or wait that ends up to and including this time, exactly at its deadline. */
     void advanceUntil(long lastNanos) {
         while (table.nextDeadlineNanos() <= lastNanos) {
             nowNanos = Math.max(nowNanos, table.nextDeadlineNanos());
@@ -49,7 +52,7 @@ final class Run {
         }
     }
 
-    /** Advances the table until no deadline is left, and then sweeps it. */
+    /** Lets all leases and waits run out, and then deletes the expired keys. */
     void drain() {
         advanceUntil(Long.MAX_VALUE - 1);
         apply(new Command.Sweep());

@@ -8,7 +8,7 @@ import io.ticketing.server.config.LockLimits;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Drives a lock table with a virtual clock in seconds, and returns the effects of each command. */
+/** Drives a lock table with a virtual clock in seconds, and returns the results of each command. */
 final class TableDriver {
     static final LockLimits ROOMY = new LockLimits(100, 100, 100, 100, 100);
     static final long SECOND = 1_000_000_000L;
@@ -52,13 +52,16 @@ final class TableDriver {
         return List.copyOf(effects);
     }
 
-    /** Applies an acquire from the connection that has the same number as the owner. */
+    /** Applies an acquire whose connection number equals its owner id. */
     List<Effect> acquire(long owner, long waitSeconds, long leaseSeconds, String... names) {
         return apply(new Command.Acquire(
                 new Requester(owner, ++requests), keys(names), owner, waitSeconds * SECOND, leaseSeconds * SECOND));
     }
 
-    /** Applies an acquire as if from a port with {@code retry=reclaim}. */
+    /**
+     * Applies an acquire that may replace its owner's grant from an earlier leader, as at a port with
+     * {@code retry=reclaim}.
+     */
     List<Effect> retry(long owner, long waitSeconds, long leaseSeconds, String... names) {
         return apply(new Command.Acquire(
                 new Requester(owner, ++requests),
@@ -125,12 +128,12 @@ final class TableDriver {
         return effects.getFirst();
     }
 
-    /** Returns the only grant among the effects. */
+    /** Returns the only grant among the results of a command. */
     static Effect.Granted granted(List<Effect> effects) {
         return the(Effect.Granted.class, effects);
     }
 
-    /** Returns the only effect of this type. */
+    /** Returns the only result of this type among the results of a command. */
     static <T extends Effect> T the(Class<T> kind, List<Effect> effects) {
         List<T> found =
                 effects.stream().filter(kind::isInstance).map(kind::cast).toList();
@@ -138,7 +141,7 @@ final class TableDriver {
         return found.getFirst();
     }
 
-    /** Returns the effects' class names in order. */
+    /** Returns the simple class names of a command's results, in order. */
     static List<String> kinds(List<Effect> effects) {
         return effects.stream().map(effect -> effect.getClass().getSimpleName()).toList();
     }

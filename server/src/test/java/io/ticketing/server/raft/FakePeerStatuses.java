@@ -34,7 +34,7 @@ final class FakePeerStatuses {
         return node(slot, Role.FOLLOWER, LAST_INDEX, 3, new NodeReport(term, true, flushNanos, GrantTimes.NONE, false));
     }
 
-    /** Returns a follower that has found that the leader's process has exited. */
+    /** Returns the status of a follower that has found that the leader's process has exited. */
     static PeerStatus leaderless(int slot, long term, long lastIndex) {
         return node(slot, Role.FOLLOWER, lastIndex, 3, new NodeReport(term, true, 0, GrantTimes.NONE, true));
     }

@@ -81,7 +81,10 @@ final class FakeRatis {
                     "transferLeadershipAsync",
                     FakeRatis::refuse));
 
-    /** Returns the rules of a node that has these files and uses this fake as its log. */
+    /**
+     * Returns the safety checks on votes and appends for a node that has these files and uses this fake as its Raft
+     * server.
+     */
     RaftSafetyRules rules(NodeFiles files) throws IOException {
         Files.writeString(files.termCeiling(), "1000\n");
         RaftSafetyRules rules = new RaftSafetyRules(

@@ -37,7 +37,7 @@ final class PeerMessages {
         this.slot = node.slot();
     }
 
-    /** Builds an entry whose content for the state machine is {@link #contentOf}. */
+    /** Builds a log entry whose payload for the state machine is the result of {@link #contentOf}. */
     static LogEntryProto entry(long term, long index) {
         var entry = LogEntryProto.newBuilder().setTerm(term).setIndex(index);
         entry.getStateMachineLogEntryBuilder()
@@ -100,7 +100,10 @@ final class PeerMessages {
         return request.build();
     }
 
-    /** Builds the request that makes the node start an election, which {@link EarlyElection} also uses. */
+    /**
+     * Builds the leadership transfer request that makes the node start an election. {@link EarlyElection} uses the same
+     * request.
+     */
     RaftNettyServerRequestProto handOver(int leader, TermIndex lastEntry) {
         var request = RaftNettyServerRequestProto.newBuilder();
         request.getStartLeaderElectionRequestBuilder()

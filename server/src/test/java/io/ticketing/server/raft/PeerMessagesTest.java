@@ -271,7 +271,10 @@ class PeerMessagesTest {
                                 .anyMatch(frame -> frame.getMethodName().equals(method))));
     }
 
-    /** Builds an append from the term's leader, whose slot equals the term and which has committed nothing. */
+    /**
+     * Builds an AppendEntries request from the term's leader. That leader's node number equals the term, and it has
+     * committed nothing.
+     */
     private RaftNettyServerRequestProto append(int term, TermIndex previous, LogEntryProto... entries) {
         return messages.append(term, term, previous, -1, List.of(entries));
     }

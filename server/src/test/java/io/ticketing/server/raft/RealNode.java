@@ -39,7 +39,10 @@ final class RealNode implements Closeable {
 
     private static final ClusterTiming NEVER_TIMES_OUT = new ClusterTiming(1_000, 3_600_000, 3_600_001);
 
-    /** This is shorter than the minute that a leader waits for the reply to a snapshot chunk. */
+    /**
+     * The test's timeout for a reply. It is shorter than the minute that a leader waits for the reply to a snapshot
+     * chunk.
+     */
     private static final int REPLY_MILLIS = 40_000;
 
     record Applied(long index, LogEntry entry) {}
@@ -63,7 +66,7 @@ final class RealNode implements Closeable {
         config = ClusterConfigs.withTiming(
                 ClusterConfigs.plain(0, nodes, directory, IdentityFingerprint.parse("ab".repeat(32))), NEVER_TIMES_OUT);
         messages = new PeerMessages(config);
-        // A node that finds a term file does not count as new, and so may vote immediately.
+        // Write a term file, because a node that finds one does not count as new, and so may vote immediately.
         new RaftMetadataFiles(Files.createDirectories(NodeFiles.of(config).log())).writeTerm(0);
         Files.createDirectory(NodeFiles.of(config).snapshots());
         node = start();
@@ -127,7 +130,10 @@ final class RealNode implements Closeable {
         return log.hasLastEntry() ? TermIndex.valueOf(log.getLastEntry()) : TermIndex.INITIAL_VALUE;
     }
 
-    /** See {@link PeerMessages#members}. */
+    /**
+     * Returns the unique label of the cluster configuration that is in effect on the node. See
+     * {@link PeerMessages#members}.
+     */
     String membersLabel() throws IOException {
         return PeerMessages.labelOf(info().getConf());
     }

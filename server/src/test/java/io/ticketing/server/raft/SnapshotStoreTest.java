@@ -81,8 +81,8 @@ class SnapshotStoreTest {
     }
 
     /**
-     * Proposes a grant to the current leader until all replicas have it. Duplicates are ignored, and on a busy machine
-     * the leader may change.
+     * Proposes a grant to the current leader until all nodes have applied it. Duplicates are ignored, and on a busy
+     * machine the leader may change.
      */
     private void grant(List<RaftNode> running, List<Replica> replicas) {
         await().atMost(PATIENCE).until(() -> {

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * Checks that any input that decodes as a log entry or a snapshot encodes to the same bytes again. The test adds a
- * snapshot's checksum.
+ * Checks that any input that decodes as a log entry or a snapshot encodes to the same bytes again. For a snapshot, the
+ * test appends the correct checksum to the input.
  */
 class ReplicaFuzzTest extends FuzzTarget {
     @Override

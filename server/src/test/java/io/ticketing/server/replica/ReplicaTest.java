@@ -17,7 +17,7 @@ class ReplicaTest {
 
     private final Replica replica = led();
 
-    /** Returns a replica in which node 2 has taken over at index 1. */
+    /** Returns a lock state in which node 2 has started to serve as leader with the entry at index 1. */
     private static Replica led() {
         Replica replica = new Replica();
         replica.apply(new LogEntry.Takeover(2), 1, 0);

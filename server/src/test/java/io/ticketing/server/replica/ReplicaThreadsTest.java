@@ -12,7 +12,7 @@ import org.jetbrains.lincheck.datastructures.Operation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the replica is linearizable while one thread applies entries and others read. */
+/** Checks that the replicated lock state is linearizable while one thread applies entries and others read. */
 @Tag("slow")
 class ReplicaThreadsTest {
     @Test

@@ -89,7 +89,7 @@ class ClusterSimulationTest {
                 .containsExactlyInAnyOrder(SimFault.values());
     }
 
-    /** Checks that the client histories would reveal a cluster with this flaw. */
+    /** Checks that the recorded requests and replies of the clients would reveal a cluster with this deliberate bug. */
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     @Tag("slow")

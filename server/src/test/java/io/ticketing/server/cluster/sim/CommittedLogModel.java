@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A simple model of the committed log that checks its invariants: each key has one holder, tokens increase, decisions
- * are consistent, and nodes at the same index have the same checksum. In silent mode it asserts nothing, so that flaws
- * must be detected from the client history.
+ * A simple model of the committed log that checks its invariants: each key has one holder, tokens increase, the starts
+ * and ends of grants are consistent, and nodes at the same index have the same checksum. In silent mode it asserts
+ * nothing, so that deliberate bugs must be detected from the clients' requests and replies alone.
  */
 final class CommittedLogModel {
     private final Map<Key, Long> holders = new HashMap<>();
@@ -107,7 +107,7 @@ final class CommittedLogModel {
         require(silent || known == null || known == mark.checksum(), "Equal places have equal checksums: " + mark);
     }
 
-    /** Checks that a replica that has applied the whole log matches this model. */
+    /** Checks that the lock state of a node that has applied the whole log matches this model. */
     void checkReplica(Replica.Copy copy) {
         Map<Key, Long> told = new HashMap<>();
         for (InitialHolder held : copy.holders()) {

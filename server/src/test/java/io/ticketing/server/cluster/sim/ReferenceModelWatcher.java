@@ -12,8 +12,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that, within a leader term, a node publishes the same effects in the same order as the reference model. That
- * proves that the queues are fair and that no effect is lost or duplicated.
+ * Checks that, during each period as leader, a node publishes the same results in the same order as the simple
+ * reference implementation of the lock table. That proves that the queues are fair and that no result is lost or
+ * duplicated.
  */
 final class ReferenceModelWatcher implements LockWatcher {
     private final LockLimits limits;
@@ -27,8 +28,8 @@ final class ReferenceModelWatcher implements LockWatcher {
     }
 
     /**
-     * Only a leader's own table takes commands. The unpublished effects of the last leader term may still be published
-     * later.
+     * Starts a new reference table when the node becomes leader, and drops it when the node stops leading. In the
+     * second case the expected results are kept, because the node may still publish them later.
      */
     @Override
     public void onStateReplaced(LockState after, long nowNanos) {

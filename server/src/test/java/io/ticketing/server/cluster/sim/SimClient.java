@@ -173,7 +173,8 @@ final class SimClient {
 
     private void answered(Open asked, Effect.Reply reply) {
         // An abandoned attempt that arrives late may replace the client's grant. The release then gets "not current"
-        // during the lease, as the manual says. The check still verifies that no other client got the key.
+        // during the lease, as the manual documents, so record its outcome as unknown. The checker still verifies that
+        // no other client got the key.
         boolean mayBeReplaced = hasAbandonedAttempt && reply instanceof Effect.NotCurrent;
         asked.call().returned(mayBeReplaced ? new Outcome.Unknown() : ClientHistoryBuilder.outcomeOf(reply));
         if (reply instanceof Effect.Granted granted) {

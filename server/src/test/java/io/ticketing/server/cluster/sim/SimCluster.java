@@ -204,7 +204,8 @@ final class SimCluster {
     }
 
     /**
-     * Returns a random fault duration, which sometimes exceeds the time that a client waits for an in-doubt request.
+     * Returns a random fault duration, which sometimes exceeds the time that a former leader waits to learn whether a
+     * client's request was committed.
      */
     private long howLong() {
         return scheduler.chance(0.1)

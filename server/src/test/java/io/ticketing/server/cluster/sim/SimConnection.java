@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A simulated connection with both its ends. Messages stay in order, and those in transit may be lost when an end
- * closes. A node may notice the close when it writes, and then returns the grants that it could not send.
+ * closes. A node may notice the close when it writes, and then takes back the grants that it could not send.
  */
 final class SimConnection implements ReplySink {
     private static final HostPort SOMEWHERE = new HostPort("127.0.0.1", 1);

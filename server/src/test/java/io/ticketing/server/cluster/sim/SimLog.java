@@ -78,7 +78,7 @@ final class SimLog {
         commits.in(delay(), () -> commitNext(by));
     }
 
-    /** Sometimes commits an old leader's entry late. Replicas must ignore such an entry. */
+    /** Sometimes commits an old leader's entry late. The nodes must ignore such an entry when they apply it. */
     private void comeLate(SimProcess from, LogEntry entry) {
         if (from.canSend() && entry instanceof LogEntry.Decisions && scheduler.chance(0.2)) {
             scheduler.in(scheduler.between(0, SimScheduler.SECOND), () -> commit(entry));

@@ -15,8 +15,8 @@ import java.io.UncheckedIOException;
 import java.util.function.Consumer;
 
 /**
- * One process of a node, from start to death. It contains the real loop and replica, and applies the simulated log to
- * them.
+ * One simulated process of a node, from start to death. It contains the server's real request loop and replicated lock
+ * state, and applies the simulated log to them.
  */
 final class SimProcess {
     private static final LockLimits LIMITS = new LockLimits(2, 6, 100, 100, 100);
@@ -41,8 +41,8 @@ final class SimProcess {
     private boolean leads;
     private long hearsUpTo = Long.MAX_VALUE;
     /**
-     * Later entries are applied only once this node knows that it was deposed, unless the simulation makes it learn
-     * that late.
+     * The last log index that this node applies before it learns that it was deposed. Sometimes the simulation lets it
+     * apply later entries first.
      */
     private long knowsUpTo = Long.MAX_VALUE;
 

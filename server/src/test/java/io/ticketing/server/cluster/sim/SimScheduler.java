@@ -63,7 +63,7 @@ final class SimScheduler {
         return minNanos + (long) (unit * unit * (maxNanos - minNanos));
     }
 
-    /** Returns a random number between {@code -most} and {@code max}. */
+    /** Returns a random number between {@code -max} and {@code max}. */
     double spread(double max) {
         return (random.nextDouble() * 2 - 1) * max;
     }

@@ -17,7 +17,10 @@ import java.util.stream.Collectors;
  */
 final class Simulation {
     private static final long TROUBLE = 8 * SimScheduler.SECOND;
-    /** The recovery phase is longer than any wait, lease or in-doubt period. */
+    /**
+     * The length of the fault-free phase at the end of a run. It is longer than any wait or lease, and than the time
+     * that a former leader waits for the outcome of its proposals.
+     */
     private static final long RECOVERY = 40 * SimScheduler.SECOND;
     /** The tolerance for clock drift. Each node's clock is off by at most 1 in 2,000, and two clocks are involved. */
     private static final long SLACK = SimCluster.MAX_LEASE / 1_000;
@@ -36,7 +39,9 @@ final class Simulation {
         this(seed, Flaw.NONE, retries);
     }
 
-    /** Creates a run with a deliberate flaw that must be detected from the client history alone. */
+    /**
+     * Creates a run with a deliberate bug that must be detected from the clients' recorded requests and replies alone.
+     */
     Simulation(long seed, Flaw flaw) {
         this(seed, flaw, Retries.NONE);
     }
@@ -63,7 +68,7 @@ final class Simulation {
         return history;
     }
 
-    /** Returns the number of reclaims that were answered. */
+    /** Returns how many retries were granted by replacing their client's earlier grant. */
     int reclaimCount() {
         return model.reclaimCount();
     }
@@ -74,8 +79,8 @@ final class Simulation {
     }
 
     /**
-     * Runs a flawed simulation and returns the verdict on its client history. The run may end early if a node detects
-     * the flaw itself.
+     * Runs a simulation that has a deliberate bug, and returns the checker's verdict on the clients' requests and
+     * replies. The run may end early if a node detects the bug itself.
      */
     Verdict verdictOfClients() {
         try {

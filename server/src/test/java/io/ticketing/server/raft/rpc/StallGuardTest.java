@@ -11,7 +11,9 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 import org.junit.jupiter.api.Test;
 
-/** Tests the guard in virtual time, which advances during a write or when the test advances it. */
+/**
+ * Tests the timeouts of {@link StallGuard} in virtual time, which advances during a write or when the test advances it.
+ */
 class StallGuardTest {
     private static final int LIMIT_MILLIS = 3_000;
 
