@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The implementation of {@link TicketingClient}. It has its own event loop, sends requests over one connection at a
- * time, and detects the wire version from the server's first bytes. In a cluster it sends requests to the leader, and
- * listens to all nodes for leader changes.
+ * time, and detects the protocol version from the server's first bytes. In a cluster it sends requests to the leader,
+ * and listens to all nodes for leader changes.
  *
  * <p>The table shows what happens to a request. A request is <i>in doubt</i> once an attempt was sent, got no reply,
  * and may have been executed. From then on only a success is certain, so each outcome that is marked * is reported as
@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * <table>
  * <caption>What happens to a request</caption>
  * <tr><th>Request</th><th>Situation</th><th>Result</th></tr>
- * <tr><td>any</td><td>The request is invalid on this wire, exceeds {@code maxInFlight}, or its owner is in
+ * <tr><td>any</td><td>The request is invalid in this protocol version, exceeds {@code maxInFlight}, or its owner is in
  *     use.</td><td>It is refused.</td></tr>
  * <tr><td>any</td><td>There is no connection, and time is left.</td><td>It waits for a connection.</td></tr>
  * <tr><td>any</td><td>There is no connection, and its time is over.</td><td>It is refused* because there is no
@@ -52,15 +52,15 @@ import java.util.concurrent.atomic.AtomicInteger;
  *     first waits a second grace period, in case the connection fell silent later.</td></tr>
  * <tr><td>any</td><td>No reply arrives within the wait and the grace period, and nothing else arrived in the grace
  *     period.</td><td>The connection counts as lost.</td></tr>
- * <tr><td>acquire</td><td>The server sends nothing for 50 s, although it was sent a probe.</td><td>The connection
- *     counts as lost.</td></tr>
+ * <tr><td>acquire</td><td>The server sends nothing for 50 s, although it was sent a request that tests whether it
+ *     is alive.</td><td>The connection counts as lost.</td></tr>
  * <tr><td>any</td><td>Wire 0.4: the reply is I.</td><td>The outcome is unknown.</td></tr>
  * <tr><td>any</td><td>Wire 0.4: the reply is M to a configured address.</td><td>It was not executed, and is resent to
  *     that address. The old connection closes when its other requests are answered, or after 200 ms.</td></tr>
- * <tr><td>any</td><td>Wire 0.4: the reply is E with not_active or no_leader, or M without a slot. Time is left, and
+ * <tr><td>any</td><td>Wire 0.4: the reply is E with not_active or no_leader, or M without a leader. Time is left, and
  *     retries are on.</td><td>It was not executed, and is resent after 50 ms. After a second without any other answer,
  *     it is sent to the next node.</td></tr>
- * <tr><td>any</td><td>Wire 0.4: the reply is E in any other case, or M to a slot that is not configured.</td><td>It is
+ * <tr><td>any</td><td>Wire 0.4: the reply is E in any other case, or M to a node that is not configured.</td><td>It is
  *     refused* with that reason, and is not resent. A release with the token of another set ends as
  *     {@link ReleaseOutcome.OtherKeySet}.</td></tr>
  * <tr><td>any</td><td>Another node announces that a configured address is the new leader.</td><td>The client switches
