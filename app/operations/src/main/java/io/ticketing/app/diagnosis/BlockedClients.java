@@ -21,8 +21,8 @@ record BlockedClients(int clients, int requests, long sinceNanos, long lastWante
     private static final long RECENT_NANOS = 90 * Check.SECOND;
 
     /**
-     * How long an active finding survives without a request for its keys. A job that tries every few minutes is still
-     * blocked between its attempts.
+     * How long a reported problem stays active when no client requests the blocked keys. A job that tries every few
+     * minutes is still blocked between its attempts.
      */
     private static final long MAX_PAUSE_NANOS = 600 * Check.SECOND;
 
@@ -61,8 +61,8 @@ record BlockedClients(int clients, int requests, long sinceNanos, long lastWante
     }
 
     /**
-     * Returns whether the keys are still wanted. An active finding tolerates a longer pause between requests than a new
-     * finding does.
+     * Returns whether clients have requested the blocked keys recently. If the problem is already reported
+     * ({@code stands}), a longer pause between requests is tolerated.
      */
     boolean areStillBlocked(boolean stands, CheckRound now) {
         return lastWantedNanos != Long.MIN_VALUE

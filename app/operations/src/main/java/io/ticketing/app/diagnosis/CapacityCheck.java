@@ -28,8 +28,8 @@ final class CapacityCheck implements Check {
     private static final double NEAR = 0.9;
 
     /**
-     * The share of a limit from which the limit is blamed for B replies. The server's statistics are a quarter of a
-     * second old, so a limit that refuses requests may not look fully used.
+     * The fraction of a limit that must be in use before that limit is blamed for B (busy) replies. The server's
+     * statistics are a quarter of a second old, so a limit that refuses requests may not look fully used.
      */
     private static final double LIKELY = 0.7;
 
@@ -164,8 +164,8 @@ final class CapacityCheck implements Check {
         }
         refusals.values().removeIf(known -> !now.isWithin(QUIET_NANOS, known.lastNanos));
         if (refusals.size() > 1) {
-            // The first B replies can arrive before the statistics show which limit was reached. They are attributed to
-            // the pipelining limit, so drop that entry once there is another one.
+            // The first B (busy) replies can arrive before the statistics show which limit was reached. Those replies
+            // are attributed to the pipelining limit, so drop that entry once there is another one.
             refusals.remove(new ReachedLimit(Limit.PIPELINED_PER_CONNECTION, Optional.empty()));
         }
         refusals.forEach((place, known) -> {

@@ -11,18 +11,21 @@ interface Check extends LockListener {
 
     FindingKind kind();
 
-    /** Reports the symptoms that are present now. This method is called about once a second. */
+    /**
+     * Reports to {@code now} every problem of this check's kind that is present at the moment. This method is called
+     * about once a second.
+     */
     void examine(CheckRound now);
 
     /**
-     * Returns whether the check depends on keys and events. While no keys and events arrive, the findings of such a
-     * check neither begin nor end.
+     * Returns whether the check depends on the server's keys and lock events. While none of those arrive, the check is
+     * skipped, and the problems that it has reported stay unchanged.
      */
     default boolean needsKeys() {
         return true;
     }
 
-    /** Returns how long a symptom may be absent before its finding ends. */
+    /** Returns how long a problem still counts as active after the check has stopped reporting it. */
     default long lingerNanos() {
         return 0;
     }

@@ -35,13 +35,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The context of one round of checks at one instant. Each cause should produce only one finding, so once a check has
- * explained why a key is blocked, later checks no longer see that key.
+ * The inputs and results of running all checks once, at one instant. Each cause should be reported only once, so when a
+ * check has explained why a key is blocked, later checks no longer see that key.
  */
 final class CheckRound {
     /**
-     * The age from which a grant can count as blocking. Younger grants are ordinary traffic, and the key's state and
-     * the events may not agree on them yet.
+     * How old a grant must be before it can count as blocking other clients. Younger grants are ordinary traffic, and
+     * the server's two streams (key states and events) may not agree on them yet.
      */
     private static final long SETTLED_NANOS = 2 * Check.SECOND;
 
@@ -72,20 +72,24 @@ final class CheckRound {
         return state;
     }
 
-    /** Returns the time of this round, from the local monotonic clock. */
+    /** Returns the instant at which the checks run, from the local monotonic clock. */
     long nanos() {
         return nanos;
     }
 
     /**
-     * Returns whether at most {@code spanNanos} of observed time have passed since {@code sinceNanos}. Time during an
-     * outage is not counted.
+     * Returns whether at most {@code spanNanos} have passed since {@code sinceNanos}. Periods in which the server's
+     * events were not seen do not count.
      */
     boolean isWithin(long spanNanos, long sinceNanos) {
         return observations.tracker().coverage().observedNanos(sinceNanos, nanos) <= spanNanos;
     }
 
-    /** Returns whether a finding with this kind and identity is already active as a warning or as critical. */
+    /**
+     * Returns whether this problem is already being reported as a warning or as critical.
+     *
+     * @param identity distinguishes problems of the same kind; for example, the client that causes the problem
+     */
     boolean isActive(FindingKind kind, Object identity) {
         return tracker.isActive(kind, identity);
     }
@@ -95,8 +99,8 @@ final class CheckRound {
     }
 
     /**
-     * Reports a symptom as the cause of all waiting for its keys. If a single-threaded client waits for one of those
-     * keys, the symptom also explains the waiting for the keys that this client holds.
+     * Reports a detected problem as the cause of all waiting for its keys. If a single-threaded client waits for one of
+     * those keys, the problem also explains the waiting for the keys that this client holds.
      */
     void reportCause(Symptom symptom) {
         report(symptom);
@@ -117,7 +121,10 @@ final class CheckRound {
         }
     }
 
-    /** Returns the symptom that explains why this key is blocked, if a check has reported one in this round. */
+    /**
+     * Returns the problem that explains why this key is blocked, if an earlier check has reported one in this run of
+     * the checks.
+     */
     Optional<Symptom> causeAt(Key key) {
         return Optional.ofNullable(causes.get(key));
     }
@@ -183,10 +190,13 @@ final class CheckRound {
         return nanos - grant.holder().grantedNanos();
     }
 
-    /** Returns the typical hold time of the key, or that of its pattern if too few holds of the key were counted. */
+    /**
+     * Returns the typical hold time of the key. If too few holds of the key were counted, returns that of all keys with
+     * the same pattern, such as {@code user:*}.
+     */
     Optional<TypicalHold> typicalHold(Key key) {
         PatternActivity activity = observations.patterns().of(key);
-        // Keys in the overflow pattern have nothing in common, so that pattern has no typical hold time.
+        // OTHERS collects unrelated keys once there are too many key patterns, so it has no typical hold time.
         Optional<TypicalHold> ofPattern = activity.pattern().equals(PatternTracker.OTHERS)
                 ? Optional.empty()
                 : typicalHolds.computeIfAbsent(activity, _ -> activity.typicalHold(nanos));
@@ -200,7 +210,10 @@ final class CheckRound {
         return own.count() >= MIN_HOLDS_PER_KEY ? TypicalHold.of(own) : ofPattern;
     }
 
-    /** Returns the key if there is only one, and otherwise the most common pattern among the keys. */
+    /**
+     * Returns the key if there is only one, and otherwise the pattern (such as {@code user:*}) that most of the keys
+     * have.
+     */
     Object subjectOf(Collection<Key> keys) {
         if (keys.size() == 1) {
             return keys.iterator().next();
@@ -213,8 +226,8 @@ final class CheckRound {
     }
 
     /**
-     * Returns how a sentence names these keys: the keys themselves if there are at most two, and otherwise their
-     * patterns.
+     * Returns what a message should list for these keys: the keys themselves if there are at most two, and otherwise
+     * their patterns, such as {@code user:*}.
      */
     List<?> keysOrPatterns(Collection<Key> keys) {
         return keys.size() <= 2
@@ -230,7 +243,10 @@ final class CheckRound {
         return observations.queues().queue(key, observations.tracker().openWaits(), nanos);
     }
 
-    /** Returns a chart of the queue lengths of these keys, or of their refusals if no request has queued. */
+    /**
+     * Returns a chart of the total queue length of these keys. If no request has queued, the chart shows the rate of
+     * refused acquires instead.
+     */
     EvidenceChart demandChart(Collection<Key> keys) {
         List<Key> some = keys.stream().limit(MAX_KEYS_IN_A_CHART).toList();
         Series waiters = some.stream().map(this::queue).reduce(Series.NONE, Series::plus);

@@ -27,32 +27,35 @@ import java.util.stream.LongStream;
 /**
  * Finds clients that wait for each other, or for themselves. The server knows nothing about a client's threads, so one
  * thread may be working while another waits. A cycle through a multi-threaded client must therefore last longer before
- * it is reported, and the finding says that it is a guess.
+ * it is reported, and is then labelled as a guess.
  */
 final class DeadlockCheck implements Check {
     /**
-     * How long a certain cycle must last to be reported. It is shorter than the five seconds after which many clients
-     * time out and retry.
+     * How long a cycle of waiting clients must last to be reported if it is certainly a deadlock. This is shorter than
+     * the five seconds after which many clients time out and retry.
      */
     private static final long CERTAIN_CYCLE_NANOS = 7 * SECOND / 2;
 
     private static final long UNCERTAIN_CYCLE_NANOS = 10 * SECOND;
 
     /**
-     * How long a cycle is remembered after it was last seen. A cycle breaks briefly whenever a wait times out and is
-     * retried.
+     * How long a cycle of waiting clients is remembered after it was last seen. A cycle breaks briefly whenever a wait
+     * times out and is retried.
      */
     private static final long RETRY_NANOS = 3 * SECOND;
 
     private static final long RECURRENCE_NANOS = 60 * SECOND;
     private static final int MAX_CYCLES = 1_000;
 
-    /** Recently seen cycles, keyed by the fencing tokens of their grants. */
+    /** The recently seen cycles of waiting clients, keyed by the fencing tokens of the grants in each cycle. */
     private final Map<Set<Long>, Cycle> cycles = new BoundedMap<>(MAX_CYCLES, false);
 
     private final Map<Set<Key>, Long> reportedNanos = new BoundedMap<>(MAX_CYCLES, false);
 
-    /** What links the holders in a cycle to its waiters. The strongest evidence comes first. */
+    /**
+     * The evidence that each holder in a cycle is also the one that waits for the next key: both requests have the same
+     * owner id, the same client or only the same host. The strongest evidence comes first.
+     */
     private enum Proof {
         SAME_OWNERS,
         SAME_CLIENTS,
@@ -105,8 +108,8 @@ final class DeadlockCheck implements Check {
     }
 
     /**
-     * Records the cycles among these grants. Wire 0.4 does not reveal which connections belong to one program, so for
-     * that wire a cycle between hosts is recorded too, as a guess.
+     * Records the cycles of waiting clients among these grants. Protocol version 0.4 does not reveal which connections
+     * belong to one program, so for that version a cycle between hosts is recorded too, as a guess.
      */
     private void noteCycles(
             Map<Key, BlockedGrant> grants, UnaryOperator<Client> together, boolean isByHost, CheckRound now) {
@@ -146,7 +149,8 @@ final class DeadlockCheck implements Check {
         if (own.isEmpty() || waits.size() > own.size()) {
             return;
         }
-        // A wait with the holder's own owner on another connection is a retry or comes from a forked process.
+        // A single wait is no deadlock if this client's threads are known to take turns, or if the wait has the same
+        // owner id as the hold. Such a wait on another connection is a retry or comes from a forked process.
         if (own.size() == 1
                 && (client.queuesBehindItself()
                         || waits.getFirst().owner() == own.getFirst().holder().owner())) {
@@ -248,8 +252,8 @@ final class DeadlockCheck implements Check {
     }
 
     /**
-     * Keeps the finding open briefly. Clients that time out often deadlock again at once, and that is still the same
-     * problem.
+     * Keeps a deadlock active for two seconds after it was last seen. Clients that time out often deadlock again at
+     * once, and that is still the same problem.
      */
     @Override
     public long lingerNanos() {

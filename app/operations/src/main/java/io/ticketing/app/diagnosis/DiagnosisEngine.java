@@ -7,13 +7,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs all checks about once per second of observed time and keeps their findings. This class has no clock or thread of
- * its own; use it only on the thread that feeds the tracker. Times are from the local monotonic clock.
+ * Runs all checks for problems about once per second of observed time and keeps their results. This class has no clock
+ * or thread of its own; use it only on the thread that feeds the {@code LockTracker}. Times are from the local
+ * monotonic clock.
  */
 public final class DiagnosisEngine {
     /**
-     * The pause between rounds for each contended key. A round visits every contended key, so rounds become less
-     * frequent when there are many: at 20,000 keys there is one round every five seconds.
+     * How much each contended key adds to the interval between two runs of the checks. A run visits every contended
+     * key, so runs become less frequent when there are many: at 20,000 keys there is one every five seconds.
      */
     private static final long NANOS_PER_WANTED_KEY = 250_000;
 
@@ -27,7 +28,7 @@ public final class DiagnosisEngine {
     private long dueNanos = Long.MIN_VALUE;
     private @Nullable Diagnosis diagnosis;
 
-    /** Creates the checks and registers them as listeners of the observations' tracker. */
+    /** Creates the checks and subscribes them to the waits, grants and releases that are observed. */
     public DiagnosisEngine(Observations observations) {
         this.observations = observations;
         // The order matters: a check for a cause runs before the checks that would report its effects.
@@ -50,8 +51,8 @@ public final class DiagnosisEngine {
     }
 
     /**
-     * Advances to the given time and runs the checks if they are due. Call this method after each step of the store and
-     * before reading the findings.
+     * Advances to the given time and runs the checks if they are due. Call this method after each update of the
+     * console's state and before {@link #diagnosis}.
      */
     public void advance(ConsoleState state, boolean isLoadingHistory, long nowNanos) {
         nodes.update(state.nodes(), nowNanos);
@@ -114,7 +115,7 @@ public final class DiagnosisEngine {
                         .findFirst());
     }
 
-    /** Returns the findings of the latest round. The same instance is returned until the next round. */
+    /** Returns the problems found by the latest run of the checks. The same instance is returned until the next run. */
     public Diagnosis diagnosis() {
         if (diagnosis == null) {
             diagnosis = tracker.diagnosis(scope);

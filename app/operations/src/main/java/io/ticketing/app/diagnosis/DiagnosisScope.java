@@ -3,14 +3,14 @@ package io.ticketing.app.diagnosis;
 import java.util.OptionalLong;
 
 /**
- * Describes what a diagnosis has observed. The absence of findings means something only within this scope. Times are
- * from the local monotonic clock. Instances are immutable.
+ * Describes for which period a server was checked for problems. An empty list of problems means something only for that
+ * period. Times are from the local monotonic clock. Instances are immutable.
  *
  * @param fromNanos when observation began, but at most one hour ago
  * @param toNanos the time up to which the server was observed
  * @param unobservedNanos how much time between the two was not observed
  * @param events the number of events seen
- * @param isLoadingHistory whether the server's history is still being loaded, so that more findings may appear
+ * @param isLoadingHistory whether the server's history is still being loaded, so that more problems may appear
  * @param startedNanos when the server started, if it is a single server that does not persist its locks and nothing
  *     earlier is known
  */

@@ -11,8 +11,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /**
- * Turns the symptoms of successive rounds into episodes with a start and an end. An episode lasts as long as its
- * symptom is reported, and is kept for an hour after it ends.
+ * Turns the results of successive runs of the checks into episodes. An episode is one unbroken period in which a check
+ * keeps reporting the same problem. It is kept for an hour after it ends.
  */
 final class EpisodeTracker {
     private static final int MAX_ACTIVE = 100;
@@ -26,7 +26,8 @@ final class EpisodeTracker {
     private static final long TOGETHER_NANOS = 2 * Check.SECOND;
 
     /**
-     * Kinds of finding that are never explained by a blocked key, because they are about a key that has two holders.
+     * The kinds of problem that are never treated as a mere effect of a blocked key, because they are about a key that
+     * has two holders.
      */
     private static final Set<FindingKind> NEVER_EFFECTS = Set.of(FindingKind.LEASE_OVERRUN, FindingKind.RESTART);
 
@@ -55,7 +56,10 @@ final class EpisodeTracker {
         return episode != null && episode.symptom.severity().isAtLeast(Severity.WARNING);
     }
 
-    /** Applies the symptoms of one round. Episodes of kinds that were not checked in this round stay unchanged. */
+    /**
+     * Starts, extends and ends the tracked problems according to one run of the checks. Problems whose check is not in
+     * {@code checked} stay unchanged.
+     */
     void update(CheckRound now, List<Check> checked) {
         leftOut = 0;
         now.symptoms().stream()
@@ -73,7 +77,8 @@ final class EpisodeTracker {
         Episode episode = active.get(identity);
         long sinceNanos = Math.min(symptom.sinceNanos(), nowNanos);
         if (episode != null && !symptom.severity().isAtLeast(episode.symptom.severity())) {
-            // The severity has dropped. Keep the more severe part as a separate, ended episode.
+            // The severity has dropped. Record the more severe period as a problem that has ended, and start a new
+            // entry.
             end(episode);
             active.remove(identity);
             sinceNanos = nowNanos;
@@ -93,8 +98,8 @@ final class EpisodeTracker {
     }
 
     /**
-     * Returns whether a symptom may be added although the list is full, and evicts a less severe episode if necessary.
-     * Many minor findings must not hide a more severe finding or a finding of another kind.
+     * Returns whether a new problem may be added although the list of active problems is full, and evicts a less severe
+     * one if necessary. Many minor problems must not hide a more severe one or one of another kind.
      */
     private boolean makesRoomFor(Symptom symptom) {
         if (active.keySet().stream().noneMatch(identity -> identity.kind() == symptom.kind())) {
@@ -108,8 +113,8 @@ final class EpisodeTracker {
     }
 
     /**
-     * If the symptom is a restart, removes the "unreachable" findings that ended just before it, because the restart
-     * explains them.
+     * If the new problem is a server restart, removes the "unreachable" problems that ended just before it, because the
+     * restart explains them.
      */
     private void withdrawOutageOf(Symptom symptom) {
         if (symptom.kind() == FindingKind.RESTART) {
@@ -128,7 +133,8 @@ final class EpisodeTracker {
                 .flatMap(key -> now.causeAt(key).stream())
                 .findFirst();
         if (cause.isPresent() && cause.get().sinceNanos() <= episode.sinceNanos + TOGETHER_NANOS) {
-            // Drop the episode without a record: it was only an effect of a cause that took longer to detect.
+            // Drop this problem without listing it as ended: it was only an effect of a cause that took longer to
+            // detect.
             return true;
         }
         if (cause.isEmpty() && check.lingerNanos() > 0 && now.isWithin(check.lingerNanos(), episode.seenNanos)) {
@@ -139,8 +145,8 @@ final class EpisodeTracker {
     }
 
     /**
-     * Records an episode as ended. An "unreachable" finding becomes a notice, because it needs no action once the
-     * observer has reconnected.
+     * Adds a problem to the list of ended ones. An "unreachable" problem is lowered to the severity notice, because it
+     * needs no action once this program has reconnected.
      */
     private void end(Episode episode) {
         Severity severity =

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.OptionalDouble;
 
 /**
- * A chart of the metric that best illustrates a finding. It covers the minutes before now, or before the end of the
- * finding. Instances are immutable.
+ * A chart of the metric that best illustrates a detected problem. It covers the minutes before now, or before the
+ * problem ended. Instances are immutable.
  *
  * @param reference a level to draw as a line: the lease, a limit, or the size of a majority
  */
@@ -20,19 +20,19 @@ public record EvidenceChart(Metric metric, Series series, OptionalDouble referen
         /** The number of keys that have a holder. */
         HELD_KEYS,
         /**
-         * The longest hold that was released in each slot, in seconds. Slots without a release are NaN, so bars suit
-         * this metric better than a line.
+         * The longest hold that was released in each interval of the chart, in seconds. Intervals without a release are
+         * NaN, so bars suit this metric better than a line.
          */
         HOLD_SECONDS,
         /** The longest wait, in seconds. */
         WAIT_SECONDS,
-        /** The number of nodes that respond to the observer. A single server counts as one node. */
+        /** The number of nodes that respond to this program. A single server counts as one node. */
         NODES
     }
 
     /**
-     * Returns the chart without its last slot. The chart of a finding is built shortly after the finding ends, so the
-     * last slot includes time after the end.
+     * Returns the chart without its last value. The chart is built shortly after its problem ends, so the interval of
+     * the last value includes time after the end.
      */
     EvidenceChart withoutLastSlot() {
         List<Double> values = series.values();

@@ -11,19 +11,20 @@ import java.util.SequencedMap;
 import java.util.SequencedSet;
 
 /**
- * One episode of a problem. Times are from the local monotonic clock. Instances are immutable.
+ * A problem that was detected on a server, for one unbroken period in which it was present. Times are from the local
+ * monotonic clock. Instances are immutable.
  *
  * @param number identifies the finding in this diagnosis and in later ones. The number changes once the server's
  *     history has been loaded; the kind and the subject do not
- * @param subject the affected key, pattern or node, as unescaped user text; empty if the finding is about the whole
+ * @param subject the affected key, key pattern or node, as unescaped user text; empty if the finding is about the whole
  *     server
  * @param clients the holders that cause the problem, or else the clients that suffer from it; at most 20
  * @param keys the affected keys, most important first; at most 10,000, and at most 500 once the finding has ended
- * @param pattern present if the finding is about all keys of a pattern
- * @param untilNanos when the finding ended; empty while it is active. The sentences of an ended finding describe its
+ * @param pattern present if the finding is about all keys of a pattern, such as {@code user:*}
+ * @param untilNanos when the finding ended; empty while it is active. The summary of an ended finding describes its
  *     last moment
  * @param lostNanos the total time that clients have lost because of the problem
- * @param evidence the numbers that the sentences are based on, by name; times are in seconds
+ * @param evidence the numbers that the summary is based on, by name; times are in seconds
  */
 public record Finding(
         long number,
@@ -47,12 +48,12 @@ public record Finding(
             .thenComparing(Comparator.comparingLong(Finding::lostNanos).reversed())
             .thenComparingLong(Finding::sinceNanos);
 
-    /** Returns whether the finding is still active. */
+    /** Returns whether the problem is still present. */
     public boolean isActive() {
         return untilNanos.isEmpty();
     }
 
-    /** Returns whether the finding lists this key or has a pattern that matches it. */
+    /** Returns whether this key is affected: it is in {@code keys} or matches {@code pattern}. */
     public boolean concerns(Key key) {
         return keys.contains(key) || pattern.filter(all -> all.matches(key)).isPresent();
     }

@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Formats findings in the current language. Keys and addresses are escaped and shown with their configured names. This
- * class is thread-safe.
+ * Formats findings (the problems detected on a server) in the current language. Keys and addresses are escaped and
+ * shown with their configured names. This class is thread-safe.
  */
 public final class FindingFormatter {
     private static final int MAX_NAMED = 3;
@@ -49,14 +49,14 @@ public final class FindingFormatter {
     }
 
     /**
-     * Returns the problem and its evidence in whole sentences. For an ended finding, the sentences describe its last
-     * moment.
+     * Describes the problem and its evidence in whole sentences. If the problem has ended, the sentences describe its
+     * last moment.
      */
     public String summary(Finding finding) {
         return finding.summary().stream().map(this::formatSentence).collect(Collectors.joining(" "));
     }
 
-    /** Returns what to do, in whole sentences. */
+    /** Returns what the operator should do about the problem, in whole sentences. */
     public String advice(Finding finding) {
         return formatSentence(finding.advice());
     }
@@ -71,7 +71,7 @@ public final class FindingFormatter {
                         time(finding.untilNanos().getAsLong()));
     }
 
-    /** Returns the label of the button for a next step. */
+    /** Returns the label of the button that performs a suggested action. */
     public String step(NextStep step) {
         return switch (step) {
             case NextStep.Release release ->

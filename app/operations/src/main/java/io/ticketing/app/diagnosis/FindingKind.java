@@ -16,7 +16,7 @@ public enum FindingKind {
     ORPHANED_GRANT,
     /** A client retries repeatedly and never gets a key, while other clients do get it. */
     STARVATION,
-    /** The number of held keys of a pattern keeps growing. */
+    /** The number of held keys that match one pattern, such as {@code user:*}, keeps growing. */
     LEAK,
     /** Clients wait for each other, or a client waits for itself. */
     DEADLOCK,
@@ -30,9 +30,9 @@ public enum FindingKind {
     NODE_DOWN,
     /** Two nodes have applied the same log entries but have different states. */
     REPLICAS_DIFFER,
-    /** The observer cannot reach the server, the leader or a node. */
+    /** This program cannot reach the server, the leader or a node. */
     UNREACHABLE,
-    /** A threshold is exceeded, and no other finding explains why. */
+    /** An alarm threshold, such as {@code waiters>10}, is exceeded, and no other detected problem explains why. */
     THRESHOLD;
 
     /** Returns the name that scripts match on, such as {@code hot-key}. */

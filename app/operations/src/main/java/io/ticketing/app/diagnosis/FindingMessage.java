@@ -6,18 +6,18 @@ import java.util.List;
 /**
  * A message that {@link FindingFormatter} formats in the current language when it is shown. Instances are immutable.
  *
- * @param name the name of a string in this package's strings files
- * @param parts the values of the placeholders: keys, patterns, clients, lists of those, numbers, problems, alarms, and
- *     the records nested in this type
+ * @param name the name of the message template in this package's translation files
+ * @param parts the message arguments: keys, key patterns, clients, lists of those, numbers, problems, alarms, and the
+ *     records nested in this type
  */
 public record FindingMessage(String name, List<Object> parts) {
-    /** A duration. */
+    /** A message argument that is formatted as a duration. */
     record Span(long nanos) {}
 
-    /** An instant of the local monotonic clock. */
+    /** A message argument that is formatted as a time of day. The instant is from the local monotonic clock. */
     record Time(long nanos) {}
 
-    /** A placeholder value that is formatted as the alarm's worst value, with its unit. */
+    /** A message argument that is formatted as the highest value that the alarm has measured, with its unit. */
     record Worst(Alarm alarm) {}
 
     static FindingMessage of(String name, Object... parts) {

@@ -14,14 +14,14 @@ final class HangingHolderCheck implements Check {
     private static final int LONG_HOLD_FACTOR = 3;
 
     /**
-     * How long other clients must want the key. A single round of attempts, such as from the instances of a scheduler,
-     * is too short to count.
+     * How long other clients must keep requesting the key before its holder is reported. A single burst of attempts,
+     * such as from the instances of a scheduler, is too short to count.
      */
     private static final long MIN_DEMAND_NANOS = 3 * SECOND;
 
     /**
-     * How long other clients must want the key if its typical hold time is unknown. Their lost time is then the only
-     * evidence.
+     * How long other clients must keep requesting the key if its typical hold time is unknown. The time that they lose
+     * is then the only evidence that the holder hangs.
      */
     private static final long DEMAND_WITHOUT_TYPICAL_HOLD_NANOS = 20 * SECOND;
 
@@ -53,7 +53,8 @@ final class HangingHolderCheck implements Check {
         return heldNanos >= MIN_HANG_NANOS
                 && now.typicalHold(grant.key())
                         .map(usual -> usual.isExceeded(LONG_HOLD_FACTOR, heldNanos))
-                        // If the key had B replies recently, a full queue is the better explanation.
+                        // If requests for the key got B (busy) replies recently, a full queue is the better
+                        // explanation.
                         .orElseGet(() -> grant.blockage() == null
                                 || grant.blockage().lastBusyNanos() < now.nanos() - MIN_HANG_NANOS);
     }

@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds keys whose holders take turns while the queue never empties (a lock convoy). All hot keys of one pattern form
- * one finding.
+ * Finds keys whose holders take turns while the queue never empties (a lock convoy). All such keys that match one
+ * pattern, such as {@code user:*}, are reported as one problem.
  */
 final class HotKeyCheck implements Check {
     /** How long a queue must last to be reported. A queue that drains sooner is only a burst. */
@@ -94,7 +94,7 @@ final class HotKeyCheck implements Check {
                 || (explained != null && now.isWithin(MIN_DURATION_NANOS, explained))) {
             return Optional.empty();
         }
-        // A key that is already hot needs only half the thresholds to stay hot, so that the finding does not flap.
+        // A key that is already hot needs to reach only half the limits to stay hot, so that the report does not flap.
         double share = hot.contains(key) ? 0.5 : 1;
         Series queue = now.queue(key);
         int first = firstSlotOfQueue(queue, share * MIN_WAITERS);
@@ -112,8 +112,8 @@ final class HotKeyCheck implements Check {
     }
 
     /**
-     * Returns the first slot of the current run in which the queue had at least this many waiters. Unobserved slots and
-     * the newest slot do not end the run.
+     * Returns the index in the time series since which the queue has always had at least this many waiters. Values that
+     * were not observed (NaN) and the newest value may be lower.
      */
     private static int firstSlotOfQueue(Series queue, double waiters) {
         List<Double> lengths = queue.values();
@@ -128,7 +128,9 @@ final class HotKeyCheck implements Check {
         return first;
     }
 
-    /** Returns the counts of the shortest recent window in which the key had at least two handovers. */
+    /**
+     * Returns the key's statistics for the shortest recent time window in which at least two grants went to a waiter.
+     */
     private static Optional<EventCounts> recentTurns(Key key, long queueSinceNanos, CheckRound now) {
         ContentionTracker contention = now.observations().contention();
         return Stream.concat(

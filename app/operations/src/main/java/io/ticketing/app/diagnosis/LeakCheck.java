@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Finds patterns whose number of held keys keeps growing. The number must rise in each of five consecutive steps. A
- * step is ten seconds, or one minute for a slow leak. A job that takes many keys at once causes a rise in only one or
- * two steps.
+ * Finds key patterns, such as {@code user:*}, whose number of held keys keeps growing. The number must rise in each of
+ * five consecutive steps. A step is ten seconds, or one minute for a slow leak. A job that takes many keys at once
+ * causes a rise in only one or two steps.
  */
 final class LeakCheck implements Check {
     private static final int STEPS = 5;
@@ -22,8 +22,8 @@ final class LeakCheck implements Check {
     private static final int MIN_KEYS = 15;
 
     /**
-     * Patterns with shorter leases are not reported. Their number of held keys levels off soon after it is noticed, as
-     * it does for keys that are left to expire on purpose.
+     * Keys with shorter leases are not reported as a leak. The number of such keys levels off soon after the growth is
+     * noticed, as it does for keys that are left to expire on purpose.
      */
     private static final long MIN_LEASE_NANOS = 100 * SECOND;
 
@@ -71,12 +71,13 @@ final class LeakCheck implements Check {
     }
 
     /**
-     * Returns the growth of the series if it looks like a leak. A leak that is already reported continues as long as
-     * there is any rise over its last two steps. A step that contains an outage need not rise.
+     * Returns the growth in the number of held keys if it looks like a leak, which means that the number rose in each
+     * of the last five intervals (steps). A step that contains an outage need not rise. A leak that is already reported
+     * continues as long as there is any rise over its last two steps.
      */
     private static Optional<Growth> growth(Series held, int slotsOfAStep, boolean stands, CheckRound now) {
         List<Double> values = held.values();
-        // Skip the newest slot, which is still incomplete.
+        // Skip the newest value, whose time interval is not over yet.
         int last = values.size() - 2;
         int first = last - STEPS * slotsOfAStep;
         double total = values.get(last) - values.get(first);
@@ -107,7 +108,7 @@ final class LeakCheck implements Check {
         while (begin < last && values.get(begin + 1) <= values.get(begin)) {
             begin++;
         }
-        // The first step may have begun before the leak did, so compute the rate from the other steps.
+        // The first of the examined intervals may have begun before the leak did, so compute the rate from the others.
         int measured = first + slotsOfAStep;
         double keys = (values.get(last) - values.get(measured)) * STEPS / (STEPS - 1);
         return Optional.of(new Growth(keys, (last - first) * held.slotNanos(), held.nanosAt(begin + 1)));
@@ -144,8 +145,8 @@ final class LeakCheck implements Check {
     }
 
     /**
-     * Adds a forecast to the symptom: either the leak reaches the server's key limit, or it levels off because leases
-     * expire.
+     * Adds a forecast to the report of a leak: either the leak reaches the server's key limit, or it levels off because
+     * leases expire.
      */
     private static Symptom forecast(Symptom symptom, double perSecond, long held, long leaseNanos, ServerFacts facts) {
         long level = Math.round(perSecond * leaseNanos / SECOND);

@@ -16,11 +16,11 @@ import java.util.OptionalDouble;
 import java.util.Set;
 
 /**
- * Finds patterns whose holders release after their lease has ended. It also reports a notice for patterns whose holds
- * come close to the lease.
+ * Finds key patterns, such as {@code user:*}, whose holders release after their lease has ended. It also reports, with
+ * the lowest severity, patterns whose holds last almost as long as the lease.
  */
 final class LeaseOverrunCheck implements Check {
-    /** An episode ends when there has been no late release for this long. */
+    /** The problem counts as over when no holder has released after the end of its lease for this long. */
     private static final long QUIET_NANOS = 120 * SECOND;
 
     private static final int MAX_PATTERNS = 500;

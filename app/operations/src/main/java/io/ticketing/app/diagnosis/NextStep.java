@@ -5,22 +5,22 @@ import io.ticketing.observer.ReportedKey;
 import io.ticketing.protocol.Key;
 import java.util.List;
 
-/** The action that a finding suggests to the operator. Instances are immutable. */
+/** The action that is suggested to the operator for a detected problem. Instances are immutable. */
 public sealed interface NextStep {
     /**
      * Suggests force-releasing keys.
      *
-     * @param keys the keys, each with the holder and token that the finding is about; at most 10,000
+     * @param keys the keys, each with the holder and fencing token that cause the problem; at most 10,000
      */
     record Release(List<ReportedKey> keys) implements NextStep {}
 
-    /** Suggests looking at the keys that the finding {@linkplain Finding#concerns concerns}. */
+    /** Suggests looking at the keys that the problem {@linkplain Finding#concerns affects}. */
     record ShowKeys() implements NextStep {}
 
     /** Suggests looking at the timeline of a key's holds and waits. */
     record ShowTimeline(Key key) implements NextStep {}
 
-    /** Suggests comparing the hold times of a pattern with its lease. */
+    /** Suggests comparing the hold times of the keys that match a pattern with their lease. */
     record ShowPattern(KeyPattern pattern) implements NextStep {}
 
     /** Suggests looking at the nodes of the cluster. */

@@ -16,7 +16,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks since when and why each node has not responded to the observer. Times are from the local monotonic clock. */
+/** Tracks since when and why each node has not responded to this program. Times are from the local monotonic clock. */
 final class NodeAbsenceTracker {
     private static final int SLOTS = 60;
     private static final TimeWindow WINDOW = TimeWindow.FIVE_MINUTES;

@@ -9,13 +9,16 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Finds a node that has lost contact with its cluster. The check relies on the leader's report, because the observer
- * itself may be cut off from a healthy node.
+ * Finds a node that has lost contact with its cluster. The check relies on the leader's report, because this program
+ * may itself be cut off from a healthy node.
  */
 final class NodeDownCheck implements Check {
     private static final long GRACE_NANOS = 3 * SECOND;
 
-    /** How long a missing node is only a notice before it becomes a warning. A planned restart takes less time. */
+    /**
+     * How long a missing node is reported with the lowest severity (notice) before it becomes a warning. A planned
+     * restart takes less time.
+     */
     private static final long RESTART_NANOS = 20 * SECOND;
 
     private final Map<HostPort, Long> downSinceNanos = new HashMap<>();
@@ -59,7 +62,8 @@ final class NodeDownCheck implements Check {
             return known != null && !node.isLive() ? OptionalLong.of(known) : OptionalLong.empty();
         }
         OptionalLong contactNanos = NodeAbsenceTracker.lastContactNanos(nodes, node);
-        // A new leader reports its election as the last contact even if it has never heard from the node.
+        // If a new leader has never heard from the node, it reports the time of its own election as the time of the
+        // node's last reply. Only a later time shows a real reply.
         boolean isHeard = contactNanos.orElse(Long.MIN_VALUE)
                 > now.observations().tracker().termSinceNanos() + SECOND;
         if (known != null && !isHeard && !node.isLive()) {
@@ -101,8 +105,8 @@ final class NodeDownCheck implements Check {
     }
 
     /**
-     * Returns the node's name with its client address. A recording knows a node only by its observer port, so the
-     * address is taken from the node lists that the nodes send.
+     * Returns the node's name with the address that clients connect to. A recording stores only a node's monitoring
+     * (observer) address, so the client address is taken from the node lists that the nodes send.
      */
     static String nameWithAddress(NodeState node, Nodes nodes) {
         return nodes.all().stream()

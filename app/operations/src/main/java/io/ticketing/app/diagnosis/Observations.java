@@ -9,7 +9,7 @@ import io.ticketing.app.insight.locks.LockTracker;
 import io.ticketing.app.insight.pattern.PatternTracker;
 
 /**
- * The statistics that checks read. Use them only on the thread that feeds the tracker.
+ * The statistics that the checks for problems read. Use them only on the thread that feeds {@code tracker}.
  *
  * @param queues the queue lengths of the last five minutes
  */

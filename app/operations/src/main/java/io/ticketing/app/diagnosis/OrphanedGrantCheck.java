@@ -19,8 +19,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds grants whose reply never reached the client. On wire 0.3 such a client retries its acquire with the same owner
- * on a new connection. That retry is good evidence, unless forked workers share their owners.
+ * Finds grants whose reply never reached the client. With protocol version 0.3, such a client retries its acquire on a
+ * new connection with the same owner id (a number that the client sends with each acquire). That retry is good
+ * evidence, unless forked workers use the same ids.
  *
  * <p>Without a retry, a grant is reported as a guess if the previous leader issued it just before it failed and the
  * grant has lasted far longer than usual.
@@ -30,8 +31,8 @@ final class OrphanedGrantCheck implements Check {
     private static final int LONG_HOLD_FACTOR = 10;
 
     /**
-     * The longest gap between leaders that is taken into account. After a longer gap, it is unknown when the old leader
-     * stopped.
+     * The longest time without a leader that is taken into account when estimating when the old leader stopped. After a
+     * longer time, that moment is unknown.
      */
     private static final long MAX_ELECTION_NANOS = 15 * SECOND;
 
@@ -82,7 +83,8 @@ final class OrphanedGrantCheck implements Check {
     }
 
     /**
-     * Marks the client as forked if it reuses an owner that it has already released. A single process never does that.
+     * Marks the client as a group of forked processes if an acquire reuses the owner id of a grant that the client has
+     * already released. A single process uses a new id for each acquire.
      */
     private void noteReuse(ReportedEvent acquire, Client client) {
         if (client.equals(finishedByOwner.get(acquire.owner()))) {
@@ -121,7 +123,7 @@ final class OrphanedGrantCheck implements Check {
     }
 
     private boolean isRetried(BlockedGrant grant) {
-        // The retry may have arrived before the key's state showed the holder, so check the queue again.
+        // The client's retry may have arrived before the server reported the key's holder, so check the queue again.
         tracker.queues().of(new Subject.OfKey(grant.key())).stream()
                 .filter(wait -> wait.owner() == grant.holder().owner())
                 .forEach(wait -> noteRetry(wait.queued(), wait.client()));
@@ -134,7 +136,7 @@ final class OrphanedGrantCheck implements Check {
         Hold hold = tracker.holds().get(grant.holder().fencingToken());
         boolean isInherited = grant.holder().grantedNanos() < tracker.termSinceNanos();
         if (hold == null && isInherited) {
-            // The grant's event was not seen, so only the owner links the grant to the retrying client.
+            // The grant's event was not seen, so only the matching owner id links the grant to the retrying client.
             return !retrier.sharesOwnersWithOtherHosts();
         }
         boolean isStillConnected = !isInherited

@@ -106,8 +106,8 @@ final class RestartCheck implements Check {
             ObservedHolder holder = state.holder();
             if (holder != null && !state.isExpiredAt(atNanos)) {
                 forgotten++;
-                // If the hold was of normal length when the outage began and the outage lasted much longer, assume that
-                // the holder has finished.
+                // If the hold was of normal length when the server went down, and is far longer than normal by now,
+                // assume that the holder has finished.
                 boolean isDone = usualHolds
                         .computeIfAbsent(
                                 observations.patterns().of(state.key()), activity -> activity.typicalHold(atNanos))
@@ -127,7 +127,10 @@ final class RestartCheck implements Check {
         atRisk.values().forEach(each -> holders.add(each.client()));
     }
 
-    /** Forgets the locks that the new process turns out to have. A server can be started from a copy of its locks. */
+    /**
+     * Stops counting as lost the locks that the restarted server turns out to have. A server can be started from a copy
+     * of its locks.
+     */
     @Override
     public void keysReplaced() {
         if (!hasNewKeys) {
@@ -184,7 +187,7 @@ final class RestartCheck implements Check {
         atRisk.values().removeIf(old -> old.holder().leaseEndsNanos() <= now.nanos());
         if (forgotten > 0
                 && now.nanos() - restartNanos < (atRisk.isEmpty() ? MIN_DURATION_NANOS : MAX_DURATION_NANOS)) {
-            // The statistics may still be those of the old process.
+            // The server's statistics, and so its uptime, may still be those of the process before the restart.
             boolean hasNewFigures = now.state().facts().statisticsNanos() >= restartNanos;
             reportSeen(hasNewFigures ? Math.min(startNanos.orElse(restartNanos), restartNanos) : restartNanos, now);
         } else if (startNanos.isPresent()

@@ -2,13 +2,13 @@ package io.ticketing.app.diagnosis;
 
 import java.util.Locale;
 
-/** The urgency of a finding. The most urgent level comes first. */
+/** The urgency of a detected problem. The most urgent level comes first. */
 public enum Severity {
     /** A key had two holders, or the service cannot serve requests. */
     CRITICAL,
     /** Clients are losing time or being refused, or soon will be. */
     WARNING,
-    /** The finding is worth knowing about but needs no action now. */
+    /** The problem is worth knowing about but needs no action now. */
     NOTICE;
 
     /** Returns the name that scripts match on, such as {@code warning}. */

@@ -23,8 +23,8 @@ final class StarvationCheck implements Check {
     private static final double MAX_FREE_SHARE = 0.1;
 
     /**
-     * If all clients ask without waiting, chance decides who gets the key. A client counts as starved only after this
-     * many grants per winning client.
+     * If all clients ask without waiting, chance decides who gets the key. A client then counts as starved only after
+     * each client that did get the key has had this many grants on average.
      */
     private static final int GRANTS_PER_WINNER = 8;
 
@@ -79,8 +79,9 @@ final class StarvationCheck implements Check {
     }
 
     /**
-     * Returns whether another finding explains the starvation. A hot key explains waits that time out. It does not
-     * explain a client that never joins the queue, which needs different advice.
+     * Returns whether another detected problem explains the starvation. A hot key (one whose queue never empties)
+     * explains waits that time out. It does not explain a client that never joins the queue, which needs different
+     * advice.
      */
     private static boolean isExplained(Starved starved, CheckRound now) {
         return now.causeAt(starved.key())

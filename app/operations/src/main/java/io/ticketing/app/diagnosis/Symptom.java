@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A builder for what a check has detected in one round. {@link EpisodeTracker} combines the symptoms with the same identity
- * into one finding.
+ * A builder that describes one problem as a check sees it at one instant. {@link EpisodeTracker} combines successive
+ * symptoms with the same kind and identity into one {@link Finding}, which has a start and an end.
  */
 final class Symptom {
     private static final int MAX_CLIENTS = 20;
@@ -44,9 +44,10 @@ final class Symptom {
     private Supplier<Optional<EvidenceChart>> chart = Optional::empty;
 
     /**
-     * Creates a symptom.
+     * Creates a description of a problem.
      *
-     * @param identity a value that is equal for all symptoms of one episode of this kind
+     * @param identity distinguishes problems of the same kind; it must be equal each time a check reports the same
+     *     problem
      */
     Symptom(FindingKind kind, Object identity, Severity severity, long sinceNanos) {
         this.kind = kind;
@@ -55,7 +56,7 @@ final class Symptom {
         this.sinceNanos = sinceNanos;
     }
 
-    /** Sets the subject, which is a key, a pattern or the name of a node. */
+    /** Sets what the problem is about: a key, a key pattern or the name of a node. */
     Symptom withSubject(Object named) {
         subject = switch (named) {
             case Key key -> key.text();
@@ -116,7 +117,10 @@ final class Symptom {
         return this;
     }
 
-    /** Sets the chart. It is built only when the findings are read, which happens rarely during a replay. */
+    /**
+     * Sets the chart that illustrates the problem. The chart is built only when the diagnosis is read, which happens
+     * rarely while a recording is replayed.
+     */
     Symptom chart(Supplier<EvidenceChart> lazily) {
         chart = () -> Optional.of(lazily.get());
         return this;
@@ -160,8 +164,8 @@ final class Symptom {
                 lostNanos,
                 List.copyOf(summary),
                 Objects.requireNonNull(advice),
-                // Once a finding has ended, there is no point in releasing its tokens, and keeping them for an hour
-                // would waste memory.
+                // Once the problem has ended, there is no point in suggesting a forced release, and keeping the list of
+                // its locks for an hour would waste memory.
                 untilNanos.isPresent() && nextStep instanceof NextStep.Release
                         ? new NextStep.ShowTimeline(keys.getFirst())
                         : nextStep,

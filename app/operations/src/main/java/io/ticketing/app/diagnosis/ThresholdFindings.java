@@ -23,9 +23,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Turns alarms into findings, unless another finding explains them. A threshold that the user chose produces a warning.
- * The default thresholds produce notices, because they may not suit the application: for example, keys that are left to
- * expire on purpose exceed one of them.
+ * Adds the alarms of exceeded thresholds to the list of detected problems (findings), unless a listed problem explains
+ * them. A threshold that the user chose produces a warning. The default thresholds produce only notices, because they
+ * may not suit the application: for example, keys that are left to expire on purpose exceed one of them.
  */
 public final class ThresholdFindings {
     /**
@@ -37,8 +37,8 @@ public final class ThresholdFindings {
     private ThresholdFindings() {}
 
     /**
-     * Returns the diagnosis with an added finding for each alarm of the last hour that no existing finding explains.
-     * This method may be called from any thread.
+     * Returns the diagnosis with an added problem for each alarm of the last hour that no listed problem explains. This
+     * method may be called from any thread.
      */
     public static Diagnosis add(Diagnosis diagnosis, AlarmsSnapshot alarms, Activity activity) {
         List<Finding> causes = Stream.concat(diagnosis.active().stream(), diagnosis.ended().stream())
@@ -66,8 +66,8 @@ public final class ThresholdFindings {
     }
 
     /**
-     * Returns the value by which alarms are grouped. Keys that exceed the same threshold at the same time form one
-     * finding.
+     * Returns the value by which alarms are grouped. Keys that exceed the same threshold at the same time are reported
+     * as one problem.
      */
     private static Object cause(Alarm alarm) {
         return alarm.about() instanceof AlarmSubject.OfKey

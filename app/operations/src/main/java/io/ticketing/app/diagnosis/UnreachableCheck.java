@@ -6,7 +6,10 @@ import io.ticketing.app.state.Nodes;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Reports that the observer cannot reach the server, the leader or a node. Clients may still be able to reach it. */
+/**
+ * Reports that this program cannot reach the server, the leader or a node. Lock clients may still be able to reach that
+ * machine.
+ */
 final class UnreachableCheck implements Check {
     /** How long a follower must be unreachable to be reported. A reconnect takes less time. */
     private static final long GRACE_NANOS = 3 * SECOND;

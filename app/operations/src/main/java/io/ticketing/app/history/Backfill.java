@@ -22,9 +22,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads the server's history into a console that has just connected. The console shows live data in the meantime. A
- * background thread recomputes the insights and alarms from the history followed by the live steps, and the results
- * replace the live ones between two steps of the store.
+ * Loads the server's history (its record of past lock activity) into a console that has just connected. The console
+ * shows live data in the meantime. A background thread recomputes the statistics and alarms from the history followed
+ * by the live updates. The results replace the live ones between two updates of the console's state.
  */
 public final class Backfill implements AutoCloseable {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
@@ -36,13 +36,16 @@ public final class Backfill implements AutoCloseable {
     private final Store.Subscription subscription;
     private volatile @Nullable Run run;
 
-    /** Includes the threads of earlier connections, which may still be deleting their files. */
+    /**
+     * The threads that download a history, including those of earlier connections, which may still be deleting their
+     * files.
+     */
     private final List<Thread> readers = new ArrayList<>();
 
     /**
-     * Subscribes to a store, whose clock must be {@link System#nanoTime}.
+     * Subscribes to the console's state. The clock of {@code store} must be {@link System#nanoTime}.
      *
-     * @param problems called on any thread when the history cannot be read
+     * @param problems called on any thread when the server's history cannot be read
      */
     public Backfill(Store store, InsightFeed insights, AlarmFeed alarms, Consumer<Problem> problems) {
         this.store = store;

@@ -107,7 +107,8 @@ final class DownloadedHistory implements AutoCloseable {
     }
 
     /**
-     * Returns the local monotonic instant of the last signal read, or the start of the history before the first signal.
+     * Returns the local monotonic instant of the entry that {@link #next} returned last, or the start of the history
+     * before the first call.
      */
     long nowNanos() {
         return nowNanos;
@@ -117,7 +118,7 @@ final class DownloadedHistory implements AutoCloseable {
         return nodes.isEmpty();
     }
 
-    /** Returns the next signal of any node in time order, or empty at the end. */
+    /** Returns the next recorded message of any node in time order, or empty at the end. */
     Optional<SignalEntry> next() throws IOException {
         NodeHistory first = null;
         long firstNanos = Long.MAX_VALUE;

@@ -21,12 +21,16 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Joins a server's history with the live steps of one connection. Live steps are buffered until the history has been
- * read. Call {@link #keep}, {@link #isOverfull} and {@link #isReady} on the thread that receives the live steps.
- * Reading and catching up may run on another thread, one call at a time.
+ * Joins a server's history (its record of past lock activity) with the live state updates of one connection. The
+ * updates are buffered until the history has been read. Call {@link #keep}, {@link #isOverfull} and {@link #isReady} on
+ * the thread that receives the updates. {@link #read} and {@link #catchUp} may run on another thread, one call at a
+ * time.
  */
 final class HistoryJoin {
-    /** The limit on buffered steps, changed keys and events. This many take about 200 MB. */
+    /**
+     * The limit on the sum of the state updates, changed keys and events that are buffered while the history is read.
+     * This many take about 200 MB.
+     */
     private static final int MAX_WAITING = 1_000_000;
 
     /** How long to wait for the other nodes of a cluster after the leader has answered. */
@@ -45,16 +49,17 @@ final class HistoryJoin {
     private @Nullable Step firstLive;
 
     /**
-     * Creates a join.
+     * Creates an empty instance.
      *
-     * @param insights receives the history and then the live steps; it must not have received any step yet
+     * @param insights computes statistics from the history and then from the live updates; it must not have received
+     *     any data yet
      */
     HistoryJoin(ReplayInsights insights) {
         this.insights = insights;
         this.joined = new JoinedSteps(step -> insights.accept(step.state(), step.changes(), step.atNanos()));
     }
 
-    /** Buffers a live step for {@link #catchUp}. */
+    /** Buffers a live state update until {@link #catchUp} processes it. */
     void keep(Step step) {
         Changes changes = step.changes();
         if (firstLive == null && step.state().link().isLive()) {
@@ -68,7 +73,7 @@ final class HistoryJoin {
         }
     }
 
-    /** Returns whether the buffered steps exceed the limit. */
+    /** Returns whether more live updates are buffered than the memory limit allows. */
     boolean isOverfull() {
         return weight > MAX_WAITING;
     }
@@ -82,14 +87,17 @@ final class HistoryJoin {
                         || state.nodes().all().stream().noneMatch(node -> node.link() instanceof Link.Connecting));
     }
 
-    /** Returns the instant at which the history ends and the live steps begin; 0 before the first live step. */
+    /**
+     * Returns the instant of the first state update with a working connection, which is where live data takes over from
+     * the history. Returns 0 before that update.
+     */
     long firstLiveNanos() {
         return firstLive == null ? 0 : firstLive.atNanos();
     }
 
     /**
-     * Downloads the history and replays it up to the first live step. This method blocks, and returns the leader
-     * changes in the history.
+     * Downloads the server's history and replays it up to the instant at which live data begins. This method blocks,
+     * and returns the leader changes in the history.
      */
     List<LeaderChange> read(ConsoleState live) throws IOException, InterruptedException {
         try (DownloadedHistory history = DownloadedHistory.of(live, Duration.ZERO, HistoryRecordings.BYTES_TO_SHOW)) {
@@ -97,7 +105,10 @@ final class HistoryJoin {
         }
     }
 
-    /** Replays the history through a separate store, which decides at each moment which node's events to use. */
+    /**
+     * Replays the history through a separate copy of the console's state, which decides at each moment which node's
+     * events to use.
+     */
     private List<LeaderChange> play(DownloadedHistory history, ConsoleState live) throws IOException {
         Target all = new Target(
                 "", live.nodes().all().stream().map(NodeState::endpoint).toList(), Tokens.NONE);
@@ -124,8 +135,9 @@ final class HistoryJoin {
     }
 
     /**
-     * Replays the buffered live steps. Events that arrived before the first keys are moved to the first live step, so
-     * that they do not look like a time without a connection.
+     * Replays the live updates that were buffered while the history was read. Events that arrived before the first keys
+     * are moved to the first update with a working connection, so that they do not look like a time without a
+     * connection.
      */
     void catchUp() {
         Step seam = Objects.requireNonNull(firstLive);

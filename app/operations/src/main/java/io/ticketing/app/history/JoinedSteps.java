@@ -13,13 +13,14 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Joins the steps of a history and the live steps after it into one sequence. The two overlap, because a server starts
- * a subscription with the recent events that it still has. The sequence numbers show which events are duplicates and
- * how many are missing. This class is not thread-safe.
+ * Joins the state updates (steps) from a server's history and the live updates after them into one sequence. The two
+ * overlap, because a server starts a subscription with the recent events that it still has. The sequence numbers show
+ * which events are duplicates and how many are missing. This class is not thread-safe.
  */
 final class JoinedSteps {
     /**
-     * The maximum number of history events for the event list. Users find older events by going back in the history.
+     * The maximum number of past events that are kept for the console's event list. Users find older events by going
+     * back in the server's history.
      */
     private static final int MAX_LISTED = 100_000;
 
@@ -30,7 +31,10 @@ final class JoinedSteps {
     private OutageLog listedOutages = OutageLog.NONE;
     private String serverId = "";
 
-    /** One step of a store, with its local monotonic instant. */
+    /**
+     * One update of the console's state: the new state, the changed keys and new events, and the local monotonic
+     * instant.
+     */
     record Step(ConsoleState state, Changes changes, long atNanos) {}
 
     JoinedSteps(Consumer<Step> joined) {
@@ -50,7 +54,7 @@ final class JoinedSteps {
         }
     }
 
-    /** Returns the events of the history. Call it before the first live step is added. */
+    /** Returns the events that came from the server's history. Call this method before {@link #addLive}. */
     HistoryEvents earlier() {
         return new HistoryEvents(listed, lastSequences);
     }
@@ -60,8 +64,8 @@ final class JoinedSteps {
     }
 
     /**
-     * Removes duplicate events and passes the step on. A restart is not reported as a new server, so that earlier
-     * statistics are kept. The gap ends the holds and waits that were open.
+     * Removes duplicate events from a state update and passes the update on. A restart is not reported as a new server,
+     * so that earlier statistics are kept. The holds and waits that were open end where the events break off.
      */
     private Changes add(Step step) {
         String id = step.state().facts().welcome().getServerId();

@@ -27,23 +27,23 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observes a server just long enough for a command to report what a console would show after loading the history. This
- * class is not thread-safe, and does its work on the caller's thread.
+ * Observes a server just long enough for a command to report the problems and statistics that a console would show
+ * after loading the server's history. This class is not thread-safe, and does its work on the caller's thread.
  */
 public final class ServerAssessor implements AutoCloseable {
     private static final long POLL_MILLIS = 20;
     private static final int MAX_PENDING = 10_000;
 
     /**
-     * How long to wait for the diagnosis to settle. It is longer than the diagnosis needs to report a missing node or
-     * leader, and longer than a late burst of events can delay the diagnosis.
+     * How long to wait for the checks for problems to reach a result. It is longer than they need to report a missing
+     * node or leader, and longer than a late burst of events can delay them.
      */
     private static final long SETTLE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(8);
 
-    /** Long enough for the first connection attempt to succeed or fail. */
+    /** How long to wait for a connection. It is long enough for the first attempt to succeed or fail. */
     private static final long CONNECT_NANOS = TimeUnit.SECONDS.toNanos(15);
 
-    /** Long enough to receive a table of a million keys. */
+    /** How long to wait for the server's keys. It is long enough to receive a million keys. */
     private static final long TABLE_NANOS = TimeUnit.SECONDS.toNanos(135);
 
     private static final Set<FindingKind> OF_MISSING_NODES =
@@ -77,7 +77,7 @@ public final class ServerAssessor implements AutoCloseable {
         record Read() implements HistoryOutcome {}
     }
 
-    /** Starts observing the target. */
+    /** Starts observing the server or cluster. */
     public ServerAssessor(
             Target target,
             ObserveOnlyConnections.SessionOpener network,
@@ -90,7 +90,8 @@ public final class ServerAssessor implements AutoCloseable {
     }
 
     /**
-     * Queues a step, and blocks while the queue is full. This applies backpressure while the caller reads the history.
+     * Queues a state update, and blocks while the queue is full. This applies backpressure while the caller reads the
+     * history.
      */
     private void put(Step step) {
         try {
@@ -104,8 +105,8 @@ public final class ServerAssessor implements AutoCloseable {
     }
 
     /**
-     * Reads the history and assesses the server's current state. It takes a few seconds longer if a node does not
-     * answer. Call it only once.
+     * Reads the server's history and returns its current problems and statistics. It takes a few seconds longer if a
+     * node does not answer. Call this method only once.
      */
     public Assessment assess() throws InterruptedException {
         ReplayInsights joined = fresh.get();
@@ -164,8 +165,8 @@ public final class ServerAssessor implements AutoCloseable {
     }
 
     /**
-     * Returns whether the diagnosis is complete. The checks must have run once on the live keys, because the history of
-     * a large table does not contain all keys.
+     * Returns whether the search for problems is complete. The checks must have run once on the live keys, because a
+     * server with very many keys does not keep all of them in its history.
      */
     private boolean isSettled(long seamNanos) {
         Diagnosis now = insights.diagnosis(nowNanos);
@@ -187,7 +188,7 @@ public final class ServerAssessor implements AutoCloseable {
         return findings >= (state.link().isLive() ? Math.max(1, missingNodes()) : 1);
     }
 
-    /** Processes the queued steps, or waits briefly and advances the time if there are none. */
+    /** Processes the queued state updates, or waits briefly and advances the time if there are none. */
     private void advance() throws InterruptedException {
         List<Step> steps = new ArrayList<>();
         Step first = pending.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
@@ -213,7 +214,7 @@ public final class ServerAssessor implements AutoCloseable {
         }
     }
 
-    /** Returns the state after the last processed step. */
+    /** Returns the console's state after the last update that was processed. */
     public ConsoleState state() {
         return state;
     }

@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Several store steps merged into one. It keeps the latest snapshot of the keys and at most one later change per key.
+ * Several consecutive updates of the console's state, merged into one. It keeps their events, the latest full list of
+ * keys, and at most one later change per key.
  */
 final class BacklogPart {
     private final boolean isOtherServer;
@@ -25,8 +26,8 @@ final class BacklogPart {
     private final List<ReportedEvent> events = new ArrayList<>();
 
     /**
-     * Creates a part with the step's "new server" flag and count of missed events. The caller must still add the step's
-     * keys and events with {@link #add}.
+     * Takes only the "new server" flag and the count of missed events from the first update. The caller must still add
+     * that update's keys and events with {@link #add}.
      */
     BacklogPart(ConsoleState state, Changes first) {
         this.isOtherServer = first.newServer() && first.replaceAll();
@@ -47,7 +48,7 @@ final class BacklogPart {
         events.addAll(changes.events());
     }
 
-    /** Merges a later part into this one. */
+    /** Merges later updates into this object. */
     void merge(BacklogPart later) {
         add(later.state, later.changes());
         missed += later.missed;

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A bounded queue of store steps from the store's thread to the insight thread. When too many events are queued, all of
- * them are dropped and counted as missed. Key changes are merged so that each key is kept only once. This class is
- * thread-safe.
+ * A bounded queue that passes updates of the console's state to the thread that computes statistics. When too many
+ * events are queued, all of them are dropped and counted as missed. Key changes are merged so that each key is kept
+ * only once. This class is thread-safe.
  */
 final class EventBacklog {
     private static final int MAX_PARTS = 64;
@@ -19,7 +19,7 @@ final class EventBacklog {
     private final ArrayDeque<BacklogPart> parts = new ArrayDeque<>();
     private int events;
 
-    /** Several store steps merged into one, with the state after the last of them. */
+    /** The changes of several state updates merged into one, with the state after the last of them. */
     record Step(ConsoleState state, Changes changes) {}
 
     EventBacklog(int maxEvents) {
@@ -46,8 +46,8 @@ final class EventBacklog {
     }
 
     /**
-     * Returns whether the link, the term or the server process has changed. Steps from before and after such a change
-     * must not be merged.
+     * Returns whether the connection went up or down, or the Raft term or the server process has changed. Updates from
+     * before and after such a change must not be merged.
      */
     private static boolean isOtherSource(ConsoleState before, ConsoleState now) {
         return before.link().isLive() != now.link().isLive()
@@ -67,7 +67,7 @@ final class EventBacklog {
         events = 0;
     }
 
-    /** Removes and returns all queued steps in order. If there are none, waits up to {@code millis} for one. */
+    /** Removes and returns all queued updates in order. If there are none, waits up to {@code millis} for one. */
     synchronized List<Step> take(long millis) throws InterruptedException {
         long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         long leftNanos = endNanos - System.nanoTime();

@@ -18,16 +18,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the steps of a store into statistics and findings. The live view, a server's history and a recording all use
- * this class, so they give the same results. The statistics survive a restart or a change of leader, and are reset only
- * when another server is selected.
+ * Computes statistics and detects problems from the successive updates of the console's state. Live data, a server's
+ * history and a recording all pass through this class, so they give the same results. The statistics survive a restart
+ * or a change of leader, and are reset only when another server is selected.
  *
  * <p>This class has no clock or thread of its own and is not thread-safe. Times are from the local monotonic clock.
  */
 public final class Insight {
     /**
-     * Even the smallest history keeps more keys than this. If the server reports fewer keys in total, no keys were
-     * omitted, and a mismatch only means that the total is newer than the list of keys.
+     * A server always keeps more keys than this in its history. If it reports fewer keys in total, the history has
+     * omitted none, and a mismatch only means that the total is newer than the list of keys.
      */
     private static final int ALWAYS_KEPT_KEYS = 1_000;
 
@@ -46,7 +46,7 @@ public final class Insight {
     /** The number of keys that had a holder according to the server's statistics. */
     private record Reported(long held, long atNanos) {}
 
-    /** Creates an empty insight with the default limits. */
+    /** Creates empty statistics with the default size limits. */
     public Insight() {
         this(InsightLimits.DEFAULT);
     }
@@ -57,8 +57,8 @@ public final class Insight {
     }
 
     /**
-     * Applies one step of a store, given as the state after the step and the changes that it made. Time advances only
-     * through this method, {@link #diagnosis} and {@link #snapshot}.
+     * Applies one update of the console's state, given as the new state and the changes to keys and events. Time
+     * advances only through this method, {@link #diagnosis} and {@link #snapshot}.
      */
     public void accept(ConsoleState next, Changes changes, long nowNanos) {
         if (changes.newServer() && changes.replaceAll()) {
@@ -75,7 +75,7 @@ public final class Insight {
         tracker.setForcedReleaseTest(this::isOwnForcedRelease);
         tracker.accept(changes, nowNanos);
         noteTotals(nowNanos);
-        // A recording begins with several steps at the same instant. The server was already connected before them, so
+        // A recording begins with several updates at the same instant. The server was already connected before them, so
         // they must not count as a reconnect.
         if (nowNanos != begunNanos || next.link().isLive()) {
             tracker.setConnected(next.link().isLive(), nowNanos);
@@ -129,8 +129,8 @@ public final class Insight {
     }
 
     /**
-     * Records the server's own totals. The history of a large lock table contains only the contended keys and these
-     * totals.
+     * Records the key counts that the server itself reports. If a server has very many keys, its history contains only
+     * the contended keys and these counts.
      */
     private void noteTotals(long nowNanos) {
         if (reported != null) {
@@ -155,7 +155,10 @@ public final class Insight {
         statistics.engine.advance(state, isLoadingHistory, nowNanos);
     }
 
-    /** Sets the key prefixes from the name table. {@link #snapshot} sets them from its query. */
+    /**
+     * Sets the key prefixes that the user has given service names, which help to group keys into patterns.
+     * {@link #snapshot} overwrites them with those of its query.
+     */
     public void usePrefixes(List<String> next) {
         if (!next.equals(prefixes)) {
             prefixes = next;
@@ -164,7 +167,7 @@ public final class Insight {
     }
 
     /**
-     * Sets whether the server's history is being loaded, in which case findings about earlier times may still appear.
+     * Sets whether the server's history is being loaded, in which case problems of earlier times may still be detected.
      */
     void setLoadingHistory(boolean isLoading) {
         isLoadingHistory = isLoading;
@@ -178,7 +181,7 @@ public final class Insight {
     }
 
     /**
-     * Returns the current findings, without those from the user's thresholds. This is much cheaper than
+     * Returns the detected problems, without the alarms of the user's thresholds. This is much cheaper than
      * {@link #snapshot}.
      */
     public Diagnosis diagnosis(long nowNanos) {
@@ -186,7 +189,7 @@ public final class Insight {
         return statistics.engine.diagnosis();
     }
 
-    /** Returns the current statistics and findings for this query. */
+    /** Returns the detected problems and the current statistics that this query selects. */
     public InsightSnapshot snapshot(InsightQuery query, long nowNanos) {
         usePrefixes(query.prefixes());
         advance(nowNanos);

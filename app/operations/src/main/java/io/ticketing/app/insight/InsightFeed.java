@@ -7,8 +7,8 @@ import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Feeds the steps of a store to an {@link Insight} on a separate thread, and publishes a snapshot several times a
- * second. The store's thread only adds its changes to a bounded backlog.
+ * Computes statistics from the updates of the console's state on a separate thread, and publishes the results several
+ * times a second. The thread that updates the state only adds its changes to a bounded queue.
  */
 public final class InsightFeed implements InsightSource, AutoCloseable {
     private static final int MAX_EVENTS = 50_000;
@@ -25,11 +25,11 @@ public final class InsightFeed implements InsightSource, AutoCloseable {
     private volatile InsightQuery query = InsightQuery.DEFAULT;
     private volatile boolean isLoadingHistory;
 
-    /** An insight and the steps that have not been applied to it yet. */
+    /** The statistics, and the queue of state updates that have not been applied to them yet. */
     private record InsightAndBacklog(Insight insight, EventBacklog backlog) {}
 
     /**
-     * Subscribes to the store and starts the thread.
+     * Subscribes to the console's state and starts the thread that computes the statistics.
      *
      * @param nanoTime the monotonic clock that all times are taken from
      */
@@ -49,8 +49,8 @@ public final class InsightFeed implements InsightSource, AutoCloseable {
     }
 
     /**
-     * Replaces the insight with one that has seen every step so far and also older history. Call this method on the
-     * store's thread.
+     * Replaces the statistics with ones that include all live updates so far and also the server's older history. Call
+     * this method on the thread that updates the console's state.
      */
     public void continueWith(Insight next) {
         fed = new InsightAndBacklog(next, new EventBacklog(MAX_EVENTS));
@@ -81,8 +81,8 @@ public final class InsightFeed implements InsightSource, AutoCloseable {
     }
 
     /**
-     * Publishes a snapshot and returns when the next one is due. If a large table makes snapshots slow, they are taken
-     * less often to leave time for the events.
+     * Publishes the current statistics and returns the time at which the next ones are due. If very many keys make the
+     * computation slow, it runs less often to leave time for the events.
      */
     private long publish(Insight insight) {
         long startNanos = nanoTime.getAsLong();

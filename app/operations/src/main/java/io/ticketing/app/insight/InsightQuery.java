@@ -8,14 +8,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Selects the data that the views need from a snapshot. Instances are immutable.
+ * Selects which statistics are computed for the views. Instances are immutable.
  *
- * @param grouping how the contention statistics are grouped
+ * @param grouping whether the contention statistics are listed by key, owner id, connection or host
  * @param window the time window of the contention statistics and the heat map
- * @param focus the subject whose timeline is wanted
+ * @param focus the key, owner id, connection or host whose timeline is wanted
  * @param selected the key whose queue length over time is wanted
- * @param patternWindow the time window of the pattern statistics
- * @param prefixes the key prefixes from the name table, which add patterns to those that are detected automatically
+ * @param patternWindow the time window of the statistics for key patterns such as {@code user:*}
+ * @param prefixes the key prefixes that the user has given service names; they add patterns to those that are detected
+ *     automatically
  */
 public record InsightQuery(
         Grouping grouping,
@@ -33,7 +34,7 @@ public record InsightQuery(
             TimeWindow.FIVE_MINUTES,
             List.of());
 
-    /** Returns this query with another grouping. */
+    /** Returns a copy that groups the contention statistics in another way: by key, owner id, connection or host. */
     public InsightQuery withGrouping(Grouping next) {
         return new InsightQuery(next, window, focus, selected, patternWindow, prefixes);
     }
@@ -43,7 +44,7 @@ public record InsightQuery(
         return new InsightQuery(grouping, next, focus, selected, patternWindow, prefixes);
     }
 
-    /** Returns this query with the timeline of another subject. */
+    /** Returns a copy that asks for the timeline of another key, owner id, connection or host. */
     public InsightQuery withFocus(Subject next) {
         return new InsightQuery(grouping, window, Optional.of(next), selected, patternWindow, prefixes);
     }
@@ -53,7 +54,7 @@ public record InsightQuery(
         return new InsightQuery(grouping, window, focus, next, patternWindow, prefixes);
     }
 
-    /** Returns this query with another window for the pattern statistics. */
+    /** Returns a copy with another time window for the statistics of key patterns such as {@code user:*}. */
     public InsightQuery withPatternWindow(TimeWindow next) {
         return new InsightQuery(grouping, window, focus, selected, next, prefixes);
     }

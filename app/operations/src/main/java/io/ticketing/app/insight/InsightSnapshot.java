@@ -15,19 +15,21 @@ import io.ticketing.app.threshold.AlarmsSnapshot;
 import java.util.List;
 
 /**
- * The statistics and findings at one instant. Instances are immutable.
+ * The statistics and the detected problems at one instant. Instances are immutable.
  *
  * @param atNanos when the snapshot was taken, from the local monotonic clock
  * @param statisticsNanos when {@code rows}, {@code blockers} and the time series were computed
  * @param query the query that {@code rows} and {@code timeline} answer
- * @param rows the statistics of all contended subjects, in no particular order
+ * @param rows the statistics of each contended key, owner id, connection or host, as the query's grouping selects, in
+ *     no particular order
  * @param events the number of events that were seen
  * @param missed the number of events that were missed
  * @param leftOut what was dropped because of size limits
  * @param heatMap the heat map for the query's window
  * @param queue the average length of the selected key's queue over the last five minutes
- * @param patterns the statistics of each pattern for the query's pattern window, in no particular order
- * @param diagnosis the findings, without those from the user's thresholds
+ * @param patterns the statistics of each key pattern, such as {@code user:*}, for the query's pattern window, in no
+ *     particular order
+ * @param diagnosis the detected problems, without the alarms of the user's thresholds
  */
 public record InsightSnapshot(
         long atNanos,
@@ -87,8 +89,8 @@ public record InsightSnapshot(
     }
 
     /**
-     * Returns the findings together with the alarms that no finding explains. All code that shows findings should use
-     * this method.
+     * Returns the detected problems together with the threshold alarms that none of them explains. All code that shows
+     * problems should use this method.
      */
     public Diagnosis diagnosisWith(AlarmsSnapshot alarms) {
         return ThresholdFindings.add(diagnosis, alarms, activity);
@@ -97,7 +99,8 @@ public record InsightSnapshot(
     /**
      * Counts what was dropped because of size limits.
      *
-     * @param subjects the subjects of the query's grouping whose statistics were evicted
+     * @param subjects the keys, owner ids, connections or hosts (as the query's grouping selects) whose statistics were
+     *     evicted
      * @param waits the waits that were not tracked
      * @param holds the holds that were not tracked to their end
      * @param keys the keys that the server had at this point in time but did not keep in its history

@@ -72,8 +72,8 @@ final class InsightStatistics {
     }
 
     /**
-     * Returns a snapshot. The wait graph and the timeline are always current. The other parts are recomputed once a
-     * second, or when the query changes.
+     * Returns the statistics that the query selects. The graph of waiting clients and the timeline are always current.
+     * Everything else is recomputed once a second, or when the query changes.
      */
     InsightSnapshot snapshot(InsightQuery query, long nowNanos) {
         timeline.focusOn(query.focus());

@@ -4,7 +4,7 @@ import io.ticketing.app.insight.series.Series;
 import java.util.List;
 
 /**
- * The activity of the whole server in the last 60 minutes, in slots of five seconds. Instances are immutable.
+ * The activity of the whole server in the last 60 minutes, with one value per five seconds. Instances are immutable.
  *
  * @param waiting the number of queued requests
  * @param held the number of keys that have a holder

@@ -20,8 +20,9 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /**
- * Computes the {@link Activity}. A hold or wait is added to its slots when it ends, and those still in progress are
- * added on each read. The result therefore does not depend on when an event arrives or on whether the start was seen.
+ * Computes the time series of the whole server's waiters, held keys, grants and refusals. A hold or wait is added to
+ * the five-second intervals that it spans when it ends, and those still in progress are added on each read. The result
+ * therefore does not depend on when an event arrives or on whether the start was seen.
  */
 public final class ActivityCounter implements LockListener {
     private static final long SECOND = 1_000_000_000L;
@@ -123,16 +124,16 @@ public final class ActivityCounter implements LockListener {
     }
 
     /**
-     * Records that the state currently omits keys. The omitted holds may have begun at any earlier time, so only the
-     * server's own count is used up to this time.
+     * Records that the list of keys is incomplete at this time, as it can be in a server's history. The omitted holds
+     * may have begun at any earlier time, so only the server's own count of held keys is used up to this time.
      */
     public void partialAt(long nowNanos) {
         partialUntilNanos = nowNanos;
     }
 
     /**
-     * Adds a marker. When the list is full, forced releases are evicted first, because clients that pass tokens between
-     * hosts would otherwise push out the rarer markers.
+     * Adds an event to be marked in the charts. When the list is full, forced releases are evicted first, because
+     * clients that pass tokens between hosts would otherwise push out the rarer events.
      */
     private void mark(Marker marker) {
         markers.addLast(marker);
@@ -168,8 +169,8 @@ public final class ActivityCounter implements LockListener {
     }
 
     /**
-     * Returns the longest wait in each slot. A slot that is NaN in {@code waiters} was not observed and is NaN here
-     * too.
+     * Returns the longest wait in each five-second interval. An interval that is NaN in {@code waiters} was not
+     * observed and is NaN here too.
      */
     private Series longestWaits(Series waiters, long oldestOpenNanos, long nowNanos) {
         List<Sums> slots = window.upTo(nowNanos);
@@ -195,8 +196,8 @@ public final class ActivityCounter implements LockListener {
     }
 
     /**
-     * Builds one series. A hold or wait in progress is recorded only in the slot where it began, and is carried forward
-     * later, because there may be 100,000 of them.
+     * Builds one time series. A hold or wait in progress is recorded only in the interval where it began, and
+     * {@link #build} carries it forward to the later intervals, because there may be 100,000 of them.
      */
     private final class SeriesBuilder {
         private final long[] begun = new long[SLOTS];
@@ -228,7 +229,7 @@ public final class ActivityCounter implements LockListener {
                 long passed = Math.clamp(coverage.toNanos(nowNanos) - beginNanos - slot * SLOT_NANOS, 0, SLOT_NANOS);
                 sums[slot] += level * passed + ended.applyAsLong(slots.get(slot));
             }
-            // Omit the last slot while it is shorter than a second, because its rate would fluctuate.
+            // Omit the newest interval while less than a second of it has passed, because its rate would fluctuate.
             boolean isLastTooShort = Math.floorMod(nowNanos, SLOT_NANOS) < SECOND;
             return coverage.averages(
                     beginNanos,

@@ -21,14 +21,18 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the clients that want one key and do not get it at once. An <em>episode</em> lasts as long as the key is
- * wanted without a pause of more than five seconds, and continues across changes of holder, waiters and leader. The
- * waiting that the current holder has caused is tracked separately.
+ * Tracks the clients that request one key and do not get it at once. The totals are kept for the current
+ * <em>episode</em>: a period in which clients wait for the key or are refused without a pause of more than five
+ * seconds. An episode continues across changes of holder, waiters and leader. The waiting that the current holder has
+ * caused is tracked separately.
  *
  * <p>Times are from the local monotonic clock. This class is not thread-safe.
  */
 public final class Blockage {
-    /** The longest pause within an episode. A client that retries does so sooner than this. */
+    /**
+     * The longest pause in the demand for a key that still counts as one period of contention. A client that retries
+     * does so sooner than this.
+     */
     public static final long PAUSE_NANOS = 5_000_000_000L;
 
     private static final long SECOND = 1_000_000_000L;
@@ -65,8 +69,8 @@ public final class Blockage {
     }
 
     /**
-     * Tracks the waits that ended without success during one grant. Without them, a long blockage would look recent
-     * when its clients time out and retry.
+     * Tracks the waits that ended without success during one grant. Without them, a key that has long been blocked
+     * would look newly blocked when its clients time out and retry.
      */
     private static final class GrantWaits {
         final long grantedNanos;
@@ -87,7 +91,7 @@ public final class Blockage {
     }
 
     /**
-     * Records that the key was wanted during a time span.
+     * Records that a request waited for the key during a time span, or was queued or refused at one instant.
      *
      * @param wasQueueEmpty whether no other request was waiting before this one
      */
@@ -110,8 +114,8 @@ public final class Blockage {
     /**
      * Records a wait that has ended.
      *
-     * @param counts whether to add the waiting time. A wait for a key set counts once for each grant that blocks it, so
-     *     this is false for the further keys of the same grant
+     * @param counts whether to add the waiting time. A request for several keys counts once for each grant that blocks
+     *     it, so this is false for the further keys of the same grant
      */
     void waitEnded(LockSpan wait, boolean counts) {
         wanted(wait.fromNanos(), wait.toNanos(), false);
@@ -134,7 +138,8 @@ public final class Blockage {
             refusals = new RateCounter();
         }
         refusals.count(atNanos);
-        // A script that runs a new command for each attempt is a new client each time, so identify it by its host.
+        // A script that runs a new command for each attempt looks like a new client each time, so identify a client
+        // with only one acquire by its host.
         Object who = client.acquires() > 1 ? client : client.host();
         FailedAttempts before = failed.get(who);
         long triedNanos = atNanos - TimeUnit.MILLISECONDS.toNanos(answer.waitedMillis());
@@ -175,22 +180,25 @@ public final class Blockage {
         return key;
     }
 
-    /** Returns when the current episode began. */
+    /** Returns when the current episode (an unbroken period of contention for the key) began. */
     public long episodeSinceNanos() {
         return episodeSinceNanos;
     }
 
-    /** Returns the total duration of the waits that have ended in this episode. */
+    /** Returns the total duration of the waits that have ended in the current unbroken period of contention. */
     public long episodeWaitedNanos() {
         return episodeWaitedNanos;
     }
 
-    /** Returns how many holds have ended in this episode. */
+    /** Returns how many holds have ended in the current unbroken period of contention. */
     public long episodeHolds() {
         return episodeHolds;
     }
 
-    /** Returns the mean duration of the holds that have ended in this episode, or 0 if there are none. */
+    /**
+     * Returns the mean duration of the holds that have ended in the current unbroken period of contention, or 0 if
+     * there are none.
+     */
     public long meanHoldNanos() {
         return episodeHoldNanos / Math.max(1, episodeHolds);
     }
@@ -200,7 +208,10 @@ public final class Blockage {
         return lastWantedNanos;
     }
 
-    /** Returns when the key was first wanted during the current grant, or {@link Long#MAX_VALUE} if it was not. */
+    /**
+     * Returns when a request first waited or was refused during the current grant, or {@link Long#MAX_VALUE} if none
+     * has.
+     */
     public long firstWantedNanos() {
         return grantWaits.firstWantedNanos;
     }

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Keeps a {@link Blockage} for each key that clients wait for or are refused. When there are too many, the key that was
- * wanted least recently is evicted.
+ * Keeps a record of the waits and refusals for each contended key. When there are too many keys, the one that was
+ * requested least recently is evicted.
  */
 public final class BlockageTracker implements LockListener {
     private static final long FORGOTTEN_AFTER_NANOS = 20_000_000_000L;
@@ -30,10 +30,10 @@ public final class BlockageTracker implements LockListener {
 
     private final Map<Client, Run> byHolder;
 
-    /** A period without a pause in which waits for any key of one holder ended without success. */
+    /** An unbroken period in which clients kept waiting without success for any of the keys of one holder. */
     private record Run(long sinceNanos, long lastNanos) {}
 
-    /** Creates a collection that tracks at most {@code limit} keys. */
+    /** Creates a tracker for at most {@code limit} keys. */
     public BlockageTracker(LockTracker tracker, int limit) {
         this.tracker = tracker;
         this.byHolder = new BoundedMap<>(limit, true);
@@ -109,19 +109,19 @@ public final class BlockageTracker implements LockListener {
         return blockage;
     }
 
-    /** Returns the blockage of a key if the key was wanted recently. */
+    /** Returns the record of waits and refusals for a key, or empty if the key had none recently. */
     public Optional<Blockage> of(Key key) {
         return Optional.ofNullable(byKey.get(key));
     }
 
-    /** Returns a view of all blockages. */
+    /** Returns a read-only view of the records of waits and refusals, one for each contended key. */
     public Collection<Blockage> all() {
         return Collections.unmodifiableCollection(byKey.values());
     }
 
     /**
-     * Removes the keys that are no longer wanted. A key is kept as long as a grant that clients have waited for is
-     * still held.
+     * Removes the keys that no client has waited for or been refused recently. A key is kept as long as a grant that
+     * clients have waited for is still held.
      */
     public void evictIdle(long nowNanos) {
         byKey.values().removeIf(blockage -> {

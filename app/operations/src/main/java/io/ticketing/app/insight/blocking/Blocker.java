@@ -11,7 +11,8 @@ import java.util.Optional;
  * A cause of waiting. It is either a client that other clients wait for, with all its keys, or a convoy: a key whose
  * holders take turns while its queue never empties. Times are from the local monotonic clock. Instances are immutable.
  *
- * @param client the blocking client; for a convoy, the current holder, with the key as its {@link ClientSnapshot#subject}
+ * @param client the blocking client; for a convoy, the current holder, with the key as its
+ *     {@link ClientSnapshot#subject}
  * @param holder the client's grant of the first of {@code keys}, which shows whether its connection is still open
  * @param keys the client's keys that others wait for, worst first. They are the roots of the tree of blocked clients.
  *     There is at least one; if there are very many, only the worst are listed
@@ -19,9 +20,9 @@ import java.util.Optional;
  * @param indirect the number of requests that wait for keys that the blocked clients hold or have reserved
  * @param clients the number of clients that all these requests belong to; each request whose event was not seen counts
  *     as one client
- * @param causedNanos the total time that these requests have waited in this episode, including waits that ended without
- *     success
- * @param sinceNanos when the episode began
+ * @param causedNanos the total time that these requests have waited since {@code sinceNanos}, including waits that
+ *     ended without success
+ * @param sinceNanos since when clients have been waiting without a pause
  * @param isGrowing whether more requests wait now than at any time between 30 and 10 seconds ago
  * @param heldKeys the number of keys that the client holds, including those without waiters; 1 for a convoy
  * @param convoy present if the holders take turns, so that no single holder is to blame
@@ -39,9 +40,10 @@ public record Blocker(
         int heldKeys,
         Optional<Convoy> convoy) {
     /**
-     * The holds that have ended during the episode of a convoy.
+     * The statistics of a lock convoy: a key whose holders take turns while its queue never empties.
      *
-     * @param meanTurnNanos the mean duration of a hold
+     * @param turns the number of holds that have ended since the convoy formed
+     * @param meanTurnNanos the mean duration of those holds
      */
     public record Convoy(long turns, long meanTurnNanos) {}
 

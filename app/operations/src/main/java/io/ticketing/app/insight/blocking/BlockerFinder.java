@@ -33,31 +33,34 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Computes the {@link Blockers} at one instant. Holders are taken from the state of the keys, and waiters from the
- * events.
+ * Finds the clients and keys that make other clients wait at one instant. Holders are taken from the key states that
+ * the server reports, and waiters from its events.
  */
 public final class BlockerFinder {
     /**
-     * The number of blockers that are examined, chosen by the waiting that they cause directly. The clients that they
-     * wait for are added, up to twice this number in total.
+     * The number of blocking clients that are examined, chosen by the waiting that they cause directly. The clients
+     * that they wait for are added, up to twice this number in total.
      */
     private static final int MAX_FOLLOWED = 100;
 
     /**
-     * The limit on the requests counted in all trees together. If every client waits for every other, each tree
-     * contains all requests, and a few trees are enough.
+     * The limit on the waiting requests that are counted for all blocking clients together. If every client waits for
+     * every other, each of them blocks all requests, and examining a few is enough.
      */
     private static final int MAX_COUNTED = 50_000;
 
     /**
-     * The limit on the keys listed in one tree, and also on its listed waiters. The totals include those that are not
-     * listed.
+     * The maximum number of keys, and also of waiters, that are listed under one blocking client. The totals include
+     * those that are not listed.
      */
     private static final int MAX_LISTED = 250;
 
     private static final long SECOND = 1_000_000_000L;
 
-    /** A holder in a convoy becomes the blocker once it has held the key this many times as long as the mean hold. */
+    /**
+     * When holders take turns on a key, the current holder is blamed for the waiting only once it has held the key this
+     * many times as long as the mean hold.
+     */
     private static final int LONG_TURN = 5;
 
     /** The number of earlier samples with which the current queue length is compared. */
@@ -173,8 +176,8 @@ public final class BlockerFinder {
     }
 
     /**
-     * Returns the key's blockage if the key is a convoy: its holders take turns, and the current hold is not unusually
-     * long.
+     * Returns the key's record of waits if the key has a lock convoy: its holders take turns, and the current hold is
+     * not unusually long.
      */
     private Optional<Blockage> convoyAt(ReportedKey state) {
         return tracker.of(state.key())
@@ -219,8 +222,9 @@ public final class BlockerFinder {
     }
 
     /**
-     * Returns the worst blockers, each followed by the clients that it waits for. Those are included because the head
-     * of a chain may have only one waiter and still cause all the waiting.
+     * Returns the clients that cause the most waiting, each followed by the clients that it waits for in turn. The
+     * latter are included because the client at the end of a chain of waits may have only one waiter and still cause
+     * all the waiting.
      */
     private Set<ClientSnapshot> followed() {
         Set<ClientSnapshot> followed = new LinkedHashSet<>();
@@ -307,8 +311,8 @@ public final class BlockerFinder {
         }
 
         /**
-         * Adds the earlier waits for the client's other keys. If a client holds many keys, the blocked clients move
-         * from key to key, and that is still one episode.
+         * Adds the earlier waits for the holder's other keys. If a client holds many keys, the blocked clients move
+         * from key to key, and that still counts as one unbroken period of waiting.
          */
         private void addEarlierWaits(Client client, List<ReportedKey> own) {
             List<Blockage> earlier = waitedForEarlier.getOrDefault(client, List.of());
@@ -437,8 +441,8 @@ public final class BlockerFinder {
         }
 
         /**
-         * Returns the free keys that a wait for a key set reserves. The wait is first in their queues, so no later
-         * request can get them.
+         * Returns the free keys that a waiting request for several keys reserves. The request is first in their queues,
+         * so no later request can get them.
          */
         private List<ReportedKey> reservedBy(Wait wait) {
             return wait.queued().keys().size() == 1

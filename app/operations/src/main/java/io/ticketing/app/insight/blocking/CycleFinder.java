@@ -11,9 +11,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds cycles in the wait graph. For each client that is on a cycle, but not on one that was already found, it finds a
- * shortest cycle. A client that waits for itself counts only if the same owner both holds and waits, because workers
- * that share a connection often wait for each other.
+ * Finds cycles in the graph of which client waits for which. For each client that is on a cycle, but not on one that
+ * was already found, it finds a shortest cycle. A client that waits for itself counts only if its hold and its wait
+ * have the same owner id, because workers that share a connection often wait for each other.
  */
 final class CycleFinder {
     private static final int MAX_CYCLES = 50;
@@ -114,7 +114,10 @@ final class CycleFinder {
         return way;
     }
 
-    /** Returns whether, within each client on the cycle, the owner that holds a key is also the owner that waits. */
+    /**
+     * Returns whether each client on the cycle holds its key and waits for the next key under the same owner id, so
+     * that the hold and the wait cannot belong to independent threads.
+     */
     private static boolean isCertain(List<WaitLink> way) {
         for (int i = 0; i < way.size(); i++) {
             WaitLink next = way.get((i + 1) % way.size());

@@ -7,7 +7,7 @@ import io.ticketing.app.insight.client.Client;
  * Times are from the local monotonic clock.
  *
  * @param queued how many of the attempts waited in the queue
- * @param atFirst the key's running totals at the first attempt
+ * @param atFirst the key's totals of grants, handovers and free time at the first attempt
  */
 public record FailedAttempts(
         Client client, long count, long queued, long firstNanos, long lastNanos, Blockage.Turnover atFirst) {

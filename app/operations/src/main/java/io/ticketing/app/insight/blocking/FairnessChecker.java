@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that each grant respects the order of the queue. After a release, the first waiter must get the key; after an
- * expiry, any request may get it. See {@code docs/matrix.md}. A violation is reported only if the overtaken wait was
- * observed from its start without a gap.
+ * expiry, any request may get it. See {@code docs/matrix.md}. A violation is reported only if no event was missed since
+ * the overtaken request was queued.
  */
 public final class FairnessChecker implements LockListener {
     private static final int KEPT = 100;

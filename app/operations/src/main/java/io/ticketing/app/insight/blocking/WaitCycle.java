@@ -4,16 +4,19 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A cycle in the wait graph: each client waits for the next, and the last waits for the first. Instances are immutable.
+ * A possible deadlock: each client waits for the next, and the last waits for the first. Instances are immutable.
  *
  * @param links the edges of the cycle, in order
- * @param certain whether, within each client, the owner that holds is also the owner that waits; otherwise the two are
- *     only known to share a connection
+ * @param certain whether each client's hold and wait have the same owner id; otherwise the two are only known to share
+ *     a connection and may belong to different threads
  * @param foundNanos since when exactly these grants and waits are known to form the cycle, from the local monotonic
  *     clock
  */
 public record WaitCycle(List<WaitLink> links, boolean certain, long foundNanos) {
-    /** Returns the link whose lease expires first. That expiry breaks the cycle unless a key is released earlier. */
+    /**
+     * Returns the edge of the cycle whose holder's lease expires first. That expiry breaks the cycle unless a key is
+     * released earlier.
+     */
     public WaitLink endsSoonest() {
         return links.stream()
                 .min(Comparator.comparingLong(
@@ -21,7 +24,7 @@ public record WaitCycle(List<WaitLink> links, boolean certain, long foundNanos) 
                 .orElseThrow();
     }
 
-    /** Returns a value that identifies the cycle by its grants and waits, regardless of which link comes first. */
+    /** Returns a value that identifies the cycle by its grants and waits, regardless of which edge comes first. */
     public List<Long> identity() {
         return links.stream()
                 .sorted(Comparator.comparingLong(WaitLink::fencingToken))

@@ -9,7 +9,7 @@ import java.util.List;
  * @param leftOut the number of edges beyond that limit
  * @param cycles the possible deadlocks
  * @param waits the number of waiting requests whose events were seen
- * @param unseen the number of further waiters that appear only in the state of the keys
+ * @param unseen the number of further waiters that the server counts for its keys but whose events were not seen
  */
 public record WaitGraph(List<WaitLink> links, int leftOut, List<WaitCycle> cycles, int waits, int unseen) {
     public static final WaitGraph NONE = new WaitGraph(List.of(), 0, List.of(), 0, 0);

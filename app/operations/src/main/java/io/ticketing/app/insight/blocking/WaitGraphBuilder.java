@@ -23,24 +23,25 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * Builds the wait graph several times a second, from the waits in the events and the holders in the state of the keys.
- * It remembers when each cycle first appeared: a cycle that persists is a possible deadlock, while one that disappears
- * at once is ordinary traffic.
+ * Builds the graph of which client waits for which, several times a second. Waits are taken from the server's events,
+ * and holders from the key states that it reports. The builder remembers when each cycle first appeared: a cycle that
+ * persists is a possible deadlock, while one that disappears at once is ordinary traffic.
  */
 public final class WaitGraphBuilder {
     private static final int MAX_LINKS = 400;
     private static final long MIN_CYCLE_AGE_NANOS = 200_000_000L;
 
     /**
-     * The age from which a cycle is accepted on first sight. It is longer than the usual lag between events and state.
+     * A cycle whose waits and grants are all at least this old is reported the first time that it is seen. This is
+     * longer than the usual lag between the server's events and its key states.
      */
     private static final long OLD_NANOS = 2_000_000_000L;
 
     private Map<List<Long>, Long> foundNanos = new HashMap<>();
 
     /**
-     * Returns the current graph. It contains no cycles while the events lag behind the state, because the waits and
-     * holders could then be from different times.
+     * Returns the current graph. It contains no cycles while the server's events lag behind its key states, because the
+     * waits and holders could then be from different times.
      */
     public WaitGraph build(LockTracker tracker, long nowNanos) {
         WaitQueues queues = tracker.queues();
@@ -50,7 +51,7 @@ public final class WaitGraphBuilder {
                 standing(tracker.isCurrent(nowNanos) ? CycleFinder.find(links) : List.of(), keys, nowNanos);
         List<WaitLink> shown = links.stream().limit(MAX_LINKS).toList();
         Collection<Wait> waits = queues.all();
-        // A wait for a key set is in the queue of each of its keys.
+        // A request for several keys is in the queue of each of them.
         int seen = waits.stream().mapToInt(wait -> wait.queued().keys().size()).sum();
         int places = keys.contended().values().stream()
                 .mapToInt(ReportedKey::waiters)
@@ -118,8 +119,8 @@ public final class WaitGraphBuilder {
     }
 
     /**
-     * Merges two links of one client for one key. The first wait is kept, unless the other wait is from the owner that
-     * holds the key.
+     * Merges two edges for waits of one client for the same key. The first wait is kept, unless the other has the same
+     * owner id and connection as the key's holder.
      */
     private static WaitLink merge(WaitLink one, WaitLink other) {
         boolean own = other.isForOwnKey();

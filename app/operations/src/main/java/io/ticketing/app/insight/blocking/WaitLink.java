@@ -5,14 +5,15 @@ import io.ticketing.app.insight.locks.Wait;
 import io.ticketing.protocol.Key;
 
 /**
- * An edge of the wait graph: one client waits for a key that a client holds. Instances are immutable.
+ * An edge in the graph of which client waits for which: one client waits for a key that a client holds. Instances are
+ * immutable.
  *
  * @param waiter the waiting client
  * @param holder the client that holds the key
  * @param request the waiting client's longest wait for this key
  * @param waits how many waits the client has for this key
  * @param fencingToken the token of the grant that holds the key
- * @param holderOwner the owner of that grant, unsigned
+ * @param holderOwner the unsigned owner id that the holder sent with its acquire
  * @param holderConnection the connection of that grant, or 0 if it is closed or unknown
  * @param leaseEndsNanos when the lease of that grant ends, from the local monotonic clock
  */
@@ -27,8 +28,8 @@ public record WaitLink(
         long holderConnection,
         long leaseEndsNanos) {
     /**
-     * Returns whether the owner that holds the key waits for it on the same connection. On another connection, such a
-     * wait is a retry or comes from a forked process.
+     * Returns whether the key's holder waits for its own key: the wait has the same owner id and connection as the
+     * grant. On another connection, such a wait is a retry or comes from a forked process.
      */
     public boolean isForOwnKey() {
         return request.owner() == holderOwner && request.queued().connection() == holderConnection;

@@ -31,7 +31,10 @@ public final class Client {
         this.owner = owner;
     }
 
-    /** Returns the client that this one was merged into, or this client if it was never merged. */
+    /**
+     * Returns the client that this one was merged into when both turned out to be one program, or this client if it was
+     * never merged.
+     */
     public Client current() {
         Client client = this;
         while (client.mergedInto != null) {
@@ -74,7 +77,10 @@ public final class Client {
         return new ClientSnapshot(number, address, 0, owner, 1, subject(owner, 0, address));
     }
 
-    /** Returns the subject whose timeline shows as much as possible of this client and nothing of other clients. */
+    /**
+     * Returns the host, connection or group of owner ids whose timeline shows as much as possible of this client and
+     * nothing of other clients.
+     */
     Subject subject(long ownerOfRequest, long connection, String addressOfRequest) {
         Subject.OfOwner series = new Subject.OfOwner(ownerOfRequest);
         if (sharesOwnersWithOtherHosts) {
@@ -87,7 +93,10 @@ public final class Client {
         sharesOwnersWithOtherHosts = true;
     }
 
-    /** Returns whether another host uses owners from this client's owner series, as forked workers do. */
+    /**
+     * Returns whether another host sends owner ids with the same upper 32 bits as this client, as forked workers do.
+     * Those bits normally identify one client.
+     */
     public boolean sharesOwnersWithOtherHosts() {
         return sharesOwnersWithOtherHosts;
     }

@@ -7,11 +7,12 @@ import java.util.Map;
 
 /**
  * Identifies the client that sent a request. Requests belong to the same client if they use the same connection, or if
- * they come from the same host with owners of the same <em>series</em>.
+ * they come from the same host with owner ids of the same <em>series</em>.
  *
- * <p>A series is the set of owners that share their upper 32 bits. The published clients open two connections and use a
- * new owner for each acquire: a random number whose lower half is changed by a counter (see {@code docs/wire.md}).
- * Forked workers share the random number, so requests from different hosts are never joined by their series.
+ * <p>An owner id is a 64-bit number that a client sends with each acquire, and a series is the set of ids that share
+ * their upper 32 bits. The published clients open two connections and use a new id for each acquire: a random number
+ * whose lower half is changed by a counter (see {@code docs/wire.md}). Forked workers share the random number, so
+ * requests from different hosts are never joined by their series.
  *
  * <p>The {@value #MAX_REMEMBERED} most recently used connections and series are remembered. This class is not
  * thread-safe.
@@ -39,10 +40,11 @@ public final class ClientRegistry {
     }
 
     /**
-     * Returns the client with this address, connection and owner, and creates it if it is not known yet.
+     * Returns the client that sent a request, and creates the client if it is not known yet.
      *
      * @param address the {@code host:port}, or an empty string if the server does not know it
      * @param connection the server's connection number, or 0 if the connection is closed
+     * @param owner the owner id that the client sent with the request
      */
     public Client of(String address, long connection, long owner) {
         Subject.OfOwner series = new Subject.OfOwner(owner);
@@ -78,9 +80,9 @@ public final class ClientRegistry {
     }
 
     /**
-     * Records that a key was released from its holder's host. Wire 0.4 has no owners, so such a release is the only
-     * evidence that two connections belong to one program, and the two clients are merged. A connection that has never
-     * had a grant may be an operator's and is not merged.
+     * Records that a key was released from its holder's host. Protocol version 0.4 has no owner ids, so there such a
+     * release is the only evidence that two connections belong to one program, and the sender is merged with the
+     * holder. A connection that has never had a grant may be an operator's and is not merged.
      */
     public void noteRelease(ReportedEvent release, Client holder) {
         Connection known = byAddress.get(release.address());

@@ -13,20 +13,23 @@ import java.util.stream.Collectors;
  * @param number distinguishes the client from the other clients of the same server
  * @param address the {@code host:port} of one of its requests; empty if no address is known
  * @param connection the connection of that request, or 0 if it is closed or unknown
- * @param owner the owner of that request, unsigned
- * @param owners the number of different owners among the client's current holds and waits
- * @param subject the subject whose timeline shows the most of this client
+ * @param owner the unsigned owner id that the client sent with that request
+ * @param owners the number of different owner ids among the client's current holds and waits
+ * @param subject the host, connection or group of owner ids whose timeline shows the most of this client
  */
 public record ClientSnapshot(int number, String address, long connection, long owner, int owners, Subject subject) {
 
-    /** Returns the client's name with its address, or its owner if no address is known. */
+    /**
+     * Returns the client's name with its address. If no address is known, returns the owner id from its request
+     * instead.
+     */
     public String name(NameLookup lookup) {
         return address.isEmpty() ? SubjectNames.name(new Subject.OfOwner(owner)) : lookup.client(address);
     }
 
     /**
-     * Returns the client's host, or its owner if no address is known. Messages omit the port because one program uses
-     * several.
+     * Returns the client's host, or the owner id from its request if no address is known. Messages omit the port
+     * because one program uses several ports.
      */
     public String host() {
         return address.isEmpty()

@@ -13,7 +13,10 @@ public final class ClientSnapshots {
     private final Map<Client, Set<Long>> owners = new HashMap<>();
     private final Map<Client, ClientSnapshot> named = new HashMap<>();
 
-    /** Counts an owner of this client. Count all owners before the first call of {@link #of}. */
+    /**
+     * Records an owner id that this client uses, so that its different ids can be counted. Record all ids before the
+     * first call of {@link #of}.
+     */
     public void count(Client client, long owner) {
         owners.computeIfAbsent(client, _ -> new HashSet<>()).add(owner);
     }
@@ -21,8 +24,8 @@ public final class ClientSnapshots {
     /** Returns the client's description, which is the same for all its requests. */
     public ClientSnapshot of(Client client, long owner, long connection, String address) {
         return named.computeIfAbsent(client, _ -> {
-            // A new leader has no address for an inherited holder, or may guess the address of a forked process on
-            // another host.
+            // A new leader has no address for a holder from an earlier term, or may guess the address of a forked
+            // process on another host. Use the client's own address then.
             String own = Subject.hostOf(address).host().equals(client.host()) ? address : client.address();
             return new ClientSnapshot(
                     client.number(),

@@ -1,6 +1,6 @@
 package io.ticketing.app.insight.client;
 
-/** The kind of subject by which statistics are grouped. */
+/** Selects whether statistics are listed per key, per owner id, per connection or per host. */
 public enum Grouping {
     KEY,
     OWNER,

@@ -5,24 +5,30 @@ import io.ticketing.protocol.Key;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Something that statistics and timelines are kept for: a key, an owner, a connection or a host. */
+/**
+ * Something that statistics and timelines are kept for: a key, an owner id (a number that a client sends with each
+ * acquire), a connection or a host.
+ */
 public sealed interface Subject {
     record OfKey(Key key) implements Subject {}
 
     /**
-     * An unsigned owner from the protocol. The published clients use a new owner for each acquire, changing only its
-     * lower 32 bits. All owners of such a series are represented by one subject whose lower 32 bits are 0. See
-     * {@code docs/wire.md}.
+     * An owner id: the unsigned 64-bit number that a client sends with an acquire. The published clients use a new id
+     * for each acquire, changing only its lower 32 bits. All ids of such a series are represented by one id whose lower
+     * 32 bits are 0. See {@code docs/wire.md}.
      */
     record OfOwner(long owner) implements Subject {
-        /** Normalizes the owner to the series that it belongs to. */
+        /**
+         * Clears the lower 32 bits, so that all owner ids of one client are equal. An id that fits into 32 bits is
+         * kept.
+         */
         public OfOwner {
             owner = seriesOf(owner);
         }
 
         /**
-         * Returns whether the upper 32 bits identify a client. If they are 0, the owner is a small number that was
-         * chosen by hand.
+         * Returns whether the upper 32 bits of the owner id identify a client. If they are 0, the id is a small number
+         * that was chosen by hand.
          */
         public boolean isSeries() {
             return owner >>> Integer.SIZE != 0;
@@ -44,13 +50,13 @@ public sealed interface Subject {
     /** A client's machine, identified by the host part of its address. */
     record OfAddress(String host) implements Subject {}
 
-    /** Returns the subject for the host part of {@code host:port}. */
+    /** Returns the host part of {@code host:port}. */
     static OfAddress hostOf(String address) {
         int colon = address.lastIndexOf(':');
         return new OfAddress(colon < 0 ? address : address.substring(0, colon));
     }
 
-    /** Returns the grouping that this kind of subject belongs to. */
+    /** Returns whether this is a key, an owner id, a connection or a host. */
     default Grouping grouping() {
         return switch (this) {
             case OfKey _ -> Grouping.KEY;
@@ -61,8 +67,8 @@ public sealed interface Subject {
     }
 
     /**
-     * Returns all subjects that a request is counted for: its keys, its owner and, if they are known, its connection
-     * and host.
+     * Returns everything whose statistics a request counts towards: its keys, its owner id and, if they are known, its
+     * connection and host.
      */
     static List<Subject> allOf(ReportedEvent request) {
         List<Subject> all = new ArrayList<>();

@@ -9,18 +9,21 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Formats and parses the display names of subjects. */
+/** Formats and parses the display names of keys, owner ids, connections and hosts. */
 public final class SubjectNames {
     private static final Pattern SERIES = Pattern.compile("#([0-9a-f]{8})…?");
 
     private SubjectNames() {}
 
-    /** Returns the subject's name in a form that is safe to display. */
+    /** Returns the name of a key, owner id, connection or host in a form that is safe to display. */
     public static String name(Subject subject) {
         return name(subject, NameTable.EMPTY);
     }
 
-    /** Returns the subject's display name, including the service or host name that {@code lookup} has for it. */
+    /**
+     * Returns the display name of a key, owner id, connection or host, including the service or host name that
+     * {@code lookup} has for it.
+     */
     public static String name(Subject subject, NameLookup lookup) {
         return switch (subject) {
             case Subject.OfKey(Key key) -> lookup.key(key);
@@ -31,18 +34,24 @@ public final class SubjectNames {
         };
     }
 
-    /** Formats the upper 32 bits that all owners of a series share, in hexadecimal. */
+    /** Formats the upper 32 bits of an owner id in hexadecimal. All ids that one client sends share those bits. */
     private static String series(Subject.OfOwner owner) {
         return "#" + HexFormat.of().toHexDigits((int) (owner.owner() >>> Integer.SIZE)) + "…";
     }
 
-    /** Formats the full owner, followed by the name of the series under which its statistics are counted. */
+    /**
+     * Formats the full owner id, followed by its upper 32 bits in hexadecimal unless they are 0. Statistics are counted
+     * under those bits, which identify the client.
+     */
     public static String exactOwner(long owner) {
         Subject.OfOwner client = new Subject.OfOwner(owner);
         return Formats.unsigned(owner) + (client.isSeries() ? "  " + series(client) : "");
     }
 
-    /** Parses the name of an owner series or an unsigned owner number. Returns empty if the text is neither. */
+    /**
+     * Parses an owner id, given either as an unsigned number or as "#" and its upper 32 bits in hexadecimal. Returns
+     * empty if the text is neither.
+     */
     public static Optional<Subject> owner(String text) {
         Matcher series = SERIES.matcher(text);
         try {

@@ -1,4 +1,4 @@
-/** Identifies and names the clients that request keys, with their owners and connections. */
+/** Identifies and names the clients that request keys, from their connections and the owner ids in their requests. */
 @NullMarked
 package io.ticketing.app.insight.client;
 

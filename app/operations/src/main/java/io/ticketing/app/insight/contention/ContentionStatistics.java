@@ -4,10 +4,11 @@ import io.ticketing.app.insight.client.Subject;
 import java.util.List;
 
 /**
- * The contention statistics of one subject over one window. Durations are in nanoseconds, and percentiles are within a
- * sixteenth of the true value. Instances are immutable.
+ * The contention statistics of one key, owner id, connection or host over one time window. Durations are in
+ * nanoseconds, and percentiles are within a sixteenth of the true value. Instances are immutable.
  *
- * @param waiting the current number of waiters; taken from the state for a key, and from the events for other subjects
+ * @param waiting the current number of waiters; for a key it is the server's count, and otherwise it is derived from
+ *     the events
  * @param longestSinceNanos when the oldest waiter began to wait, from the local monotonic clock; meaningless if there
  *     are no waiters
  * @param waits the number of waits that ended, whether by a grant, a timeout or a lost connection
@@ -21,8 +22,8 @@ import java.util.List;
  * @param expiries the number of holds that ended without a release
  * @param handovers the number of grants that went to a waiter
  * @param seconds the length of the period that was counted
- * @param trend the peak number of waiters in each slot of the window, oldest first; slots before the first observed
- *     event are omitted
+ * @param trend the peak number of waiters in each twelfth of the window, oldest first; intervals before the first
+ *     observed event are omitted
  */
 public record ContentionStatistics(
         Subject subject,
@@ -40,7 +41,7 @@ public record ContentionStatistics(
         long handovers,
         double seconds,
         List<Integer> trend) {
-    /** Returns whether the subject has waiters or had any wait, refusal, expiry or handover in the window. */
+    /** Returns whether there are waiters now, or there was any wait, refusal, expiry or handover in the time window. */
     public boolean isContended() {
         return waiting + waits + timeouts + busy + expiries + handovers > 0;
     }

@@ -30,8 +30,9 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Keeps the statistics of recently contended subjects for each {@link TimeWindow}. The number of subjects is limited: a
- * new subject evicts the one that has been idle longest. {@link EventCounts} defines how each event is counted.
+ * Keeps the statistics of recently contended keys, owner ids, connections and hosts for each {@link TimeWindow}. Their
+ * number is limited: a new entry evicts the one that has been idle longest. {@link EventCounts} defines how each event
+ * is counted.
  */
 public final class ContentionTracker implements LockListener {
     private static final long SECOND = 1_000_000_000L;
@@ -50,7 +51,7 @@ public final class ContentionTracker implements LockListener {
         this.keys = open.keys();
     }
 
-    /** Returns the sliding windows of each subject in a grouping. */
+    /** Returns the sliding windows of all keys, owner ids, connections or hosts, as {@code grouping} selects. */
     private BoundedMap<Subject, Map<TimeWindow, SlidingWindow<EventCounts>>> group(Grouping grouping) {
         int limit = grouping == Grouping.KEY ? limits.keys() : limits.others();
         return groups.computeIfAbsent(grouping, _ -> new BoundedMap<>(limit, true));
@@ -80,8 +81,8 @@ public final class ContentionTracker implements LockListener {
     }
 
     /**
-     * Sums the slots of a key's window that end after {@code fromNanos}. The counts are empty if the key was not
-     * contended.
+     * Sums a key's counts over those intervals of the time window that end after {@code fromNanos}. The counts are
+     * empty if the key was not contended.
      */
     public EventCounts of(Key key, TimeWindow window, long fromNanos, long nowNanos) {
         EventCounts sum = new EventCounts();
@@ -97,8 +98,8 @@ public final class ContentionTracker implements LockListener {
     }
 
     /**
-     * Counts an outcome for each subject of the request. A release alone is not contention, so it is counted only for
-     * subjects that already have statistics.
+     * Counts an outcome for the request's keys, owner id, connection and host. A release alone is not contention, so it
+     * is counted only for those that already have statistics.
      */
     private void count(ReportedEvent outcome, ReportedEvent request, long lastedNanos) {
         boolean isContention = outcome.kind() != ObservedEvent.Kind.RELEASED;
@@ -117,8 +118,8 @@ public final class ContentionTracker implements LockListener {
     }
 
     /**
-     * Records an ended wait in every slot that it extended into, so that the trend does not drop to zero between two
-     * events.
+     * Records an ended wait in every time interval that it extended into, so that the chart of waiters does not drop to
+     * zero between two events.
      */
     private void waited(List<Subject> subjects, long fromNanos, long toNanos) {
         for (Subject subject : subjects) {
@@ -150,14 +151,17 @@ public final class ContentionTracker implements LockListener {
         return windows;
     }
 
-    /** Returns how many subjects of this grouping were evicted. */
+    /**
+     * Returns how many keys, owner ids, connections or hosts (as {@code grouping} selects) lost their statistics to the
+     * size limit.
+     */
     public long leftOut(Grouping grouping) {
         return group(grouping).dropped();
     }
 
     /**
-     * Returns the statistics of all contended subjects, including keys that have waiters but for which no event was
-     * seen.
+     * Returns the statistics of all contended keys, owner ids, connections or hosts, as {@code grouping} selects. Keys
+     * that have waiters are included even if no event was seen for them.
      */
     public List<ContentionStatistics> statistics(Grouping grouping, TimeWindow window, long firstNanos, long nowNanos) {
         var group = group(grouping);
@@ -175,8 +179,8 @@ public final class ContentionTracker implements LockListener {
     }
 
     /**
-     * Sums one subject's window. Rates and the trend go back no further than the first event, and the last slot is
-     * incomplete.
+     * Sums the counts of one key, owner id, connection or host over a time window. Rates and the series of waiters go
+     * back no further than the first event, and the newest interval is incomplete.
      */
     private ContentionStatistics sum(
             Subject subject,

@@ -7,8 +7,8 @@ import io.ticketing.protocol.MatrixRow;
 import java.util.List;
 
 /**
- * Counts events and their durations, either for one slot of a window or for a whole recording. This class is not
- * thread-safe.
+ * Counts events and their durations, either for one interval of a sliding window or for a whole recording. This class
+ * is not thread-safe.
  */
 public final class EventCounts {
     private static final long NANOS_PER_MICRO = 1_000L;
@@ -73,15 +73,17 @@ public final class EventCounts {
         peakWaiting = Math.max(peakWaiting, waiting);
     }
 
-    /** Records that a wait, which has since ended, was in progress when this slot began. */
+    /**
+     * Records that a wait, which has since ended, was in progress at the start of the interval that this object counts.
+     */
     void noteWaitingAtStart() {
         waitingAtStart++;
     }
 
     /**
-     * Returns the peak number of waiters in this slot.
+     * Returns the peak number of waiters in the interval that this object counts.
      *
-     * @param openAtStart how many of the waits that are still in progress had begun before this slot
+     * @param openAtStart how many of the waits that are still in progress had begun before the interval
      */
     int peakWaiting(int openAtStart) {
         return Math.max(peakWaiting, waitingAtStart + openAtStart);

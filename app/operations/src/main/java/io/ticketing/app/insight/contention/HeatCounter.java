@@ -21,17 +21,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Computes the {@link HeatMap} of one window. Memory is bounded, but no waiting time is lost: when there are too many
- * keys, the less contended half is merged into rows for their prefixes. Too many prefixes are likewise merged into one
- * row for all other keys.
+ * Computes the heat map of waiters per key and time for one time window. Memory is bounded, but no waiting time is
+ * lost: when there are too many keys, the less contended half is merged into one row per key prefix. Too many prefixes
+ * are likewise merged into one row for all other keys.
  */
 public final class HeatCounter implements LockListener {
     private static final String ALL_OTHERS = "";
     private static final String SEPARATORS = ":/.-_|#";
 
     /**
-     * When there are too many keys for a row each, a key keeps its own row if it has at least this share of all waiting
-     * time.
+     * When there are too many keys for each to have a row in the heat map, a key keeps its own row if it has at least
+     * this share of all waiting time.
      */
     private static final double HOT_SHARE = 0.02;
 
@@ -89,7 +89,10 @@ public final class HeatCounter implements LockListener {
         }
     }
 
-    /** Returns how many of the key's ended waits were in progress at this time, averaged over its slot. */
+    /**
+     * Returns the average number of the key's waiters in the heat map interval that contains this time. Only waits that
+     * have ended are counted.
+     */
     public double endedWaitersAt(Key key, long nanos) {
         HeatRow row = byKey.get(key);
         return row == null ? 0 : row.waitersAt(nanos);

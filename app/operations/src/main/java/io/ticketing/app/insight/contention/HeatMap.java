@@ -18,11 +18,11 @@ public record HeatMap(List<Row> rows) {
     public static final HeatMap NONE = new HeatMap(List.of());
 
     /**
-     * A row for one key, or for all keys of a prefix that have no row of their own.
+     * A row of the heat map for one key, or for all keys of a prefix that have no row of their own.
      *
      * @param name the key or the prefix, unescaped; the empty prefix means all other keys
-     * @param waiters the average number of waiters in each slot
-     * @param hottest the key with the most waiting time in each slot; empty for slots without waiters
+     * @param waiters the average number of waiters in each time interval
+     * @param hottest the key with the most waiting time in each interval; empty for intervals without waiters
      */
     public record Row(String name, boolean isPrefix, Series waiters, List<Optional<Key>> hottest) {}
 }

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accumulates the waiting time for one row of the heat map, slot by slot, and remembers the key with the most waiting
- * in each slot.
+ * Accumulates the waiting time for one row of the heat map in 60 time intervals (slots), and remembers the key with the
+ * most waiting in each interval.
  */
 final class HeatRow {
     static final int SLOTS = 60;
@@ -64,7 +64,7 @@ final class HeatRow {
         return total[0];
     }
 
-    /** Returns the average number of waiters in the slot that contains this time. */
+    /** Returns the average number of waiters in the interval that contains this time. */
     double waitersAt(long nanos) {
         return slots.at(nanos).nanos / (double) slotNanos;
     }
@@ -78,7 +78,7 @@ final class HeatRow {
         return begun(nowNanos).map(slot -> Optional.ofNullable(slot.hottest)).toList();
     }
 
-    /** Returns the slots of the window, omitting the last one if no time has passed in it yet. */
+    /** Returns the time intervals of this row, omitting the last one if no time has passed in it yet. */
     private Stream<Slot> begun(long nowNanos) {
         return slots.upTo(nowNanos).stream().limit(Math.ceilDiv(nowNanos - slots.beginNanos(nowNanos), slotNanos));
     }

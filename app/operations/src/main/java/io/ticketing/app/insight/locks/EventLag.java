@@ -1,9 +1,9 @@
 package io.ticketing.app.insight.locks;
 
 /**
- * Tracks whether the events may be lagging behind the state of the keys. After a lost connection, the events of the gap
- * arrive late. Until they have arrived, no conclusions may be drawn from combining events and state. Times are from the
- * local monotonic clock.
+ * Tracks whether the server's stream of events may be lagging behind its stream of key states. After a lost connection,
+ * the events of the time without a connection arrive late. Until they have arrived, no conclusions may be drawn from
+ * combining the two streams. Times are from the local monotonic clock.
  */
 final class EventLag {
     private static final long SECOND = 1_000_000_000L;
@@ -47,7 +47,7 @@ final class EventLag {
         }
     }
 
-    /** Records that the whole state was read again. Events from before that state may still follow. */
+    /** Records that all keys were read from the server again. Events from before that moment may still follow. */
     void stateRead(long nowNanos) {
         unsure.begin(nowNanos, LATE_NANOS);
     }
@@ -60,7 +60,7 @@ final class EventLag {
         isConnected = isHeardNow;
     }
 
-    /** Returns whether the state may contain holders whose events have not arrived yet. */
+    /** Returns whether the reported keys may have holders whose grant events have not arrived yet. */
     boolean isLagging(long nowNanos) {
         return !isConnected || late.lasts(nowNanos) || reconnected.lasts(nowNanos);
     }

@@ -53,8 +53,9 @@ final class ExpiredHolds {
     }
 
     /**
-     * Returns the late release that a refused release represents, if any. A release from another host is taken to be an
-     * operator's and is ignored, because it does not show how long the holder worked.
+     * If a refused release comes from a holder whose lease had expired, returns the details of that late release. A
+     * release from another host is taken to be an operator's and is ignored, because it does not show how long the
+     * holder worked.
      */
     Optional<LateRelease> refused(ReportedEvent release) {
         Expired expired = byToken.get(release.fencingToken());

@@ -8,8 +8,8 @@ import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives what a {@link LockTracker} derives from events and keys. The methods are called on the tracker's thread.
- * Times are from the local monotonic clock.
+ * Is notified when requests wait for, get or release keys, as a {@link LockTracker} derives it from the server's events
+ * and key states. The methods are called on the tracker's thread. Times are from the local monotonic clock.
  */
 public interface LockListener {
     /** Called for every event, before the method for the event's kind. */
@@ -34,7 +34,10 @@ public interface LockListener {
     /** Called when a wait has ended, for any reason. */
     default void waitEnded(EndedSpan wait) {}
 
-    /** Called when the end of a leader's term ends waits that were known only from the state of the keys. */
+    /**
+     * Called when the end of a leader's term ends waits that were known only from a key's count of waiters, because
+     * their events were not seen.
+     */
     default void unseenWaitsEnded(WaiterGroup group, long atNanos) {}
 
     /** Called when a hold has ended, for any reason. */
@@ -43,7 +46,7 @@ public interface LockListener {
     /** Called when a holder has released after the end of its lease. */
     default void releasedLate(LateRelease release) {}
 
-    /** Called when the state shows that a key gained a holder (+1) or lost its holder (-1). */
+    /** Called when the server reports that a key gained a holder (+1) or lost its holder (-1). */
     default void heldChanged(Key key, int change) {}
 
     /** Called when a connection on which this client holds a key has closed. */

@@ -13,13 +13,13 @@ import java.util.OptionalLong;
  * A hold or a wait from its start to its end, shown as one bar in a timeline. Times are from the local monotonic clock.
  * Instances are immutable.
  *
- * @param sequence distinguishes it from others of the same kind
- * @param owner the owner of the request, unsigned
+ * @param sequence distinguishes a hold from other holds, or a wait from other waits
+ * @param owner the unsigned owner id that the client sent with the request
  * @param fencingToken the unsigned token of a hold; for a wait, the token that it was granted, or 0 if it was not
  *     granted
  * @param previousToken the previous holder's token if the hold began with a handover, and otherwise 0
  * @param beginSeen true if the start was observed, false if it was inferred
- * @param toNanos the end, or the time of the snapshot if it is still in progress
+ * @param toNanos the end, or the time of the snapshot if the hold or wait is still in progress
  * @param lateReleaseNanos when the holder of an expired hold sent its release, if that release was seen
  */
 public record LockSpan(
@@ -106,7 +106,10 @@ public record LockSpan(
                 OptionalLong.empty());
     }
 
-    /** Creates a hold that is still in progress and is known only from the state of its key. */
+    /**
+     * Creates a hold that is still in progress and whose grant event was not seen, from the holder that the server
+     * reports for the key.
+     */
     public static LockSpan of(ReportedKey state, ObservedHolder holder, long nowNanos) {
         return new LockSpan(
                 Kind.HOLD,
@@ -142,7 +145,7 @@ public record LockSpan(
                 OptionalLong.of(nanos));
     }
 
-    /** Returns whether this hold or wait belongs to the subject. */
+    /** Returns whether this hold or wait involves the given key, owner id, connection or host. */
     public boolean belongsTo(Subject subject) {
         return switch (subject) {
             case Subject.OfKey(Key key) -> keys.contains(key);

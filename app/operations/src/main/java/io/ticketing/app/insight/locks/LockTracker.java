@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class LockTracker {
     private static final long SECOND = 1_000_000_000L;
     private static final long NANOS_PER_MILLI = 1_000_000L;
-    /** The time after which the state and the events are assumed to agree. */
+    /** The time after which the server's two streams, key states and events, are assumed to agree. */
     private static final long SETTLED_NANOS = 2 * SECOND;
 
     private static final int MAX_FORMER_HOLDERS = 20_000;
@@ -43,8 +43,8 @@ public final class LockTracker {
     private final ClientRegistry registry = new ClientRegistry();
     private final ExpiredHolds expired = new ExpiredHolds();
     /**
-     * Former holders whose grant was not seen, by token. The state may drop a holder before the event that ends its
-     * hold arrives.
+     * Former holders whose grant event was not seen, by fencing token. The server may report a key without its holder
+     * before the event that ends the hold arrives.
      */
     private final Map<Long, ObservedHolder> formerHolders = new BoundedMap<>(MAX_FORMER_HOLDERS, false);
 
@@ -75,7 +75,7 @@ public final class LockTracker {
         return listener;
     }
 
-    /** Applies the keys and events of one store step. */
+    /** Applies the changed keys and new events of one update of the console's state. */
     public void accept(Changes changes, long nowNanos) {
         acceptKeys(changes, nowNanos);
         if (changes.missedEvents() > 0) {
@@ -120,8 +120,8 @@ public final class LockTracker {
     }
 
     /**
-     * Detects that a holder has disconnected. When the connection of an inherited holder closes, the server also
-     * forgets its address, so that disconnect shows only in a comparison with the previous state.
+     * Detects that a holder has disconnected. If the holder got its key in an earlier term, the server also forgets its
+     * address when its connection closes, so that disconnect shows only in a comparison with the key's previous state.
      */
     private void noteHolder(
             @Nullable ObservedHolder before, @Nullable ObservedHolder after, boolean isChange, long nowNanos) {
@@ -163,14 +163,17 @@ public final class LockTracker {
         coverage.setConnected(isHeard, nowNanos);
     }
 
-    /** Sets how many of the server's keys are missing from the state. The history of a large lock table omits keys. */
+    /**
+     * Sets how many of the server's keys are missing from the local copy. A server with very many keys omits some from
+     * its history.
+     */
     public void setKeysLeftOut(int count) {
         keysLeftOut = count;
     }
 
     /**
-     * Sets the test for tokens that this console has force-released. On the wire, a forced release looks like any
-     * other.
+     * Sets the predicate that tests whether this console has force-released a fencing token. In the protocol, a forced
+     * release looks like any other.
      */
     public void setForcedReleaseTest(LongPredicate isOwn) {
         isOwnForcedRelease = isOwn;
@@ -193,8 +196,8 @@ public final class LockTracker {
                             listener -> listener.unseenWaitsEnded(group, Math.max(sinceNanos, group.sinceNanos()))));
             coverage.add(new Gap(Math.min(coverage.lastContactNanos(nowNanos), sinceNanos), nowNanos, 0));
         }
-        // End the old waits at the start of the term: their clients have been in the new queues since then, even if the
-        // observer learns of the term later.
+        // End the old waits at the start of the term: their clients have been in the new queues since then, even if
+        // this program learns of the term later.
         endWaitsBefore(isOtherNode ? Long.MAX_VALUE : sinceNanos, sinceNanos);
         listeners.forEach(listener -> listener.newLeader(node, sinceNanos, isFirst));
     }
@@ -215,8 +218,8 @@ public final class LockTracker {
     }
 
     /**
-     * Records that no events will ever arrive for the time since the server last responded. All waits end at the start
-     * of that gap, and so do all holds unless {@code holdsGoOn} is set.
+     * Records that no events will ever arrive for the time since the server last responded. All waits end at the time
+     * of that last response, and so do all holds unless {@code holdsGoOn} is set.
      */
     public void skipUnobservedTime(boolean holdsGoOn, long nowNanos) {
         long heardNanos = coverage.lastContactNanos(nowNanos);
@@ -397,8 +400,8 @@ public final class LockTracker {
     }
 
     /**
-     * Ends the waits and holds that are over according to the state, if their end events were missed rather than merely
-     * delayed.
+     * Ends the waits and holds that are over according to the server's key states, if their end events were missed
+     * rather than merely delayed.
      */
     public void endStaleEntries(long nowNanos) {
         // Limit how often this runs: it visits all holds, and a replay may cover an hour in one second.
@@ -425,7 +428,8 @@ public final class LockTracker {
 
     private boolean isOver(ReportedEvent grant, long nowNanos) {
         Key key = grant.keys().getFirst();
-        // A key that the history omits is still held, unless the end of its hold may be among the missed events.
+        // A server with very many keys omits some from its history. Such a key is still held, unless the end of its
+        // hold may be among the missed events.
         boolean isLeftOut = keysLeftOut > 0
                 && !keys.all().containsKey(key)
                 && grant.atNanos() >= coverage.unbrokenSinceNanos(nowNanos);
@@ -433,8 +437,8 @@ public final class LockTracker {
     }
 
     /**
-     * Returns whether the state is recent enough to judge a wait or hold that began at this time. In a history, the
-     * state may lag the events by seconds.
+     * Returns whether the local copy of the keys is recent enough to judge a wait or hold that began at this time. In a
+     * server's history, the keys may lag the events by seconds.
      */
     private boolean isSettled(long beganNanos, long nowNanos) {
         return keys.isRead() && stateNanos >= beganNanos && nowNanos - beganNanos > SETTLED_NANOS;
@@ -468,7 +472,7 @@ public final class LockTracker {
         listeners.forEach(listener -> listener.holdEnded(ended));
     }
 
-    /** Returns whether both the state and the events are up to date, so that they may be combined. */
+    /** Returns whether the server's key states and its events are both up to date, so that they may be combined. */
     public boolean isCurrent(long nowNanos) {
         return !lag.isLagging(nowNanos);
     }
@@ -483,7 +487,7 @@ public final class LockTracker {
         return queues;
     }
 
-    /** Returns the waits in progress, including those that are known only from the state. */
+    /** Returns the waits in progress, including those that are known only from a key's count of waiters. */
     public OpenWaits openWaits() {
         return open;
     }
@@ -513,7 +517,7 @@ public final class LockTracker {
         return missed;
     }
 
-    /** Returns how many of the server's keys are missing from the state. */
+    /** Returns how many of the server's keys are missing from the local copy because its history omits them. */
     public int keysLeftOut() {
         return keysLeftOut;
     }

@@ -24,8 +24,8 @@ public final class OpenHolds {
     }
 
     /**
-     * Returns the client that a holder belongs to. The grant's event is preferred to the state, because a new leader
-     * does not know the addresses of inherited holders.
+     * Returns the client that a holder belongs to. The grant's event is preferred to the holder's reported address,
+     * because a new leader does not know the addresses of holders from earlier terms.
      */
     public Client clientOf(ObservedHolder holder) {
         Hold hold = byToken.get(holder.fencingToken());

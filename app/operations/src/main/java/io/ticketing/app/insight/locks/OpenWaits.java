@@ -9,12 +9,15 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** A view of the waits in progress: those known from events, and those known only from the state of the keys. */
+/**
+ * A view of the waits in progress: those known from the server's events, and those known only from a key's count of
+ * waiters.
+ */
 public record OpenWaits(WaitQueues queues, KeyMirror keys, Coverage coverage) {
-    /** How much the state and the events may differ about the time of the same occurrence. */
+    /** How much a key's reported state and an event may differ about the time of the same occurrence. */
     private static final long TOLERANCE_NANOS = 100_000_000L;
 
-    /** Returns all waits in progress. A wait for a key set appears once for each of its keys. */
+    /** Returns all waits in progress. A request for several keys appears once for each of them. */
     public List<WaiterGroup> byKey(long nowNanos) {
         List<WaiterGroup> all = new ArrayList<>(unseen(nowNanos));
         for (Wait wait : queues.all()) {
@@ -41,8 +44,9 @@ public record OpenWaits(WaitQueues queues, KeyMirror keys, Coverage coverage) {
     }
 
     /**
-     * Returns the waiters of a key that appear only in its state; the list is empty for other subjects. The state gives
-     * the start of the oldest wait. The other waiters are assumed to have waited since events began to be seen.
+     * Returns the waiters that the server counts for a key but whose events were not seen. The list is empty if
+     * {@code subject} is not a key. The server reports the start of the oldest wait. The other waiters are assumed to
+     * have waited since events began to be seen.
      */
     public List<WaiterGroup> unseen(Subject subject, long nowNanos) {
         ReportedKey state =
@@ -54,7 +58,8 @@ public record OpenWaits(WaitQueues queues, KeyMirror keys, Coverage coverage) {
         int count = state.waiters() - seen.size();
         long oldest = state.oldestWaiterSinceNanos();
         if (!seen.isEmpty() && seen.iterator().next().sinceNanos() - oldest < TOLERANCE_NANOS) {
-            // The oldest waiter was seen, so the unseen ones came later. Usually the state is just ahead of the events.
+            // The oldest waiter's event was seen, so the unseen waiters came later. Usually their events have just not
+            // arrived yet.
             return List.of(new WaiterGroup(state.key(), count, Math.max(oldest, state.changedNanos())));
         }
         WaiterGroup first = new WaiterGroup(state.key(), 1, oldest);

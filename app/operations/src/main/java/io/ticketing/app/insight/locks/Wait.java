@@ -6,7 +6,10 @@ import io.ticketing.observer.ObservedWaiter;
 import io.ticketing.observer.ReportedEvent;
 import java.util.List;
 
-/** A queued request, as reported by its event. Waits are compared by identity, because one owner may wait twice. */
+/**
+ * A queued request, as reported by its event. Waits are compared by identity, because two waits may have the same owner
+ * id.
+ */
 public final class Wait {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
     private static final long MILLIS_PER_SECOND = 1_000L;
@@ -47,7 +50,7 @@ public final class Wait {
         return queued.sequence();
     }
 
-    /** Returns the owner, which is unsigned. */
+    /** Returns the unsigned owner id that the client sent with the request. */
     public long owner() {
         return queued.owner();
     }
@@ -78,8 +81,8 @@ public final class Wait {
     }
 
     /**
-     * Returns whether this holder is the grant of this wait. In that case the state is ahead of the events, and the
-     * request is no longer waiting.
+     * Returns whether this holder is the result of granting this request. In that case the request is no longer
+     * waiting, and its grant event has not arrived yet.
      */
     public boolean becameGrantOf(ObservedHolder holder) {
         return holder.owner() == owner()

@@ -19,7 +19,7 @@ public final class WaitQueues {
     private final Map<Request, Set<Wait>> byRequest = new HashMap<>();
     private long leftOut;
 
-    /** The fields by which an outcome event is matched to its wait. */
+    /** The fields by which a grant, timeout or disconnect event is matched to the wait that it ends. */
     private record Request(long owner, long connection, List<Key> keys) {
         Request(ReportedEvent event) {
             this(event.owner(), event.connection(), event.keys());
@@ -54,7 +54,7 @@ public final class WaitQueues {
                 .orElse(null);
     }
 
-    /** Returns the subject's waits in order of arrival. */
+    /** Returns the waits of a key, owner id, connection or host in order of arrival. */
     public Collection<Wait> of(Subject subject) {
         return bySubject.getOrDefault(subject, Set.of());
     }

@@ -10,10 +10,13 @@ import io.ticketing.protocol.KeyText;
  * @param text user text with a star for each id; escape it before displaying it
  */
 public record KeyPattern(String text) {
-    /** The characters that separate the segments of a key. An id never contains one of them. */
+    /**
+     * The characters that separate the segments of a key. An id, the varying part that a star replaces, never contains
+     * one of them.
+     */
     static final String SEPARATORS = ":/|#=,;";
 
-    /** Returns whether the pattern contains an id and can therefore match several keys. */
+    /** Returns whether the pattern contains a star and can therefore match several keys. */
     public boolean hasId() {
         return text.indexOf('*') >= 0;
     }

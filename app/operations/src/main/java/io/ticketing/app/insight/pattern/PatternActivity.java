@@ -16,11 +16,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Records what happened to the keys of one pattern in the last hour. Times are from the local monotonic clock. This
- * class is not thread-safe.
+ * Records what happened in the last hour to the keys that match one pattern, such as {@code user:*}. Times are from the
+ * local monotonic clock. This class is not thread-safe.
  */
 public final class PatternActivity {
-    /** The slot length of the series from {@link #held(long)} and {@link #longestHolds}. */
+    /** The time between two values in the series from {@link #held(long)} and {@link #longestHolds}. */
     public static final long SLOT_NANOS = 5_000_000_000L;
 
     private static final long SECOND = 1_000_000_000L;
@@ -42,7 +42,7 @@ public final class PatternActivity {
     private static final class Slot {
         /** The number of grants minus the number of ended holds, according to the events. */
         long growth;
-        /** The number of held keys according to the state, or -1 if the state was not sampled in this slot. */
+        /** The number of keys that the server reported as held, or -1 if no sample was taken in this interval. */
         int held = -1;
 
         long longestHoldNanos;
@@ -100,8 +100,8 @@ public final class PatternActivity {
     }
 
     /**
-     * Merges in a pattern that has turned out to be part of this one. The samples of held keys are discarded, because
-     * each covers only a part of the merged pattern.
+     * Adds the statistics of another key pattern that has turned out to be a special case of this one. The samples of
+     * held keys are discarded, because each covers only some of the merged keys.
      */
     void merge(PatternActivity other, long nowNanos) {
         windows.forEach((length, window) -> Objects.requireNonNull(other.windows.get(length))
@@ -139,7 +139,7 @@ public final class PatternActivity {
         return hasOtherKeys ? Optional.empty() : Optional.of(example);
     }
 
-    /** Returns how many keys of the pattern have a holder according to the state. */
+    /** Returns how many keys of the pattern the server currently reports as held. */
     public int held() {
         return held;
     }
@@ -150,8 +150,9 @@ public final class PatternActivity {
     }
 
     /**
-     * Returns how many keys were held at the end of each slot of the last six minutes. For slots in which the state was
-     * not sampled, the number is computed backwards from the events. Slots before the start of observation are NaN.
+     * Returns how many keys were held at the end of each five-second interval of the last six minutes. For intervals
+     * without a sample, the number is computed backwards from the events. Intervals before the start of observation are
+     * NaN.
      */
     public Series held(long nowNanos) {
         List<Slot> slots = recent.upTo(nowNanos);
@@ -169,8 +170,8 @@ public final class PatternActivity {
     }
 
     /**
-     * Returns the longest hold that was released in each slot of the last six minutes, in seconds. A slot without a
-     * release is NaN.
+     * Returns the longest hold that was released in each five-second interval of the last six minutes, in seconds. An
+     * interval without a release is NaN.
      */
     public Series longestHolds(long nowNanos) {
         return new Series(
@@ -183,7 +184,7 @@ public final class PatternActivity {
 
     /**
      * Returns the clients that were granted more keys than they gave back, starting with the client that has kept the
-     * most.
+     * most. Clients that have kept at most a tenth as many as that one are omitted.
      */
     public List<Client> clientsKeepingKeys() {
         long max = uses.values().stream().mapToLong(use -> use.unreleased).max().orElse(0);

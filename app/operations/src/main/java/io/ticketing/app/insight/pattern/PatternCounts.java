@@ -4,7 +4,10 @@ import io.ticketing.app.insight.locks.LateRelease;
 import io.ticketing.app.insight.series.Samples;
 import java.util.Optional;
 
-/** The counters of one pattern for one slot of a window, or the sum of several slots. */
+/**
+ * The counters for the keys that match one pattern, such as {@code user:*}, in one interval of a sliding window or
+ * summed over several intervals.
+ */
 final class PatternCounts {
     /** A hold that uses at least this share of its lease is too close to expiring. */
     static final double TIGHT_SHARE = 0.8;

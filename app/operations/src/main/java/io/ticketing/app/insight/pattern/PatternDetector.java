@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Detects the pattern of a key without configuration. A word is an id if it looks like one (see {@link IdSyntax}), or once
- * more than {@value #MAX_NAMES} different words have been seen at its position, as in {@code user:alice:profile}. Such
- * a discovery merges patterns and increments the {@link #version}. The patterns are stored in a tree of at most
- * {@value #MAX_NODES} words. This class is not thread-safe.
+ * Detects the pattern of a key without configuration, by replacing the ids in the key with stars. A word is an id if it
+ * looks like one (see {@link IdSyntax}), or once more than {@value #MAX_NAMES} different words have been seen at its
+ * position, as in {@code user:alice:profile}. Such a discovery merges patterns and increments the {@link #version}. The
+ * patterns are stored in a tree of at most {@value #MAX_NODES} words. This class is not thread-safe.
  */
 final class PatternDetector {
     private static final int MAX_NAMES = 24;
 
     /**
-     * The higher threshold for the first word of a key and for words that are followed by ids. Such words are more
-     * likely to name subsystems than to be ids.
+     * How many different words must be seen at one position before they count as ids, if the position is the start of
+     * the key or is followed by ids. The limit is higher there because such words are more likely to name subsystems.
      */
     private static final int MAX_SUBSYSTEMS = 200;
 
@@ -45,8 +45,8 @@ final class PatternDetector {
     }
 
     /**
-     * Sets the key prefixes from the name table. In a key without any other id, the word after such a prefix is treated
-     * as an id.
+     * Sets the key prefixes that the user has given service names. In a key without any other id, the word after such a
+     * prefix is treated as an id and becomes a star in the pattern.
      */
     void usePrefixes(List<String> named) {
         List<String> longestFirst = named.stream()
@@ -120,8 +120,9 @@ final class PatternDetector {
     }
 
     /**
-     * Returns the end of an id that was detected by its position rather than its form. Such an id may contain joiners,
-     * so it ends at a separator or at the next occurrence of the joiner that precedes it.
+     * Returns the end of an id that was detected by its position rather than its form. Such an id may contain
+     * characters like "-" or ".", so it ends at a separator such as ":" or at the next occurrence of the character that
+     * precedes it.
      */
     private static int learnedIdEnd(String text, int from) {
         int end = from;

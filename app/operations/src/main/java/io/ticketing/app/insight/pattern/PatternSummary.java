@@ -1,11 +1,12 @@
 package io.ticketing.app.insight.pattern;
 
 /**
- * The statistics of one pattern over a {@link TimeWindow}. Durations are in nanoseconds, and 0 if there are no samples.
- * Percentiles are within a sixteenth of the true value. Instances are immutable.
+ * The statistics of the keys that match one pattern, such as {@code user:*}, over a {@link TimeWindow}. Durations are
+ * in nanoseconds, and 0 if there are no samples. Percentiles are within a sixteenth of the true value. Instances are
+ * immutable.
  *
- * @param held the number of its keys that have a holder now
- * @param clients the number of clients that requested its keys, counted up to 1,000
+ * @param held the number of the keys that have a holder now
+ * @param clients the number of clients that requested the keys, counted up to 1,000
  * @param waitP50 the median wait of all acquires that were granted or queued; an immediate grant counts as a wait of 0
  * @param releases the number of releases by holders, whether in time or late
  * @param holdP50 the median time from the grant to the holder's release, including releases after the end of the lease

@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Keeps a {@link PatternActivity} for each pattern, regardless of the number of keys. Beyond {@value #MAX_PATTERNS}
- * patterns, new patterns are counted together as {@link #OTHERS} until idle patterns have been evicted. This class is
- * not thread-safe.
+ * Keeps statistics for each key pattern, such as {@code user:*}, regardless of the number of keys. Beyond
+ * {@value #MAX_PATTERNS} patterns, new patterns are counted together as {@link #OTHERS} until idle patterns have been
+ * evicted. This class is not thread-safe.
  */
 public final class PatternTracker implements LockListener {
     /** The overflow pattern, which collects the keys of all patterns beyond the limit. */
@@ -42,7 +42,7 @@ public final class PatternTracker implements LockListener {
         this.tracker = tracker;
     }
 
-    /** Sets the key prefixes from the name table. */
+    /** Sets the key prefixes that the user has given service names, which help to group keys into patterns. */
     public void usePrefixes(List<String> prefixes) {
         detector.usePrefixes(prefixes);
     }

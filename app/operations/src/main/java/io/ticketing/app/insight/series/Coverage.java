@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Tracks which periods were observed: everything since the first state or event, except for gaps and for the time since
- * the server stopped responding. Times are from the local monotonic clock.
+ * Tracks in which periods the server was observed: all the time since its first keys or event, except for gaps (periods
+ * whose events were missed) and for the time since it stopped responding. Times are from the local monotonic clock.
  */
 public final class Coverage {
     private static final int MAX_GAPS = 1_000;
@@ -59,8 +59,9 @@ public final class Coverage {
     }
 
     /**
-     * Returns the latest possible end of a wait or hold that began at {@code sinceNanos} and whose end was not seen.
-     * That is the end of the last gap after its start, or the current time if there is no such gap.
+     * Returns the latest possible end of a wait or hold that began at {@code sinceNanos} and whose end was not seen. If
+     * events were missed after its start, that is the end of the last period with missed events. Otherwise it is the
+     * current time.
      */
     public long latestEnd(long sinceNanos, long nowNanos) {
         Gap last = gaps.peekLast();
@@ -68,7 +69,8 @@ public final class Coverage {
     }
 
     /**
-     * Divides the sum of each slot by the observed nanoseconds of that slot. A slot that is mostly a gap becomes NaN.
+     * Builds a time series by dividing the sum of each interval (slot) by the nanoseconds that were observed in it. An
+     * interval in which events were missed for half the time or more becomes NaN.
      *
      * @param minNanos the smallest divisor, so that a burst at the very start of observation does not produce a huge
      *     rate
@@ -85,14 +87,17 @@ public final class Coverage {
     }
 
     /**
-     * Returns how much of this time span was observed. Use it to measure pauses in client activity, so that a gap does
-     * not count as a pause.
+     * Returns how much of this time span was observed. Use this method to measure pauses in client activity, so that a
+     * period whose events were missed does not count as a pause.
      */
     public long observedNanos(long from, long to) {
         return Math.max(0, to - from - missedNanos(from, to));
     }
 
-    /** Returns whether this time span contains a change of leader, a restart or a gap in the history. */
+    /**
+     * Returns whether this time span contains a change of leader, a restart, or a period of which the server kept no
+     * history.
+     */
     public boolean hasOutage(long from, long to) {
         return gaps.reversed().stream()
                 .takeWhile(gap -> gap.toNanos() > from)

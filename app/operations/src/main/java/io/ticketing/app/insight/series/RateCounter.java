@@ -1,6 +1,6 @@
 package io.ticketing.app.insight.series;
 
-/** Counts occurrences over the last five minutes, in slots of five seconds. This class is not thread-safe. */
+/** Counts occurrences over the last five minutes, in intervals of five seconds. This class is not thread-safe. */
 public final class RateCounter {
     private static final long SECOND = 1_000_000_000L;
     private static final int SLOTS = 60;
@@ -23,7 +23,7 @@ public final class RateCounter {
         return count * (double) SECOND / Math.max(SECOND, nowNanos - Math.max(fromNanos, firstNanos));
     }
 
-    /** Returns the rate per second in each slot. */
+    /** Returns the rate per second in each five-second interval. */
     public Series series(Coverage coverage, long nowNanos) {
         long[] sums = counts.upTo(nowNanos).stream()
                 .mapToLong(slot -> slot[0] * SECOND)

@@ -4,7 +4,8 @@ import org.HdrHistogram.IntCountsHistogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects durations, all in the same unit. Most slots get one sample or none, so the histogram is allocated lazily.
+ * Collects durations, all in the same unit, to compute percentiles. Most instances get one sample or none, so the
+ * histogram is allocated lazily.
  */
 public final class Samples {
     /**

@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * A time series in slots of equal length. Instances are immutable.
+ * A time series with one value per slot. Slots are consecutive time intervals of equal length. Instances are immutable.
  *
  * @param fromNanos the start of the first slot, from the local monotonic clock
  * @param values the average of each slot, oldest first. The last slot may be incomplete, and unobserved slots are NaN
  */
 public record Series(long fromNanos, long slotNanos, List<Double> values) {
-    /** A series without slots. */
+    /** A series without values. */
     public static final Series NONE = new Series(0, 1, List.of());
 
-    /** Returns the start of this slot, from the local monotonic clock. */
+    /** Returns the start of the time interval with this index, from the local monotonic clock. */
     public long nanosAt(int slot) {
         return fromNanos + slot * slotNanos;
     }
@@ -25,7 +25,7 @@ public record Series(long fromNanos, long slotNanos, List<Double> values) {
         return values.stream().filter(value -> !value.isNaN()).reduce(0.0, Math::max);
     }
 
-    /** Returns the sum of this series and another one that has the same slots. */
+    /** Returns the sum of this series and another one that has the same time intervals. */
     public Series plus(Series other) {
         if (values.isEmpty()) {
             return other;
@@ -38,7 +38,10 @@ public record Series(long fromNanos, long slotNanos, List<Double> values) {
                         .toList());
     }
 
-    /** Converts the series to chart samples. Each value is placed at the end of its slot, but no later than now. */
+    /**
+     * Converts the series to chart samples. Each value is placed at the end of its time interval, but no later than
+     * now.
+     */
     public List<LineChart.Sample> samples(ClockMapping now) {
         return IntStream.range(0, values.size())
                 .mapToObj(slot -> new LineChart.Sample(

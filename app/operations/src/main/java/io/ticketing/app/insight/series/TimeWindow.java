@@ -2,13 +2,16 @@ package io.ticketing.app.insight.series;
 
 import java.util.concurrent.TimeUnit;
 
-/** The period that statistics cover. Each window is divided into slots, the newest of which is incomplete. */
+/**
+ * The period that statistics cover. Each window is divided into equal intervals (slots), the newest of which is
+ * incomplete.
+ */
 public enum TimeWindow {
     MINUTE(60),
     FIVE_MINUTES(300),
     HOUR(3_600);
 
-    /** The number of slots in a window. */
+    /** The number of equal intervals into which a time window is divided. */
     public static final int SLOTS = 12;
 
     private final int seconds;

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The timeline of one subject. Instances are immutable.
+ * The timeline of the holds and waits of one key, owner id, connection or host. Instances are immutable.
  *
- * @param subject the subject; empty until one is selected
+ * @param subject the key, owner id, connection or host; empty until one is selected
  * @param spans the holds and waits in order of their end, followed by those still in progress
  * @param unseen the waiters of the key that have no bar because their request was not seen
- * @param gaps the periods whose events were missed, in order; they apply to every subject
- * @param leftOut how many older holds and waits of all subjects were evicted
+ * @param gaps the periods whose events were missed, in order; they are the same for every timeline
+ * @param leftOut how many older holds and waits were evicted, on any timeline
  * @param fromNanos the time since which all holds and waits are known, from the local monotonic clock
  * @param toNanos the time of the snapshot, from the local monotonic clock
  * @param wallMillis the server's wall time at {@code toNanos}; 0 before the first event

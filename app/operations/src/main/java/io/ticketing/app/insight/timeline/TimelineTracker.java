@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a limited number of ended holds and waits for all subjects, and a separate list for the subject whose timeline
- * is shown.
+ * Keeps a limited number of ended holds and waits of the whole server, and a separate list for the key or client whose
+ * timeline is shown.
  */
 public final class TimelineTracker implements LockListener {
     private static final int MAX_LATE_RELEASES = 20_000;
@@ -42,8 +42,9 @@ public final class TimelineTracker implements LockListener {
     /**
      * Creates an empty timeline.
      *
-     * @param limit how many ended holds and waits are kept for all subjects together
-     * @param focusLimit how many are kept for the subject that is shown, even after they have left the common list
+     * @param limit how many ended holds and waits are kept for the whole server
+     * @param focusLimit how many are kept for the key or client that is shown, even after they have left the common
+     *     list
      */
     public TimelineTracker(LockTracker tracker, int limit, int focusLimit) {
         this.tracker = tracker;
@@ -94,7 +95,7 @@ public final class TimelineTracker implements LockListener {
         }
     }
 
-    /** Sets the subject whose timeline is shown. */
+    /** Selects the key, owner id, connection or host whose timeline is shown. */
     public void focusOn(Optional<Subject> wanted) {
         if (!wanted.equals(Optional.ofNullable(focus))) {
             focus = wanted.orElse(null);
@@ -108,7 +109,7 @@ public final class TimelineTracker implements LockListener {
         ended.stream().filter(span -> span.belongsTo(subject)).forEach(this::addToFocus);
     }
 
-    /** Returns the holds and waits of the subject that is shown, including those still in progress. */
+    /** Returns the holds and waits of the key or client that is shown, including those still in progress. */
     public TimelineSnapshot snapshot(long nowNanos) {
         if (focus == null) {
             return TimelineSnapshot.NONE;
@@ -140,7 +141,7 @@ public final class TimelineTracker implements LockListener {
         return Stream.concat(unseenHolds(subject, nowNanos), seen).filter(span -> span.belongsTo(subject));
     }
 
-    /** Returns the holds that began before events were observed. A hold of a key set appears once. */
+    /** Returns the holds that began before events were observed. A grant of several keys appears once. */
     private Stream<LockSpan> unseenHolds(Subject subject, long nowNanos) {
         Map<Key, ReportedKey> keys = tracker.keys().all();
         Stream<ReportedKey> states = subject instanceof Subject.OfKey(Key key)
