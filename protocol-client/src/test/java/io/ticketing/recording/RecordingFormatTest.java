@@ -222,7 +222,7 @@ class RecordingFormatTest {
                 .toList();
     }
 
-    /** Gives every field of the protobuf message a non-default value, and adds a field that the schema does not have. */
+    /** Gives every field of the protobuf message a non-default value, and adds a field that the schema lacks. */
     private static <B extends Message.Builder> B withEveryField(B message) {
         for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
             Object value =
