@@ -19,13 +19,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Logs changes in the console's connections. A lost connection is logged once, however often reconnecting fails for the
- * same reason. The log lines contain no key, token or owner. The store calls this listener on the state thread.
+ * same reason. The log lines contain no key, token or owner. This listener is called after each change of the console's
+ * state, on the thread that owns that state.
  */
 final class ConnectionLogger implements Store.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionLogger.class);
 
     /**
-     * The kinds of outage that get their own log line, because the lines about links and leaders do not reveal them.
+     * The kinds of outage that get their own log line, because the log lines about connections and leaders do not
+     * reveal them.
      */
     private static final Set<Outage.Kind> NOT_IN_LINKS =
             Set.of(Outage.Kind.RESTART, Outage.Kind.NODE_RESTART, Outage.Kind.NO_LEADER, Outage.Kind.NO_MAJORITY);
@@ -58,8 +60,8 @@ final class ConnectionLogger implements Store.Listener {
     }
 
     /**
-     * Logs the subject's status if it has changed, which it has not in most steps. An empty description marks a
-     * transitional status, such as connecting, which is not logged.
+     * Logs the status of a subject (a node, the client connection or the leader) if the status has changed, which is
+     * rare. An empty description marks a transitional status, such as connecting, which is not logged.
      */
     private void logIfChanged(Object subject, Object standing, Supplier<String> words) {
         if (standing.equals(known.put(subject, standing))) {

@@ -65,10 +65,10 @@ import org.slf4j.LoggerFactory;
  * <ul>
  * <li>{@code --client=HOST:PORT,...} and {@code --observer=HOST:PORT,...} connect to a server at startup.
  * <li>{@code --profile=NAME} opens a saved server.
- * <li>{@code --link=LINK} opens a {@link ProfileLink}.
+ * <li>{@code --link=LINK} opens a {@code ticketing://} URL; see {@link ProfileLink}.
  * <li>{@code --recording=FILE} opens a recording.
- * <li>{@code --sandbox=load} or {@code --sandbox=quiet} starts the embedded server. It uses {@code --port=PORT} if that
- * port is free, and {@code --story=STORY} selects its load.
+ * <li>{@code --sandbox=load} or {@code --sandbox=quiet} starts the embedded server, with or without simulated clients.
+ * The server uses {@code --port=PORT} if that port is free, and {@code --story=STORY} selects what those clients do.
  * <li>{@code --settings=FILE} selects another settings file.
  * <li>{@code --read-only=true} makes the console read-only.
  * <li>{@code --seconds=COUNT} closes the window after that time.
@@ -80,8 +80,8 @@ public final class ConsoleApp extends Application {
     private final LongSupplier nanoTime = System::nanoTime;
     private final ExecutorService worker = new SerialExecutor("console-worker");
     /**
-     * Reads drill results and compares recordings. That can take minutes, so it must not share the thread that sorts
-     * tables.
+     * Reads the results of drills (failover tests) and compares recordings. That can take minutes, so it must not share
+     * the thread that sorts tables.
      */
     private final ExecutorService reader = new SerialExecutor("console-reader");
     /** Runs tasks that may block on user input or on the keyring. */

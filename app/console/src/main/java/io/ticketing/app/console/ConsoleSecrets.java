@@ -7,8 +7,8 @@ import java.util.Optional;
 /**
  * The startup values that are not passed to the console as command-line parameters.
  *
- * @param tokens the tokens to use when the user types none
- * @param identity the fingerprint of the observed cluster, if one was given
+ * @param tokens the access tokens to use when the user types none
+ * @param identity the fingerprint that identifies the cluster, if the user gave one
  */
 public record ConsoleSecrets(Tokens tokens, Optional<IdentityFingerprint> identity) {
     static final ConsoleSecrets NONE = new ConsoleSecrets(Tokens.NONE, Optional.empty());

@@ -22,8 +22,9 @@ import javafx.stage.WindowEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows a moment of the server's history in the main window. The live scene keeps running while it is hidden, so its
- * alarms are still reported and it is up to date when the user returns to it. Use this class only on the JavaFX thread.
+ * Shows the server as it was at an earlier time, by replacing the main window's scene. The scene with live data keeps
+ * running while it is hidden, so its alarms are still reported and it is up to date when the user returns to it. Use
+ * this class only on the JavaFX thread.
  */
 public final class HistoryDisplay implements HistoryViewModel.Display {
     private final Stage stage;

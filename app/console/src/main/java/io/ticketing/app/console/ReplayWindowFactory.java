@@ -27,7 +27,7 @@ import java.util.function.LongSupplier;
 import javafx.stage.Stage;
 
 /**
- * Opens each recording in its own console window, backed by a store that the recording feeds.
+ * Opens each recording in its own console window, whose state comes from the recording instead of a server.
  *
  * @param worker sorts and filters the displayed data
  * @param reader reads files, one task at a time
@@ -82,7 +82,10 @@ public record ReplayWindowFactory(
                 new WindowMode.ReplayMode(new ReplayViewModel(replay, replay.metadata(), comparison), history)));
     }
 
-    /** Executes only the intents that change the display. A replay has no server to send requests to. */
+    /**
+     * Executes a user's command only if it merely changes what is displayed. Other commands are ignored, because a
+     * replay has no server to send requests to.
+     */
     private static void execute(Intent intent, Replay replay) {
         if (intent instanceof Intent.AcknowledgeDivergences) {
             replay.dispatch(new Action.DivergencesAcknowledged());

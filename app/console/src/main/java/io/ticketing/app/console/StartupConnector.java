@@ -19,9 +19,9 @@ import java.util.function.Consumer;
  * Connects to the server that the console's startup parameters name.
  *
  * @param profiles the saved servers
- * @param tokens the tokens for a server that is given by its address
- * @param onProblem receives the problem if the server cannot be found
- * @param onLinkFollowed is called when a link is followed, so that it can show the link's key and time
+ * @param tokens the access tokens for a server that is given by its address
+ * @param onProblem receives the error if the server cannot be found
+ * @param onLinkFollowed is called when a {@code ticketing://} URL is opened, to show the key and the time in that URL
  */
 record StartupConnector(
         Profiles profiles,
@@ -43,7 +43,10 @@ record StartupConnector(
         }
     }
 
-    /** Connects by address. An observer address given as a parameter overrides the saved one. */
+    /**
+     * Connects by address. If the parameters give an address for the observer (monitoring) port, it overrides the saved
+     * one.
+     */
     private void openAddresses(ConnectForm typed) {
         typed.target().ifPresent(named -> {
             Target target = profiles.resolve(named);
@@ -59,7 +62,10 @@ record StartupConnector(
                         () -> onProblem.accept(AppProblem.of("first.unsaved", name)));
     }
 
-    /** Follows a link. Links are untrusted, so no token is sent to a server that is not already saved. */
+    /**
+     * Opens a {@code ticketing://} URL. Such URLs are untrusted, so no access token is sent to a server that is not
+     * already saved.
+     */
     private void openLink(String text) {
         switch (ProfileLink.parse(text)) {
             case ProfileLink.Parsed.Bad bad -> onProblem.accept(bad.problem());

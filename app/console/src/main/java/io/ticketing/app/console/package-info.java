@@ -1,4 +1,4 @@
-/** Starts the console and wires the store, the services and the window together. */
+/** Starts the console and wires its state, its services and its window together. */
 @NullMarked
 package io.ticketing.app.console;
 

@@ -11,7 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * All changes since the previous frame, coalesced into at most one snapshot and one later update for each key.
+ * One batch of updates for the views: all changes since the previous batch, coalesced into at most one snapshot and one
+ * later update for each key.
  *
  * @param replaceAll whether {@code snapshot} and {@code keys} replace all keys shown so far
  * @param newServer whether everything shown so far belongs to another server or another time; a restart is reported in
@@ -20,7 +21,7 @@ import java.util.Optional;
  * @param keys the newest state of each changed key; the value is empty if the key was removed
  * @param events the events in order; {@code missedEvents} events were lost before the first one
  * @param newSource the cluster node that now supplies the events, if that node has changed
- * @param outages the new outages, in order
+ * @param outages the new lost connections, restarts and leader changes, in order
  */
 public record Frame(
         ConsoleState state,
@@ -41,7 +42,7 @@ public record Frame(
     public record NewSource(String name, int eventsBefore) {}
 
     /**
-     * An outage and its position among the frame's events.
+     * An outage (such as a lost connection or a restart) and its position among the frame's events.
      *
      * @param eventsBefore the number of events in the frame that came before the outage
      */
@@ -52,7 +53,10 @@ public record Frame(
         return new Frame(state, false, false, Map.of(), List.of(), 0);
     }
 
-    /** Returns a copy whose state has the given target. It is used to show that server's history. */
+    /**
+     * Returns a copy whose state names the given server as the connected one. The copy is used while that server is
+     * shown as it was at an earlier time.
+     */
     public Frame withTarget(Target target) {
         return new Frame(
                 state.withTarget(Optional.of(target)),
@@ -66,7 +70,7 @@ public record Frame(
                 outages);
     }
 
-    /** Creates a frame without a snapshot, a change of source or outages. */
+    /** Creates a frame that has no snapshot, no switch to another node and no outages. */
     public Frame(
             ConsoleState state,
             boolean replaceAll,

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Accumulates the store's steps until the view takes them as a frame. Its memory is bounded by the number of keys and
- * by a limit on events. Beyond that limit, the oldest events are dropped and counted as missed. This class is
- * thread-safe.
+ * Accumulates changes of the console's state until the view takes them as one batch, called a frame. Memory use is
+ * bounded by the number of keys and by a limit on events. Beyond that limit, the oldest events are dropped and counted
+ * as missed. This class is thread-safe.
  */
 final class FrameCollector {
     private final int maxEvents;
@@ -76,8 +76,8 @@ final class FrameCollector {
     }
 
     /**
-     * Adds a step's events. A frame can only report a gap before its first event, so if events were missed, those
-     * collected earlier are dropped and counted as missed too.
+     * Adds the events of one state change. A frame can report missed events only before its first event, so if events
+     * were missed, those collected earlier are dropped and counted as missed too.
      */
     private void addEvents(Changes changes) {
         if (changes.missedEvents() > 0) {

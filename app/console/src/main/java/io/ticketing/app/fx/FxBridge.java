@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import javafx.application.Platform;
 
 /**
- * The only path from the state thread to the JavaFX thread. At most one delivery is pending at a time, and it carries
- * all steps collected until it runs.
+ * The only path from the thread that updates the console's state to the JavaFX thread. At most one delivery is pending
+ * at a time, and it carries all changes collected until it runs.
  *
  * <p>After a quiet period a delivery runs at once. Further deliveries are throttled to the rate of the {@link Ticker},
  * because a server with thousands of events per second would otherwise cause the tables to be redrawn in every pulse.
@@ -27,13 +27,16 @@ public final class FxBridge implements AutoCloseable {
     private final Store.Subscription subscription;
     private volatile long deliveredNanos = System.nanoTime() - Ticker.INTERVAL_NANOS;
 
-    /** Creates a bridge that listens to the store until it is closed. Call it on the JavaFX thread. */
+    /** Creates a bridge that listens to state changes until the bridge is closed. Call it on the JavaFX thread. */
     public FxBridge(Store store) {
         this.subscription = store.listen(this::onStep);
         collector.add(store.state(), Changes.NONE);
     }
 
-    /** Adds a view that receives every frame on the JavaFX thread. Call it on the JavaFX thread. */
+    /**
+     * Adds a view that receives every frame (batch of state changes) on the JavaFX thread. Call it on the JavaFX
+     * thread.
+     */
     public void addView(Consumer<Frame> view) {
         views.add(view);
     }
@@ -59,7 +62,7 @@ public final class FxBridge implements AutoCloseable {
         views.forEach(view -> view.accept(frame));
     }
 
-    /** Stops the deliveries. No view receives a frame afterwards, even if one is already pending. */
+    /** Stops the deliveries. No view receives changes afterwards, even if a delivery is already pending. */
     @Override
     public void close() {
         subscription.close();

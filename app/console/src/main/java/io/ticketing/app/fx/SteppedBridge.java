@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 import javafx.application.Platform;
 
 /**
- * Delivers the frames of a replay to the JavaFX thread. A frame is delivered only on request, so the view never shows
- * an intermediate state. The caller waits for the view, so no event is dropped.
+ * Delivers the state changes of a replayed recording to the JavaFX thread. Changes are delivered only on request, so
+ * the view never shows an intermediate state. The caller waits for the view, so no event is dropped.
  */
 public final class SteppedBridge {
     /**

@@ -18,7 +18,10 @@ import javafx.geometry.Pos;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.StackPane;
 
-/** Shows either this console's requests or the audit file, as the user chooses. Use it only on the JavaFX thread. */
+/**
+ * Shows either the requests sent from this console or the audit file, as the user chooses. Use it only on the JavaFX
+ * thread.
+ */
 public final class ActionsView extends BorderPane implements View {
     private final ObjectProperty<Part> part = new SimpleObjectProperty<>(Part.REQUESTS);
     private final RequestsView requests;

@@ -36,7 +36,7 @@ public final class AlarmsView extends VBox implements View {
     /**
      * Creates the view.
      *
-     * @param open navigates to the subject of an alarm
+     * @param open navigates to the key, node or server that an alarm is about
      */
     public AlarmsView(
             AlarmsViewModel model,

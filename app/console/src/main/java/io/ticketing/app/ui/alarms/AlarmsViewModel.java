@@ -29,7 +29,7 @@ public final class AlarmsViewModel {
         return shown;
     }
 
-    /** Returns the snapshot that the rows were built from. */
+    /** Returns the snapshot of the alarms that the table rows were built from. */
     public AlarmsSnapshot newest() {
         return newest;
     }

@@ -20,8 +20,8 @@ import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 
 /**
- * Holds the thresholds that apply to the displayed server, and the text of a new threshold while it is typed. The
- * thresholds are saved in the settings. Use this class only on the JavaFX thread.
+ * Holds the alarm thresholds that apply to the displayed server, and the text of a new threshold while the user types
+ * it. The thresholds are saved in the settings. Use this class only on the JavaFX thread.
  */
 public final class ThresholdsForm {
     /** The maximum number of thresholds, which is more than a person can keep track of. */
@@ -67,7 +67,10 @@ public final class ThresholdsForm {
         return typed;
     }
 
-    /** Returns the scope of the thresholds that apply. It is {@link Scope#EVERYWHERE} while no server is shown. */
+    /**
+     * Returns whether the shared thresholds or the server's own ones apply. The value is {@link Scope#EVERYWHERE}
+     * (shared) while no server is shown.
+     */
     public ObjectProperty<Scope> scopeProperty() {
         return scope;
     }
@@ -113,7 +116,7 @@ public final class ThresholdsForm {
         change(settings.current().alarms().withQuiet(quiet));
     }
 
-    /** Switches to the thresholds of the server that the frame shows. */
+    /** Switches to the thresholds of the server that is now displayed. */
     public void accept(Frame frame) {
         if (!frame.state().target().equals(target)) {
             target = frame.state().target();
@@ -152,7 +155,8 @@ public final class ThresholdsForm {
     }
 
     /**
-     * Switches the scope. A server's own list starts as a copy of the shared list, and is kept while it is not in use.
+     * Switches between the shared thresholds and the server's own. A server's own list starts as a copy of the shared
+     * list, and is kept while it is not in use.
      */
     private void choose(Scope next) {
         AlarmSettings now = settings.current().alarms();

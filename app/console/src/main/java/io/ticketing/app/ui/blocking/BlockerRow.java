@@ -9,11 +9,12 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * An immutable row in the tree of a blocker. Times come from the local monotonic clock.
+ * An immutable table row in the tree that shows one blocker (a holder or a key that others wait for) and the clients
+ * that it blocks, called victims. Times come from the local monotonic clock.
  *
  * @param depth the depth in the tree; 0 for the blocker itself
- * @param snapshot the victim in a victim's row; otherwise the party that holds or has reserved the key
- * @param key the key being waited for; in the blocker's own row, its worst key
+ * @param snapshot the blocked client in a victim's row; otherwise the client that holds or has reserved the key
+ * @param key the key being waited for; in the blocker's own row, the key with the most waiting
  * @param waiting the number of waiting requests
  */
 record BlockerRow(
@@ -27,7 +28,10 @@ record BlockerRow(
         long sinceNanos) {
     enum Kind {
         HOLDER,
-        /** A key whose holders take turns. Such a key is the root of a tree, instead of a holder. */
+        /**
+         * A key whose queue never empties while its holders take turns. Such a key is the root of a tree, instead of a
+         * holder.
+         */
         CONVOY,
         KEY,
         VICTIM,
@@ -47,7 +51,10 @@ record BlockerRow(
                 blocker.sinceNanos());
     }
 
-    /** Returns the blocker's row followed by all rows below it. */
+    /**
+     * Returns the table row of a blocker (a holder or a key that others wait for), followed by all rows in the tree
+     * below it.
+     */
     static List<BlockerRow> treeOf(Blocker blocker) {
         List<BlockerRow> rows = new ArrayList<>();
         of(blocker).addWith(blocker.keys(), rows);
@@ -55,8 +62,8 @@ record BlockerRow(
     }
 
     /**
-     * Appends this row and its descendants. Victims that block others come first, so that a long queue does not hide
-     * them.
+     * Appends this row and its descendants. Waiting clients that block others in turn come first, so that a long queue
+     * does not hide them.
      */
     private void addWith(List<Blocker.BlockedKey> keys, List<BlockerRow> rows) {
         rows.add(this);
@@ -92,13 +99,14 @@ record BlockerRow(
                 client.sinceNanos());
     }
 
-    /** Returns whether this is the blocker's own row. */
+    /** Returns whether this row is the root of its tree, which shows the holder or key that causes the waiting. */
     boolean isRoot() {
         return depth == 0;
     }
 
     /**
-     * Returns whether the party is merely the current holder in a convoy. Such a holder must not be named as the cause.
+     * Returns whether this row's client is merely the current holder in a convoy (a key whose holders take turns while
+     * its queue never empties). Such a holder must not be named as the cause of the waiting.
      */
     boolean isConvoyHolder() {
         return blocker.convoy().isPresent() && snapshot.equals(blocker.client()) && kind != Kind.VICTIM;

@@ -42,11 +42,12 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
 /**
- * Shows a row for each holder or convoy that others wait for. A row expands into the tree of its victims. The contact
- * for the selected row appears below the table.
+ * Shows a table row for each holder that others wait for, and for each convoy (a key whose holders take turns while its
+ * queue never empties). A row expands into the tree of the blocked clients. Below the table, the pane shows whom to
+ * contact about the selected row.
  */
 final class BlockersPane extends BorderPane implements View {
-    /** Limits the indentation, which would otherwise push the deep rows of a chain out of their column. */
+    /** Limits the indentation, which would otherwise push the text of deeply nested rows out of its column. */
     private static final int MAX_INDENTS = 8;
 
     private final Texts texts = Texts.forPackageOf(BlockersPane.class);
@@ -165,7 +166,7 @@ final class BlockersPane extends BorderPane implements View {
     }
 
     /**
-     * Runs a change and keeps the selection. If the selected row disappears, its blocker is selected, never a
+     * Runs a change and keeps the selection. If the selected row disappears, the root of its tree is selected, never a
      * neighboring row.
      */
     private void keepingSelection(Runnable change) {

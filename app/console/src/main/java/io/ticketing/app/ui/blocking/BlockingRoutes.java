@@ -11,11 +11,11 @@ import java.util.function.ObjLongConsumer;
  * The navigation callbacks of the Blocking view.
  *
  * @param open opens a key, or the timeline of a client
- * @param openAt opens a key at the given time of the displayed clock
- * @param forceRelease opens the force-release dialog for a key, if the given token still holds it; empty while history
- *     or a recording is shown
- * @param forceReleaseClient opens that dialog for all keys of the client that holds the given key; empty while history
- *     or a recording is shown
+ * @param openAt opens a key as it was at the given time, which is on the window's monotonic clock
+ * @param forceRelease opens the force-release dialog for a key, if the given token still holds it; empty while an
+ *     earlier time or a recording is shown
+ * @param forceReleaseClient opens that dialog for all keys of the client that holds the given key; empty while an
+ *     earlier time or a recording is shown
  * @param connect opens the view for choosing a server
  */
 public record BlockingRoutes(

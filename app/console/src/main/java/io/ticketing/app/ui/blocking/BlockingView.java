@@ -29,8 +29,8 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
 /**
- * Shows who blocks whom. Wait cycles appear at the top. Below them the user chooses between the blockers with the heat
- * map, the contention statistics and the wait graph.
+ * Shows who blocks whom. Wait cycles appear at the top. Below them the user chooses one of three panes: the blocking
+ * holders with the heat map, the contention statistics, or the wait graph.
  */
 public final class BlockingView extends BorderPane implements View {
     private final Texts texts = Texts.forPackageOf(BlockingView.class);
@@ -109,8 +109,8 @@ public final class BlockingView extends BorderPane implements View {
     }
 
     /**
-     * Returns the exports of all parts. Hidden parts are not kept up to date, so each part is refreshed just before it
-     * is exported.
+     * Returns the exportable tables and charts of all panes. Hidden panes are not kept up to date, so each pane is
+     * refreshed just before it is exported.
      */
     @Override
     public List<Exportable> exports(Supplier<ClockMapping> now) {

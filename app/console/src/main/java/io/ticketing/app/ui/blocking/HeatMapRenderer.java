@@ -139,7 +139,7 @@ record HeatMapRenderer(HeatMap map, NameLookup lookup, ClockMapping now) {
                 false);
     }
 
-    /** Returns the cell at a point. A point on a row's name maps to the newest slot of that row. */
+    /** Returns the cell at a point. A point on a row's name maps to the newest cell of that row. */
     Optional<CellIndex> at(DrawingBuilder builder, double x, double y) {
         if (map.rows().isEmpty()
                 || y < y(builder, 0)
@@ -160,7 +160,8 @@ record HeatMapRenderer(HeatMap map, NameLookup lookup, ClockMapping now) {
     }
 
     /**
-     * Returns the key of a cell. For a prefix row, this is the key with the most waiting in that slot, if there is one.
+     * Returns the key of a cell. If the row combines all keys with one prefix, this is the key with the most waiting in
+     * the cell's time interval, if there is one.
      */
     Optional<Key> keyAt(CellIndex index) {
         HeatMap.Row row = map.rows().get(index.row());
@@ -170,7 +171,7 @@ record HeatMapRenderer(HeatMap map, NameLookup lookup, ClockMapping now) {
     }
 
     /**
-     * Returns the time in the middle of the cell's slot, or empty for the newest slot, which represents the present.
+     * Returns the middle of the cell's time interval, or empty for the newest interval, which represents the present.
      */
     OptionalLong momentOf(CellIndex index) {
         return index.slot() == slots() - 1
@@ -200,7 +201,7 @@ record HeatMapRenderer(HeatMap map, NameLookup lookup, ClockMapping now) {
                         .orElse(name);
     }
 
-    /** Returns a series that defines the time axis. Any row will do, because all rows have the same slots. */
+    /** Returns a series that defines the time axis. Any row will do, because all rows have the same time intervals. */
     private Series time() {
         return map.rows().getFirst().waiters();
     }

@@ -33,8 +33,8 @@ import javafx.scene.layout.VBox;
 import javafx.stage.WindowEvent;
 
 /**
- * Shows the learners' own clients on the stage, and the command line that they use to join. The class server stops when
- * the window closes. Use this view only on the JavaFX thread.
+ * Shows the learners' own clients in a picture of a lock, and the command line with which they join the class's demo
+ * server. That server stops when the window closes. Use this view only on the JavaFX thread.
  */
 public final class ClassroomView extends BorderPane implements View {
     private static final String LOOPBACK = HostPort.DEFAULT.host();
@@ -60,8 +60,8 @@ public final class ClassroomView extends BorderPane implements View {
         start = Buttons.of("class-start", texts.text("start"), () -> model.start(LOOPBACK));
         stop = Buttons.of("class-stop", texts.text("stop"), model::stop);
         Button open = Buttons.of("class-open", texts.text("open"), () -> model.findHosts(this::askToOpen));
-        // Like the stage, these labels ignore the text size setting, because the whole command must fit below the
-        // stage.
+        // Like the picture of the lock, these labels ignore the text size setting, because the whole command must fit
+        // below the picture.
         Label how = Labels.paragraph(texts.text("how"), "hint");
         status.setStyle("-fx-font-size: 20px;");
         line.setStyle("-fx-font-size: 16px; -fx-padding: 4 8;");

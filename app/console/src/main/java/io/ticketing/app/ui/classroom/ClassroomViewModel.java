@@ -15,8 +15,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Starts and stops the class server on a worker thread. At most one server runs at a time. Use this class only on the
- * JavaFX thread.
+ * Starts and stops the demo server that learners join, on a worker thread. At most one server runs at a time. Use this
+ * class only on the JavaFX thread.
  */
 final class ClassroomViewModel {
     private final Executor worker = new SerialExecutor("class-server");

@@ -25,8 +25,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Records the last ten minutes of a cluster: a lane for each node, the grants and the outages. Times come from the
- * local monotonic clock.
+ * Records the last ten minutes of a cluster: the role of each node over time, the grants and the outages. Times come
+ * from the local monotonic clock.
  */
 final class ClusterTimeline {
     static final long TENTH_NANOS = 100_000_000L;
@@ -34,21 +34,27 @@ final class ClusterTimeline {
     private static final long KEPT_NANOS = TimeUnit.MINUTES.toNanos(10);
     private static final long PAUSE_NANOS = 4 * TENTH_NANOS;
     /**
-     * How long grants may be absent under our own load before an outage is shown. Events arrive in batches, so the
-     * newest grant is always slightly old.
+     * How long there may be no grant, while the console itself generates load, before an outage is shown. Events arrive
+     * in batches, so the newest grant is always slightly old.
      */
     private static final long OVERDUE_NANOS = 8 * TENTH_NANOS;
     /**
-     * The number of grants per second from which a cluster counts as busy. After fewer, a pause may just mean that no
-     * client asked.
+     * The number of grants per second from which a cluster counts as busy. At a lower rate, a pause in the grants may
+     * just mean that no client asked.
      */
     private static final int BUSY_GRANTS = 10;
 
     private final Map<HostPort, NodeLane> lanes = new HashMap<>();
     private final NavigableMap<Long, Integer> grantsByTenth = new TreeMap<>();
-    /** Gaps between two grants of a busy cluster. A gap counts as an outage only if the leader changed during it. */
+    /**
+     * The pauses between two grants of a busy cluster. A pause counts as an outage only if the leader changed during
+     * it.
+     */
     private final List<Downtime> pauses = new ArrayList<>();
-    /** Gaps between two grants under our own load. That load never pauses, so each gap is an outage. */
+    /**
+     * The pauses between two grants while the console itself generated load. That load never stops asking, so each
+     * pause is an outage.
+     */
     private final List<Downtime> certainOutages = new ArrayList<>();
 
     private final Set<Injection> faults = new HashSet<>();
@@ -56,7 +62,10 @@ final class ClusterTimeline {
     private OptionalLong lastGrant = OptionalLong.empty();
     private OptionalLong loadedSince = OptionalLong.empty();
 
-    /** Sets whether the lab or a drill is continuously acquiring keys from now on. */
+    /**
+     * Sets whether the console's own test clients are continuously acquiring keys from now on. They do so on a locally
+     * started cluster and during a drill (a failover test).
+     */
     void setLoaded(boolean isLoaded, long nowNanos) {
         loadedSince = isLoaded ? OptionalLong.of(loadedSince.orElse(nowNanos)) : OptionalLong.empty();
     }
@@ -64,7 +73,8 @@ final class ClusterTimeline {
     void accept(Frame frame, long nowNanos) {
         nodes = frame.state().nodes();
         nodes.all().forEach(node -> lane(node).observe(node, nowNanos));
-        // There may have been grants that the console did not see, so the gap must not count as an outage.
+        // There may have been grants that the console did not see, so the time since the last grant must not count as
+        // an outage.
         boolean missed =
                 frame.missedEvents() > 0 && leaderless().noneMatch(time -> time.toNanos() > lastGrant.orElse(nowNanos));
         if (missed || (loadedSince.isEmpty() && hasNoLiveNode())) {
@@ -117,7 +127,10 @@ final class ClusterTimeline {
                 .reduce(0, Integer::sum);
     }
 
-    /** Replaces the outage inferred from the leaders' events with the one that the drill's clients measured. */
+    /**
+     * Replaces the outage inferred from the leaders' events with the outage that the clients of a drill (a failover
+     * test) measured.
+     */
     void measured(DrillResult result) {
         result.firstGrantMillis().ifPresent(millis -> {
             long endNanos = result.injection().atNanos() + TimeUnit.MILLISECONDS.toNanos(millis);
@@ -171,8 +184,8 @@ final class ClusterTimeline {
     }
 
     /**
-     * Returns whether the change was an election, which is assumed if the old leader was no longer leading just before
-     * it. Otherwise a transfer and an election look the same from outside.
+     * Returns whether a leader change was an election, and not a transfer of leadership. An election is assumed if the
+     * old leader had stopped leading shortly before the change. Apart from that, the two look the same from outside.
      */
     boolean wasElection(LeaderChange change) {
         return nodes.all().stream()

@@ -42,8 +42,8 @@ import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
 /**
- * Shows which node leads and what clients experience when the leader fails. It contains the lanes, the fault buttons
- * for local nodes, and the tabs for nodes and drills.
+ * Shows which node leads and what clients experience when the leader fails. It contains a chart of the nodes over time,
+ * buttons that inject faults into locally started nodes, and the tabs for nodes and for drills (failover tests).
  */
 public final class ClusterView extends BorderPane implements View {
     /**
@@ -76,7 +76,8 @@ public final class ClusterView extends BorderPane implements View {
     /**
      * Creates the view.
      *
-     * @param drills empty while history or a recording is shown, where no drill can run
+     * @param drills the model of drills (failover tests); empty while an earlier time or a recording is shown, where no
+     *     drill can run
      * @param now supplies the displayed time
      * @param connect opens the view for choosing a server
      */
@@ -211,7 +212,8 @@ public final class ClusterView extends BorderPane implements View {
         nothing.setVisible(!isCluster);
         tabs.setVisible(isCluster || newest.isPresent());
         tabs.getTabs().getFirst().setDisable(!isCluster && tabs.isVisible());
-        // The node table is as tall as its rows, and must leave space for the replica pane.
+        // The node table is as tall as its rows, and must leave space for the pane that compares a follower's keys with
+        // the leader's.
         int rows = tabs.getSelectionModel().isSelected(0) ? nodes.lines().size() : 0;
         tabs.setStyle("-fx-pref-height: " + (TABS_EMS + NODE_ROW_EMS * rows) + "em;");
         starts.setVisible(drills.isPresent() && !state.isStarting());

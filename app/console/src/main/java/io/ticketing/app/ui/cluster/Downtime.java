@@ -9,8 +9,8 @@ record Downtime(Kind kind, long fromNanos, long toNanos) {
         /** The period lies between two grants. */
         GRANT,
         /**
-         * The period lies between two leaders. This kind is used when requests are too rare for grants to reveal the
-         * outage.
+         * The period lasts from the loss of one leader until the next leader takes over. This kind is used when
+         * requests are too rare for grants to reveal the outage.
          */
         LEADER
     }
@@ -19,7 +19,7 @@ record Downtime(Kind kind, long fromNanos, long toNanos) {
         return fromNanos <= other.toNanos && other.fromNanos <= toNanos;
     }
 
-    /** Formats the duration in the same way as a drill's result. */
+    /** Formats the duration in the same way as the report of a drill (a failover test) does. */
     String length() {
         return DrillReportFormatter.LOCALIZED.millis((toNanos - fromNanos) / 1e6);
     }

@@ -21,8 +21,8 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 
 /**
- * Shows a row of fault buttons for each node of the lab. The button of a lasting fault stays pressed, and a second
- * click undoes the fault.
+ * Shows a row of buttons that inject faults, for each node of the cluster that this console started locally. The button
+ * of a lasting fault stays pressed, and a second click undoes the fault.
  */
 final class FaultButtons extends VBox {
     private static final List<Fault> OFFERED = List.of(

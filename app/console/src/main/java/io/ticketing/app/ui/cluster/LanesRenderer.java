@@ -20,8 +20,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Draws a cluster over time. From top to bottom it shows markers, a lane for each node, the grants, the lab's clients
- * and the time axis. Each instance draws once.
+ * Draws a cluster over time. From top to bottom it shows markers for faults, leader changes and restarts, a lane
+ * (horizontal band) for each node, the grants, the test clients of a locally started cluster, and the time axis. Each
+ * instance draws once.
  */
 final class LanesRenderer {
     /** The following sizes are in ems. */

@@ -10,7 +10,10 @@ enum NodeCondition {
     CANDIDATE,
     /** The node's connection has ended, or the node reports that it has stopped. */
     AWAY,
-    /** The node is silent, refuses the console or has never reported. It may or may not be running. */
+    /**
+     * The node has stopped sending, refuses the console's connection or has never reported. It may or may not be
+     * running.
+     */
     UNSEEN;
 
     static NodeCondition of(NodeState node) {

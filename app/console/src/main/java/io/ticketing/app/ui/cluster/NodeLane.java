@@ -8,7 +8,10 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Records a bounded history of one node's conditions and restarts. Times come from the local monotonic clock. */
+/**
+ * Records how one node's condition (such as leading, following or unreachable) changed over time, and when the node
+ * restarted. Only the newest entries are kept. Times come from the local monotonic clock.
+ */
 final class NodeLane {
     private static final int MAX_ENTRIES = 500;
 
@@ -26,7 +29,7 @@ final class NodeLane {
         if (changes.isEmpty()) {
             changes.put(nowNanos, now);
         }
-        // When the console gives up on a silent link, it learns nothing new about the node.
+        // When the console gives up on a connection that has gone silent, it learns nothing new about the node.
         else if (now != currentCondition() && (node.isLive() || currentCondition() != NodeCondition.UNSEEN)) {
             boolean isNewClaim =
                     node.isLive() && (now == NodeCondition.LEADS || currentCondition() == NodeCondition.LEADS);
@@ -55,8 +58,8 @@ final class NodeLane {
     }
 
     /**
-     * Returns the conditions by their start time; each lasts until the next. A node counts as away or unseen from its
-     * last message, not from when the console noticed.
+     * Returns the node's conditions by their start time; each lasts until the next. A node counts as disconnected or
+     * silent from its last message, not from when the console noticed.
      */
     NavigableMap<Long, NodeCondition> changes() {
         return changes;

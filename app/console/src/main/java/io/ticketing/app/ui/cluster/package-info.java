@@ -1,4 +1,7 @@
-/** The Cluster view: nodes and grants over time, fault buttons for local nodes, and the tabs for nodes and drills. */
+/**
+ * The Cluster view: nodes and grants over time, buttons that inject faults into local nodes, and the tabs for nodes and
+ * for drills (failover tests).
+ */
 @NullMarked
 package io.ticketing.app.ui.cluster;
 

@@ -75,15 +75,15 @@ public final class ConnectView extends ScrollPane implements View {
     }
 
     /**
-     * Shows the server and focuses its token fields. The form may be showing another server, because a link or a
-     * command can also start a connection.
+     * Shows the server in the form and focuses its access token fields. The form may be showing another server, because
+     * a {@code ticketing://} URL or a command can also start a connection.
      */
     private void askForTokensOf(Profile server) {
         show(server);
         fields.askForTokens();
     }
 
-    /** Cancels any connection attempt in progress and submits the intent. */
+    /** Cancels any connection attempt in progress and submits the user's command. */
     private void submit(Intent intent) {
         model.cancel();
         intents.accept(intent);

@@ -24,7 +24,7 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages the saved servers and prepares connections by first looking up their tokens. Use it only on the JavaFX
+ * Manages the saved servers and prepares connections by first looking up their access tokens. Use it only on the JavaFX
  * thread. Work that may block on user input or on the keyring runs on another thread, and its result is ignored if
  * another attempt has started in the meantime.
  */
@@ -48,7 +48,10 @@ public final class ConnectViewModel {
             return !(this instanceof None || isNotice());
         }
 
-        /** Returns whether this prompt blocks no connection, so that a passing notice is enough. */
+        /**
+         * Returns whether this prompt only reports that access tokens could not be stored or deleted. That blocks no
+         * connection, so a brief pop-up is enough.
+         */
         default boolean isNotice() {
             return this instanceof TokensNotStored || this instanceof TokensNotDeleted;
         }
@@ -119,7 +122,7 @@ public final class ConnectViewModel {
         return prompt.getReadOnlyProperty();
     }
 
-    /** Returns the tokens from the environment. */
+    /** Returns the access tokens from the environment variables. */
     Tokens environment() {
         return environment;
     }
@@ -146,7 +149,7 @@ public final class ConnectViewModel {
         return shown.recognize(form, profiles.get());
     }
 
-    /** Returns another saved server that already has the target's name, which would make the name ambiguous. */
+    /** Returns another saved server that already has the given server's name, which would make the name ambiguous. */
     Optional<Profile> otherServerWithName(Target target) {
         return profiles.get()
                 .named(target.name())
@@ -154,15 +157,15 @@ public final class ConnectViewModel {
                         && !other.client().equals(shown.edited()));
     }
 
-    /** Saves a server, and stores the typed tokens in the place that its profile specifies. */
+    /** Saves a server, and stores the typed access tokens where its profile specifies, for example in the keyring. */
     public void save(Profile profile, Tokens typed) {
         Profile saved = put(profile);
         storeTokens(saved.tokens(), saved.client(), typed);
     }
 
     /**
-     * Saves the form. If both the name and the addresses have changed, it is saved as a new server instead of replacing
-     * the edited one.
+     * Saves the server in the form. If both the name and the addresses have changed, the server is saved as a new one
+     * instead of replacing the edited one.
      */
     private Profile put(Profile form) {
         Profile profile = profiles.get().updated(form, shown.filled());
@@ -212,7 +215,10 @@ public final class ConnectViewModel {
         saved.target().ifPresent(target -> begin(new Attempt(saved, target, typed)));
     }
 
-    /** Connects to a server. A saved server uses its stored tokens, and any other server uses {@code otherwise}. */
+    /**
+     * Connects to a server. A saved server uses its stored access tokens, and any other server uses the tokens in
+     * {@code otherwise}.
+     */
     public void connect(Target target, Tokens otherwise) {
         profiles.get()
                 .of(target)
@@ -271,8 +277,8 @@ public final class ConnectViewModel {
     }
 
     /**
-     * Continues after a failed lookup with the typed tokens or those of the environment. If there are none, it reports
-     * the problem.
+     * Continues after the stored access tokens could not be read, using the typed tokens or those from the environment
+     * variables. If there are none, it shows the error.
      */
     private void proceedWithout(Attempt now, Problem problem) {
         if (environment.overriddenBy(now.typed()).isNone()) {
@@ -343,7 +349,7 @@ public final class ConnectViewModel {
         }
     }
 
-    /** Imports all the given profiles, or imports none and returns the reason. */
+    /** Imports all the given profiles (saved servers), or imports none and returns the reason. */
     Optional<Problem> importProfiles(List<Profile> more) {
         if (!settings.current().profiles().hasRoomFor(more)) {
             return Optional.of(AppProblem.of("profiles.many", Profiles.MAX));

@@ -40,7 +40,7 @@ final class FormContent {
                 null);
     }
 
-    /** Returns the form with an empty observer field. */
+    /** Returns a copy of the form in which the field for the observer (monitoring) address is empty. */
     static Profile withoutObserver(Profile form) {
         ConnectionSettings settings = form.settings();
         return new Profile(

@@ -5,7 +5,10 @@ import io.ticketing.app.settings.ProfileMarks;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Maps a profile's color to the style class of its stripe. Each theme defines its own shade for the class. */
+/**
+ * Maps a saved server's color to the style class of the stripe that marks the server. Each theme defines its own shade
+ * for the class.
+ */
 public final class ProfileColours {
     private ProfileColours() {}
 

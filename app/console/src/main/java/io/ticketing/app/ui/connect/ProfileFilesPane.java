@@ -20,7 +20,7 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 import javafx.stage.FileChooser;
 
-/** Exports and imports profiles as files. File I/O runs on a worker thread. */
+/** Exports saved servers to a file and imports them from one. File I/O runs on a worker thread. */
 final class ProfileFilesPane extends VBox {
     private final Texts texts;
     private final ConnectViewModel model;

@@ -52,7 +52,7 @@ final class ServerFields extends GridPane {
     private final Label nameProblem = problemLabel();
     private final ReadOnlyBooleanWrapper complete = new ReadOnlyBooleanWrapper();
 
-    /** The choices for the wire version. */
+    /** The choices for the version of the client protocol. */
     private enum Wire {
         DETECT(Optional.empty()),
         V0_3(Optional.of(WireVersion.V0_3)),
@@ -215,8 +215,9 @@ final class ServerFields extends GridPane {
     }
 
     /**
-     * Returns the server that the fields describe, or empty if they are incomplete. It first recognizes the address,
-     * because Enter, unlike a click, does not move the focus out of the address field.
+     * Returns the server that the fields describe, or empty if they are incomplete. It first fills in what is saved
+     * about the typed address. That normally happens when the address field loses the focus, which it does on a click
+     * but not on Enter.
      */
     Optional<Profile> profile() {
         recognize();

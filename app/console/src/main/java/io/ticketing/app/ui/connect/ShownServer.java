@@ -11,14 +11,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks which saved server the form shows. That is either the selected server, whose addresses the user may change, or
- * the server whose address the user typed. Typed tokens apply only to that server. Use this class only on the JavaFX
- * thread.
+ * the server whose address the user typed. Typed access tokens apply only to that server. Use this class only on the
+ * JavaFX thread.
  */
 final class ShownServer {
     private final TypedTokens tokens = new TypedTokens();
     private String edited = "";
     private String lookedUp = "";
-    /** The content that the form was filled with when a typed address was recognized, or null if none was. */
+    /**
+     * The content that the form was filled with when a typed address matched a saved server, or null if none matched.
+     */
     private @Nullable Profile recognized;
 
     private @Nullable Profile filled;
@@ -72,7 +74,9 @@ final class ShownServer {
                 .orElseGet(() -> clear(form));
     }
 
-    /** Returns whether the form is unchanged since it was filled in for a recognized address. */
+    /**
+     * Returns whether the form is unchanged since it was filled in with the saved server that a typed address matched.
+     */
     boolean isAsRecognized(Profile form) {
         return FormContent.of(form).equals(recognized);
     }
@@ -108,7 +112,8 @@ final class ShownServer {
     }
 
     /**
-     * Returns whether the address is new while the observer field still has the value of the previously shown server.
+     * Returns whether the client address is new while the field for the observer (monitoring) address still has the
+     * value of the previously shown server.
      */
     private boolean hasObserverOfAnother(Profile form) {
         Profile before = filled;

@@ -5,8 +5,8 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 
 /**
- * The tokens typed into the form. They apply only to the server that the form shows. Use this class only on the JavaFX
- * thread.
+ * The access tokens typed into the form. They apply only to the server that the form shows. Use this class only on the
+ * JavaFX thread.
  */
 final class TypedTokens {
     private final StringProperty client = new SimpleStringProperty("");

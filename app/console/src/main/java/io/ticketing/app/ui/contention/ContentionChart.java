@@ -6,7 +6,10 @@ import io.ticketing.app.insight.contention.ContentionStatistics;
 import io.ticketing.app.table.Column;
 import java.util.List;
 
-/** Draws the rows of the contention table as a chart, with each row's trend next to its statistics. */
+/**
+ * Draws the contention table as an exportable chart. Each row has its statistics and a small bar chart of its waiters
+ * over time.
+ */
 final class ContentionChart {
     private static final int MAX_ROWS = 40;
     private static final double ROW_EMS = 2.4;

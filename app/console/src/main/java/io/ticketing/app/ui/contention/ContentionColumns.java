@@ -88,7 +88,10 @@ final class ContentionColumns extends Columns<ContentionStatistics> {
         return new Cell.Texts(row.trend().stream().map(String::valueOf).toList());
     }
 
-    /** Returns the owner as text. A row combines all owners of a client, so there is no single owner number. */
+    /**
+     * Returns the owner (the number that a client sends with each acquire) as text. A table row combines all owners of
+     * a client, so there is no single number to return.
+     */
     private static Cell owner(Subject subject) {
         return subject instanceof Subject.OfOwner ? new Cell.Text(SubjectNames.name(subject)) : Cell.NOTHING;
     }

@@ -19,7 +19,7 @@ final class ContentionFormatter {
         this.texts = texts;
     }
 
-    /** Formats the numbers behind a trend chart. */
+    /** Formats the numbers behind a table row's small chart of waiters over time. */
     String trend(List<Integer> most, TimeWindow window) {
         String numbers = most.stream().map(Formats::count).collect(Collectors.joining(" · "));
         return texts.text("trend", String.valueOf(window.seconds() / TimeWindow.SLOTS), numbers);

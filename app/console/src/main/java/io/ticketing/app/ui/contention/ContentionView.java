@@ -45,8 +45,8 @@ public final class ContentionView extends BorderPane implements View {
     /**
      * Creates the view.
      *
-     * @param open navigates to the subject of a row
-     * @param connect the action of the button in the empty view
+     * @param open navigates to the key or client that a table row is about
+     * @param connect runs when the user presses the button that is shown while no server is chosen
      */
     public ContentionView(ContentionViewModel model, WindowClocks clocks, Consumer<Subject> open, Runnable connect) {
         this.model = model;

@@ -63,7 +63,7 @@ public final class ContentionViewModel {
         return window;
     }
 
-    /** Returns the snapshot that the rows were built from. */
+    /** Returns the snapshot of the statistics that the table rows were built from. */
     public InsightSnapshot newest() {
         return newest;
     }

@@ -8,7 +8,7 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.paint.Paint;
 import org.jspecify.annotations.Nullable;
 
-/** A small chart of a row's trend. */
+/** A small bar chart in a table cell, which shows the number of waiters over time. */
 final class Sparkline extends StackPane {
     private static final double HEIGHT = 16;
 

@@ -6,8 +6,8 @@ import io.ticketing.app.insight.series.TimeWindow;
 import java.util.List;
 
 /**
- * Draws the number of concurrent waiters in each slot as small bars. The tallest bar fills the height, and time that
- * was not observed is paler.
+ * Draws the number of concurrent waiters in each time interval as small bars. The tallest bar fills the height, and
+ * time that was not observed is paler.
  */
 final class TrendRenderer {
     private TrendRenderer() {}

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Follows the selected key and requests its wait queue. The key stays selected even if it no longer has a row. Use this
- * class only on the JavaFX thread.
+ * Follows the selected key and requests its wait queue. The key stays selected even if it is no longer in the key
+ * table. Use this class only on the JavaFX thread.
  */
 public final class DetailsViewModel {
     private final KeysViewModel keys;
@@ -49,7 +49,10 @@ public final class DetailsViewModel {
                 .orElseGet(() -> new KeyDetails(selected, null, KeyStatus.RELEASED, events.lastOf(selected))));
     }
 
-    /** Returns whether the keys are up to date. If they are not, the current waiters are unknown. */
+    /**
+     * Returns whether the console is receiving current data about the keys. If it is not, the current waiters are
+     * unknown.
+     */
     boolean isLive() {
         return keys.state().link().isLive();
     }

@@ -22,8 +22,8 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
 /**
- * Shows the holder of a key: its owner, address, connection, token and lease, and the set of keys that the grant
- * belongs to.
+ * Shows the holder of a key: its owner number, address, connection, token and lease, and the keys that were granted
+ * together with this one.
  */
 final class HolderPane extends GridPane {
     private final Texts texts;

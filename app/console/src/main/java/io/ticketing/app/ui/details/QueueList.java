@@ -14,8 +14,8 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 
 /**
- * Lists the wait queue by client, head first. For a long queue it shows the first clients and the number of remaining
- * waiters.
+ * Lists the wait queue grouped by client, starting at the front of the queue. For a long queue it shows the first
+ * clients and the number of remaining waiters.
  */
 final class QueueList extends VBox {
     private static final int MAX_CLIENTS = 50;

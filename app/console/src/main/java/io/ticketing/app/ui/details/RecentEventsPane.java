@@ -17,8 +17,8 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
 /**
- * Lists the key's latest events, newest first. Each line shows the row of the specification, what happened and the
- * token.
+ * Lists the key's latest events, newest first. Each line shows the rule of the specification that applied (such as A4),
+ * what happened and the token.
  */
 final class RecentEventsPane extends VBox {
     private final Texts texts;

@@ -31,8 +31,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Holds the drill form, the drill that is running on the connected cluster, and the stored results. Use this class only
- * on the JavaFX thread.
+ * Holds the state of drills (failover tests under load): the form, the drill that is running on the connected cluster,
+ * and the stored results. Use this class only on the JavaFX thread.
  */
 public final class DrillViewModel {
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -53,7 +53,7 @@ public final class DrillViewModel {
     /**
      * Creates the model.
      *
-     * @param identity the cluster fingerprint for the drill's clients, if one was given
+     * @param identity the fingerprint that identifies the cluster to the test clients, if the user gave one
      * @param worker reads results and writes reports
      * @param fx runs tasks on the JavaFX thread
      */
@@ -65,8 +65,8 @@ public final class DrillViewModel {
     }
 
     /**
-     * Takes the current state. If the console has switched to another server, the running drill is stopped so that it
-     * does not continue unseen.
+     * Stores the console's current state. If the console has switched to another server, the running drill (a failover
+     * test) is stopped so that it does not continue unseen.
      */
     public void accept(ConsoleState next) {
         if (!next.target().equals(state.target())) {
@@ -75,7 +75,10 @@ public final class DrillViewModel {
         state = next;
     }
 
-    /** Returns the lab if the console is connected to the lab's cluster. */
+    /**
+     * Returns the lab, which controls the cluster that this process started locally, if the console is connected to
+     * that cluster.
+     */
     public Optional<Lab> lab() {
         return Optional.of(drills.lab())
                 .filter(lab ->
@@ -113,8 +116,8 @@ public final class DrillViewModel {
     }
 
     /**
-     * Returns whether the operator may inject a fault into a lab node now. During a drill, this is allowed only when
-     * the drill asks for it.
+     * Returns whether the operator may now inject a fault into a node of the locally started cluster. During a drill (a
+     * failover test), this is allowed only when the drill asks for it.
      */
     public boolean allowsClicks() {
         return (running.isEmpty() || pendingStep.isPresent())
@@ -149,7 +152,7 @@ public final class DrillViewModel {
                 .flatMap(form::order);
     }
 
-    /** Returns the faults that are possible on the connected cluster, with the default first. */
+    /** Returns the faults that can be injected into the connected cluster, with the default first. */
     List<Fault> faults() {
         return lab().isPresent()
                 ? Stream.concat(Stream.of(Fault.SIGKILL), Stream.of(Fault.values()))
@@ -179,8 +182,8 @@ public final class DrillViewModel {
     }
 
     /**
-     * Returns what the running drill is doing or asking for. Without a running drill, it returns the outcome of the
-     * last action, which may be empty.
+     * Returns what the running drill (a failover test) is doing or asking for. Without a running drill, it returns the
+     * outcome of the last drill or of saving a report, which may be empty.
      */
     String statusText() {
         if (running.isEmpty()) {
@@ -204,7 +207,10 @@ public final class DrillViewModel {
                 .orElse("");
     }
 
-    /** Starts the drill in the form, unless it has a problem or a drill is already running. */
+    /**
+     * Starts the drill (a failover test) that the form describes, unless something prevents it or a drill is already
+     * running.
+     */
     void start() {
         if (running.isEmpty() && problem().isEmpty()) {
             running = Optional.of(new DrillProgress(DrillPhase.STARTING, 0, Optional.empty()));
@@ -212,7 +218,9 @@ public final class DrillViewModel {
         }
     }
 
-    /** Confirms the step that the drill is waiting for, so that the drill continues. */
+    /**
+     * Confirms that the operator has done the manual step that the drill is waiting for, so that the drill continues.
+     */
     void confirmStep() {
         if (pendingStep.isPresent()) {
             pendingStep = Optional.empty();

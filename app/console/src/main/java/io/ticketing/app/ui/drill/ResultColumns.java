@@ -10,7 +10,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** The columns of the list of drills. */
+/** The columns of the list of finished drills (failover tests). */
 final class ResultColumns extends Columns<DrillRecord> {
     private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT);
 
@@ -43,7 +43,7 @@ final class ResultColumns extends Columns<DrillRecord> {
         return injection.onLeader() ? action : texts().text("fault.follower", action);
     }
 
-    /** Summarizes a drill in one line. */
+    /** Summarizes a finished drill (a failover test) in one line: its date, its fault and the length of the outage. */
     String summary(DrillRecord kept) {
         return texts().text(
                         "summary",

@@ -65,12 +65,12 @@ final class ArchiveViewModel {
         return archive.folder();
     }
 
-    /** Takes the frame's state, which supplies the names of the nodes. */
+    /** Stores the console's newest state, which supplies the names of the nodes. */
     void accept(Frame frame) {
         state = frame.state();
     }
 
-    /** Sets whether the archive is shown. Showing it starts a search. */
+    /** Sets whether the list of events on disk is shown. Showing the list starts a search. */
     void open(boolean next) {
         isOpen = next;
         if (next) {

@@ -18,9 +18,9 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
- * A filter that passes the events that match all of its criteria. Gaps and outages pass whenever their time does, so
- * that an incomplete list never looks complete. The filter is immutable, except for the names, and any thread may use
- * it.
+ * A filter that passes the events that match all of its criteria. Lines that mark missed events or outages need only
+ * match the time range, so that an incomplete list never looks complete. The filter is immutable, except for the
+ * results of {@code lookup}, and any thread may use it.
  *
  * @param words lower-case words that must each occur somewhere in the event
  * @param key lower-case text that must occur in one of the event's keys; empty matches all
@@ -48,7 +48,7 @@ record EventFilter(
         }
     }
 
-    /** Normalizes a search text as a whole. */
+    /** Trims a search text and converts it to lower case, without splitting it into words. */
     static String normalize(String text) {
         return text.strip().toLowerCase(Locale.ROOT);
     }
@@ -90,8 +90,8 @@ record EventFilter(
     }
 
     /**
-     * Searches the names of services and teams. It skips host names, because that would cause a reverse DNS lookup for
-     * every client ever seen.
+     * Returns whether the word occurs in the name of a service or team that the event's client or keys belong to. Host
+     * names are not searched, because that would cause a reverse DNS lookup for every client ever seen.
      */
     private boolean hasService(ReportedEvent event, String word) {
         Predicate<Service> fits = service -> within(word, service.name()) || within(word, service.team());

@@ -76,7 +76,7 @@ final class EventFilterForm {
         return Objects.requireNonNull(fields.get(field));
     }
 
-    /** Returns the specification row to filter by; null means all rows. */
+    /** Returns the rule of the specification (such as A4) that events must have followed; null matches all events. */
     ObjectProperty<@Nullable MatrixRow> rowProperty() {
         return row;
     }
@@ -147,8 +147,8 @@ final class EventFilterForm {
     }
 
     /**
-     * Parses a time. A time in the hour that repeats when daylight saving time ends has two readings, and the filter
-     * takes the one that hides less.
+     * Parses a time. A time in the hour that repeats when daylight saving time ends matches two instants, and the
+     * filter takes the one that hides fewer events.
      */
     private LongStream times(Field field) {
         return new TimeText(zone, wall.millis()).readings(text(field));

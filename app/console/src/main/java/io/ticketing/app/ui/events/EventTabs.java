@@ -28,7 +28,7 @@ public final class EventTabs extends BorderPane implements View {
     private final EventLimitsBar kept;
     private final ObjectProperty<EventStore> store = new SimpleObjectProperty<>(EventStore.MEMORY);
 
-    /** The stores that can be searched. */
+    /** The places where events are kept and can be searched. */
     enum EventStore {
         MEMORY,
         DISK
@@ -73,7 +73,10 @@ public final class EventTabs extends BorderPane implements View {
         archive.setLimit(next.diskBytes());
     }
 
-    /** Returns the exports of all events that pass the filter, starting with the store that is shown. */
+    /**
+     * Returns two exportable tables of the events that pass the filter, one from memory and one from disk. The one that
+     * is shown comes first.
+     */
     @Override
     public List<Exportable> exports(Supplier<ClockMapping> now) {
         Exportable inMemory = new Exportable.Table("events", () -> events.captured());

@@ -76,7 +76,10 @@ public final class EventsView extends BorderPane {
         return heldBack;
     }
 
-    /** Creates the button that shows which specification row the list is filtered by. A click removes that filter. */
+    /**
+     * Creates the button that shows which rule of the specification (such as A4) the list is filtered by. A click
+     * removes that filter.
+     */
     private Button rowButton() {
         Button all = Buttons.of("event-row", "", MaterialDesignC.CLOSE, () -> model.rowProperty()
                 .set(null));

@@ -85,7 +85,7 @@ public final class EventsViewModel {
         return form.typed(EventFilterForm.Field.TEXT);
     }
 
-    /** Returns the specification row to filter by; null means all rows. */
+    /** Returns the rule of the specification (such as A4) that events must have followed; null matches all events. */
     public ObjectProperty<@Nullable MatrixRow> rowProperty() {
         return form.rowProperty();
     }
@@ -115,7 +115,7 @@ public final class EventsViewModel {
         return () -> EventColumns.LIVE.sheet(RowSource.of(RecentEvents.newest(lines, wanted, Long.MAX_VALUE)));
     }
 
-    /** Takes the changes since the last frame. */
+    /** Adds the events that have arrived since the previous call. */
     public void accept(Frame frame) {
         if (frame.newServer()) {
             clear();

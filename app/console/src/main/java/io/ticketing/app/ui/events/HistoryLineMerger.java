@@ -10,14 +10,20 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Merges the event lines from the servers' history with the lines that were observed live. The two overlap. */
+/**
+ * Merges the event lines read from the servers' stored history with the lines that the console observed live. An event
+ * may be in both.
+ */
 final class HistoryLineMerger {
     private final List<EventLine> lines = new ArrayList<>();
     private EventLine.@Nullable OfEvent previous;
 
     private HistoryLineMerger() {}
 
-    /** Returns the history's lines, followed by the live lines that the history lacks, oldest first. */
+    /**
+     * Returns the lines from the servers' stored history, followed by the live lines that the history lacks, oldest
+     * first.
+     */
     static List<EventLine> joined(ConsoleState state, List<EventLine> live) {
         List<EventLine> later = withoutEarlier(state, live);
         long liveOutagesFromMillis = later.stream()
@@ -77,8 +83,8 @@ final class HistoryLineMerger {
     }
 
     /**
-     * Adds a line. If an event does not directly follow the previous one, a line for the gap or the new source is
-     * inserted before it.
+     * Adds a line. If an event does not directly follow the previous one, a line is inserted before it that marks the
+     * missed events or the switch to another node.
      */
     private void add(EventLine line) {
         if (line.isRestart()) {

@@ -48,7 +48,7 @@ final class RecentEvents {
         dropped = 0;
     }
 
-    /** Adds the frame's events, gaps and outages, and returns the new lines. */
+    /** Adds lines for the newly arrived events, for missed events and for outages, and returns the new lines. */
     List<EventLine> add(Frame frame) {
         List<EventLine> fresh = linesOf(frame);
         lines.addAll(fresh);
@@ -58,8 +58,8 @@ final class RecentEvents {
     }
 
     /**
-     * Inserts the events from the servers' history before the live ones. Where both contain an event, the history's
-     * copy is kept.
+     * Inserts the events from the servers' stored history before the events observed live. If an event is in both, the
+     * history's copy is kept.
      */
     void addEarlier(ConsoleState state) {
         List<EventLine> joined = HistoryLineMerger.joined(state, all());

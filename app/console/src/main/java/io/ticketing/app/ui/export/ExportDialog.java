@@ -217,8 +217,8 @@ public final class ExportDialog {
     }
 
     /**
-     * Formats the note. An empty note still takes up a line, so that the button does not move from under the mouse when
-     * text appears.
+     * Formats the export's status. An empty status still takes up a line, so that the button does not move from under
+     * the mouse when text appears.
      */
     private String describe(ExportStatus said) {
         return switch (said) {

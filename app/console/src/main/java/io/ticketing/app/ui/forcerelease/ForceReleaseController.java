@@ -58,15 +58,18 @@ public final class ForceReleaseController {
         this.lookup = lookup;
     }
 
-    /** Opens the dialog for one key, with the token in the given state. */
+    /**
+     * Opens the force-release dialog for one key. The dialog releases only the token that holds the key in
+     * {@code seen}.
+     */
     public void askAbout(ReportedKey seen) {
         context().ifPresent(context -> ForceReleaseModel.of(keys.liveKeys().corrected(seen))
                 .ifPresent(model -> open(new ForceReleaseDialog(model, context, () -> askAboutClientOf(seen)))));
     }
 
     /**
-     * Opens the dialog for several keys, each with the token in its given state. The stream is consumed on the worker
-     * thread.
+     * Opens the force-release dialog for several keys. The dialog releases only the tokens that hold the keys in
+     * {@code seen}. The stream is consumed on the worker thread.
      */
     public void askAboutAll(Stream<ReportedKey> seen) {
         prepare(_ -> SeenLock.allOf(seen), ReleaseListDialog.Origin.SEEN);
@@ -120,8 +123,8 @@ public final class ForceReleaseController {
     }
 
     /**
-     * Builds the list on the worker thread. Returns a task for the JavaFX thread that opens the dialog or explains the
-     * refusal.
+     * Builds the list of locks on the worker thread. Returns a task for the JavaFX thread that opens the dialog or, if
+     * there are no locks or too many, shows an error.
      */
     private Runnable opening(
             List<SeenLock> locks, LiveKeys now, ReleaseListDialog.Origin origin, ReleaseContext context) {

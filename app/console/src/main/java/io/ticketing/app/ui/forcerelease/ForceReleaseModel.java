@@ -23,7 +23,10 @@ record ForceReleaseModel(SeenLock lock, ObservedHolder seen, @Nullable ReportedK
                 .map(holder -> new ForceReleaseModel(SeenLock.of(state).orElseThrow(), holder, state, true));
     }
 
-    /** Returns a copy with the key's current state, or its last known state if the link is not live. */
+    /**
+     * Returns a copy with the key's current state, or with its last known state if the console is not receiving current
+     * data.
+     */
     ForceReleaseModel with(@Nullable ReportedKey state, boolean isStateLive) {
         return new ForceReleaseModel(lock, seen, state, isStateLive);
     }
@@ -33,7 +36,7 @@ record ForceReleaseModel(SeenLock lock, ObservedHolder seen, @Nullable ReportedK
         /** The holder is unchanged. */
         record Same() implements HolderComparison {}
 
-        /** The link is not live, so the holder may have changed. */
+        /** The console is not receiving current data from the server, so the holder may have changed. */
         record Unseen() implements HolderComparison {}
 
         /** Another holder has the key now. */

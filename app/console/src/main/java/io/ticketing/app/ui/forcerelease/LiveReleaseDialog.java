@@ -9,7 +9,7 @@ interface LiveReleaseDialog {
 
     void show();
 
-    /** Takes the console's newest state. It is called for every frame and must be cheap. */
+    /** Updates the dialog from the console's newest state. It is called many times per second and must be cheap. */
     void update(ConsoleState state);
 
     /**

@@ -50,7 +50,7 @@ final class ReleaseConfirmation {
     /**
      * Creates the dialog.
      *
-     * @param confirmed receives the order when the release button is pressed; the dialog stays open
+     * @param confirmed receives the force-release request when the release button is pressed; the dialog stays open
      */
     ReleaseConfirmation(
             List<SeenLock> locks, Target server, @Nullable Window owner, Consumer<ForceReleaseRequest> confirmed) {
@@ -122,7 +122,7 @@ final class ReleaseConfirmation {
     }
 
     /**
-     * Opens the dialog with the given parts above the form, without blocking. The width is in pixels at the default
+     * Opens the dialog with the given nodes above the form, without blocking. The width is in pixels at the default
      * text size.
      */
     void show(double width, Node... parts) {

@@ -17,19 +17,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The locks that a dialog lists, with the state of each when the keys were last examined. The locks and their tokens
- * never change. This record is immutable and is built on the worker thread.
+ * The locks that a force-release dialog lists, with the state of each when the keys were last examined. The locks and
+ * their tokens never change. This record is immutable and is built on the worker thread.
  *
- * @param counts for each holder state, the number of locks that are still held by a holder in that state
+ * @param counts the number of locks that are still held, grouped by whether the holder appears to be alive
  * @param clients the number of distinct clients that hold the locks
- * @param keys the number of keys that the locks cover, which exceeds the number of locks if some cover a set of keys
+ * @param keys the number of keys that the locks cover, which exceeds the number of locks if some locks cover several
+ *     keys
  */
 record ReleaseList(List<Row> rows, Map<HolderState, Long> counts, long clients, int keys) {
     /**
      * One lock of the list.
      *
      * @param address the holder's last known address; may be empty
-     * @param holder the holder's state, or empty if the key is not held with the lock's token
+     * @param holder whether the holder appears to be alive, or empty if the key is not held with the lock's token
      */
     record Row(SeenLock lock, String address, Optional<HolderState> holder) {}
 

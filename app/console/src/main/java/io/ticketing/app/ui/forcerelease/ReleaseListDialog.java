@@ -23,8 +23,8 @@ import javafx.scene.control.Label;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists exact pairs of key and token, shows whether their holders are gone, and asks once whether to release them all.
- * It then shows the outcome for each lock.
+ * Lists exact pairs of key and token, shows whether their holders have disconnected, and asks once whether to release
+ * them all. It then shows the outcome for each lock.
  */
 final class ReleaseListDialog implements LiveReleaseDialog {
     private static final double WIDTH = 570;
@@ -33,7 +33,10 @@ final class ReleaseListDialog implements LiveReleaseDialog {
 
     /** Where the tokens come from. */
     enum Origin {
-        /** The tokens come from the console's table, so they can be trusted only while the table is live. */
+        /**
+         * The tokens come from the console's key table, so they can be trusted only while the console is receiving
+         * current data.
+         */
         SEEN,
         /** The operator typed the tokens. This must also work for a server whose keys cannot be observed. */
         TYPED
@@ -95,7 +98,7 @@ final class ReleaseListDialog implements LiveReleaseDialog {
     private void release(ForceReleaseRequest request) {
         context.intents().accept(new Intent.ForceRelease(request));
         if (request.locks().size() == 1) {
-            // The console reports the outcome of a single request in a notice.
+            // The console reports the outcome of a single request in a pop-up notice.
             confirmation.close();
             return;
         }
@@ -150,7 +153,7 @@ final class ReleaseListDialog implements LiveReleaseDialog {
     }
 
     /**
-     * Takes the request's status. When the request has finished, the locks that were not released move to the top,
+     * Stores the request's status. When the request has finished, the locks that were not released move to the top,
      * because they need the operator's attention.
      */
     private void takeOutcome(RequestEntry entry) {

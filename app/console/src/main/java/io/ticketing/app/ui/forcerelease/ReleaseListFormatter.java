@@ -16,7 +16,7 @@ final class ReleaseListFormatter {
         return list.keys() == locks ? asked : String.join(" ", asked, texts.text("list.sets", list.keys()));
     }
 
-    /** Describes whether the holders are gone, with a line for each holder state that occurs. */
+    /** Describes whether the holders appear to be alive or gone, with one line for each such state that occurs. */
     String holders(ReleaseList list) {
         long locks = list.rows().size();
         List<String> lines = new ArrayList<>();

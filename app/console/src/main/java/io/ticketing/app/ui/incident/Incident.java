@@ -12,14 +12,15 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * An immutable snapshot of what the console knew when the user chose to save an incident.
+ * An immutable snapshot of what the console knew when the user chose to save an incident report.
  *
  * @param events all events that were in memory, oldest first
  * @param colours the colors of the console's theme in CSS notation
  */
 record Incident(OverviewSnapshot snapshot, List<EventLine> events, Map<ThemeColour, String> colours) {
     /**
-     * Returns the keys involved: those of the findings, most important first, followed by those of the chart markers.
+     * Returns the keys involved: those of the findings (diagnosed problems), most important first, followed by those of
+     * the chart markers.
      */
     List<Key> keys() {
         return Stream.concat(

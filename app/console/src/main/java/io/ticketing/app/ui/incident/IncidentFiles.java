@@ -23,9 +23,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 
 /**
- * Writes an incident's page and recording into a directory, under names that are not yet taken.
+ * Writes an incident report as an HTML page and a recording into a directory, under file names that are not yet taken.
  *
- * @param saveLastHour writes the recording; if it fails, the page gives the reason
+ * @param saveLastHour writes the recording; if that fails, the page gives the reason
  */
 public record IncidentFiles(
         Path folder, InsightSource source, AuditFile audit, Function<Path, CompletableFuture<Void>> saveLastHour) {

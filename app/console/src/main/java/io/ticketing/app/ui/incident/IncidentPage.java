@@ -253,8 +253,8 @@ final class IncidentPage {
     }
 
     /**
-     * Filters out requests, which add nothing to their outcomes, and repeated refusals of one client, which would crowd
-     * out all other events.
+     * Returns whether an event is worth listing. The arrival of a request is not, because its outcome has the same
+     * information. Nor are repeated refusals of one client, which would crowd out all other events.
      */
     private static boolean isWorthARow(ReportedEvent event, Set<Map.Entry<String, List<Key>>> refused) {
         return switch (event.kind()) {
@@ -293,7 +293,10 @@ final class IncidentPage {
         }
     }
 
-    /** Matches by node, or by profile name for a request that was made while disconnected and so has no node. */
+    /**
+     * Returns whether an audit line is about this server. It compares the node's address or, for a request that was
+     * made while disconnected and so has no node, the name of the saved server.
+     */
     private boolean isOfServer(AuditLine line) {
         return line.node().isEmpty()
                 ? line.profile().equals(incident.server().name())

@@ -26,8 +26,8 @@ import javafx.scene.layout.HBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 
 /**
- * A button that saves an incident in the background, and a link that opens the saved page. Use it only on the JavaFX
- * thread.
+ * A button that saves an incident report (an HTML page and a recording) in the background, and a link that opens the
+ * saved page. Use it only on the JavaFX thread.
  */
 public final class SaveIncidentPane extends HBox {
     private final Texts texts = Texts.forPackageOf(SaveIncidentPane.class);
@@ -45,7 +45,7 @@ public final class SaveIncidentPane extends HBox {
     private final Consumer<String> showNotice;
 
     /**
-     * Creates the button for the situation that the model shows.
+     * Creates the button, which saves what the overview's model currently holds.
      *
      * @param events supplies a copy of all events in memory
      * @param showNotice shows the user where the page was saved, or why saving failed

@@ -62,7 +62,9 @@ final class KeyCells {
         table.draw("REMAINING", this::lease);
     }
 
-    /** Adds an icon if this console holds the lock, or another icon if the key is part of a set. */
+    /**
+     * Adds an icon if this console holds the lock, or another icon if the key was requested together with other keys.
+     */
     private void markKey(LiveCell<KeyRow> cell, KeyRow row) {
         int together = row.state().setKeys().size();
         if (row.isOurs()) {
@@ -91,8 +93,8 @@ final class KeyCells {
     }
 
     /**
-     * Renders the time of the grant. It is computed only once per grant, because the offset between the two clocks
-     * varies slightly and the seconds would flicker.
+     * Renders the time of the grant. The text is computed only once per grant, because the offset between the monotonic
+     * clock and the wall clock varies slightly and the seconds would flicker.
      */
     private LiveCell.Renderer<KeyRow> since(LiveCell<KeyRow> cell) {
         return (row, _) -> {
@@ -128,8 +130,8 @@ final class KeyCells {
     }
 
     /**
-     * Renders the lease as a shrinking bar with the remaining time. At zero, a text says that the console is waiting
-     * for the server.
+     * Renders the lease as a shrinking bar with the remaining time. When no time is left, the cell shows that the
+     * console is waiting for the server to report the expiry.
      */
     private LiveCell.Renderer<KeyRow> lease(LiveCell<KeyRow> cell) {
         LeaseBar bar = new LeaseBar();

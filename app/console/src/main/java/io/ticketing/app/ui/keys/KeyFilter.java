@@ -21,7 +21,7 @@ public record KeyFilter(String text, boolean contendedOnly, boolean expiredOnly,
     /** The filter that lets every row pass. */
     public static final KeyFilter NONE = new KeyFilter("", false, false, false);
 
-    /** Creates a filter that does not care whether holders are gone. */
+    /** Creates a filter that passes keys whether or not their holders have disconnected. */
     public KeyFilter(String text, boolean contendedOnly, boolean expiredOnly, boolean oursOnly) {
         this(text, contendedOnly, expiredOnly, oursOnly, false);
     }

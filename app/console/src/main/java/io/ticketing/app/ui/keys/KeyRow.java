@@ -8,8 +8,8 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table row of one key. It has no observable properties; instead, visible cells read it again on each tick. Any
- * thread may read it.
+ * The table row of one key. It has no observable properties; instead, visible cells read the row again on each periodic
+ * refresh. Any thread may read it.
  */
 public final class KeyRow {
 
@@ -26,7 +26,10 @@ public final class KeyRow {
     /** Used by {@link KeyRows} to find the rows that a snapshot does not contain. */
     boolean isMissing;
 
-    /** Used by {@link KeyRows}: the last round in which the row changed. */
+    /**
+     * Used by {@link KeyRows} to list a changed row only once: the number of the last batch of changes that included
+     * this row.
+     */
     int changedIn;
 
     /** Used by {@link PinnedRows} to mark the rows that keep their positions. */

@@ -41,7 +41,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 /** Shows the filter and the live table of keys. */
 public final class KeysView extends BorderPane {
     private static final PseudoClass WRONG = PseudoClass.getPseudoClass("wrong");
-    // Below these widths, the title and the chips are hidden to make space for the filter field.
+    // Below these widths, the title and the filter's toggle buttons are hidden to make space for the filter field.
     private static final double TITLE_EMS = 64;
     private static final double CHIPS_EMS = 42;
 
@@ -62,7 +62,7 @@ public final class KeysView extends BorderPane {
     /**
      * Creates the view.
      *
-     * @param connect the action of the button in the empty view
+     * @param connect runs when the user presses the button that is shown while no server is chosen
      */
     public KeysView(KeysViewModel model, Supplier<ClockMapping> now, ColumnPreferences columns, Runnable connect) {
         this.model = model;
@@ -76,8 +76,8 @@ public final class KeysView extends BorderPane {
         table.setMinHeight(0);
         setCenter(table);
         table.setPlaceholder(empty);
-        // The total is updated after the frame, and a refused link sends no further frame that would update the
-        // message.
+        // The total is updated after the batch of changes is delivered. If the server then refuses the connection, no
+        // further batch arrives that would update the message.
         model.totalProperty().addListener(_ -> explainEmptiness(model.state()));
         table.setAccessibleText(texts.text("title"));
 
@@ -168,7 +168,7 @@ public final class KeysView extends BorderPane {
         table.arrange(columns, ratio);
     }
 
-    /** Leaves any scope and applies the given filter. */
+    /** Applies the given filter, and removes any restriction to the keys that another view asked for. */
     public void narrow(KeyFilter filter) {
         model.leaveScope();
         model.filterProperty().set(filter);
@@ -243,7 +243,7 @@ public final class KeysView extends BorderPane {
                         now.get())));
     }
 
-    /** Shows the changes since the last frame. */
+    /** Shows the key changes that have arrived since the previous call. */
     public void accept(Frame frame) {
         model.accept(frame);
         boolean stale = !(frame.state().link() instanceof Link.Live) && !model.isEmpty();
@@ -265,8 +265,8 @@ public final class KeysView extends BorderPane {
     }
 
     /**
-     * Returns the name of the message for a table whose keys are all filtered out. Without a live link, the message
-     * must not suggest that no key is contended or held.
+     * Returns the resource key of the message for a table whose keys are all filtered out. While no current data
+     * arrives from the server, the message must not suggest that no key is contended or held.
      */
     private String nameForHiddenKeys(Link link) {
         if (!link.isLive()) {
@@ -278,8 +278,8 @@ public final class KeysView extends BorderPane {
     }
 
     /**
-     * Explains a table without keys. It claims that no key is held only if the link is live and no received keys are
-     * still being sorted.
+     * Explains why the table has no keys. The message claims that no key is held only if current data arrives from the
+     * server and no received keys are still being sorted.
      */
     private void explainNoKeys(ConsoleState state) {
         switch (state.link()) {

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * Holds the key table's rows, filter, order and selection. Rows are updated in place.
  *
  * <p>A worker filters and sorts the rows and returns a new order. That happens soon after rows are added or removed or
- * the filter changes, and once per second while values change. The {@link PinnedRows} keep their positions in the new
- * order. Use this class only on the JavaFX thread.
+ * the filter changes, and once per second while values change. The rows that the user has selected or is looking at
+ * keep their positions; see {@link PinnedRows}. Use this class only on the JavaFX thread.
  */
 public final class KeysViewModel {
     /**
@@ -49,8 +49,8 @@ public final class KeysViewModel {
     private static final long PAUSE_NANOS_PER_ROW = 2_000;
 
     /**
-     * The largest frame that is applied on the JavaFX thread, which takes a few milliseconds. The worker applies larger
-     * frames.
+     * The most rows that one batch of changes may touch on the JavaFX thread, which takes a few milliseconds. The
+     * worker applies larger batches.
      */
     static final int MAX_ROWS_AT_ONCE = 10_000;
 
@@ -84,7 +84,9 @@ public final class KeysViewModel {
 
     private long orderedNanos;
 
-    /** The operator's own filter, which is suspended while a scope is shown. */
+    /**
+     * The operator's own filter, which is suspended while the table shows only the keys that another view asked for.
+     */
     private KeyFilter filterBeforeScope = KeyFilter.NONE;
 
     private boolean selectsFirstOfScope;
@@ -159,8 +161,8 @@ public final class KeysViewModel {
     }
 
     /**
-     * Returns whether the filter hides a key. The filter for gone holders needs a scan of all keys, so it is assumed to
-     * hide every key that it does not already show.
+     * Returns whether the filter hides a key. The filter for disconnected holders needs a scan of all keys, so that
+     * filter is assumed to hide every key that is not already shown.
      */
     private boolean isHidden(Key key) {
         if (filter.get().goneOnly()) {
@@ -173,7 +175,7 @@ public final class KeysViewModel {
      * Shows only the given keys and selects the first of them. The filter is cleared until {@link #leaveScope} is
      * called.
      *
-     * @param title the label of the chip above the table
+     * @param title the label of the button above the table that shows all keys again
      * @param keys selects the keys; it is called on a worker thread
      */
     public void showOnly(String title, Predicate<Key> keys) {
@@ -208,7 +210,10 @@ public final class KeysViewModel {
         return scope.get() != null || !filter.get().equals(KeyFilter.NONE);
     }
 
-    /** Captures the current filter and scope. The worker may call the returned supplier and use its predicate. */
+    /**
+     * Captures the current filter and any restriction set by {@link #showOnly}. The worker may call the returned
+     * supplier and use its predicate.
+     */
     private Supplier<Predicate<KeyRow>> passes() {
         KeyFilter wanted = filter.get();
         KeyScope within = scope.get();
@@ -267,8 +272,8 @@ public final class KeysViewModel {
     }
 
     /**
-     * A throttled {@link #examine} for work that is submitted in every frame. The work is skipped until the worker has
-     * paused for a time that grows with the table's size.
+     * A throttled {@link #examine} for work that is submitted many times per second. The work is skipped unless enough
+     * time has passed since the previous examination. That time grows with the table's size.
      */
     public void examineThrottled(Function<LiveKeys, Runnable> work) {
         long rest = Math.max(STRUCTURE_EVERY_NANOS, total.get() * PAUSE_NANOS_PER_ROW);
@@ -309,12 +314,12 @@ public final class KeysViewModel {
         return rows.find(key);
     }
 
-    /** Returns the state of the newest frame. */
+    /** Returns the console's state as last received. */
     public ConsoleState state() {
         return state;
     }
 
-    /** Applies the changes since the last frame. */
+    /** Applies the key changes that have arrived since the previous call. */
     public void accept(Frame frame) {
         state = frame.state();
         ourTokens = frame.state().ourTokens();
@@ -341,7 +346,10 @@ public final class KeysViewModel {
         orderWhenDue(false);
     }
 
-    /** Resets the selection, the scope and the row positions, because another server is about to be shown. */
+    /**
+     * Resets the selection, the row positions and any restriction set by {@link #showOnly}, because another server is
+     * about to be shown.
+     */
     public void leaveServer() {
         selectedKey.set(null);
         leaveScope();
@@ -431,7 +439,8 @@ public final class KeysViewModel {
         valuesChanged |= !shown.hasOrder(order);
         ordering = false;
         if (startsAfresh) {
-            // The filter or the scope changed while the worker was busy, so this order is already out of date.
+            // The filter or the set of keys to show changed while the worker was busy, so this order is already out of
+            // date.
             orderNow();
         } else if (selectsFirstOfScope && !shown.isEmpty()) {
             selectsFirstOfScope = false;

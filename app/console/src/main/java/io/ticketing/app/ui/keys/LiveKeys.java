@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 /**
  * All keys of the server as last observed, regardless of the filter. The worker may read them while they keep changing.
  *
- * <p>A new leader can mistake a forked worker on another host for the holder of a lock. If the console knows that the
- * lock was granted to a different host, this class reports the holder as not seen.
+ * <p>A new leader can mistake a forked process on another host for the holder of a lock. If the console knows that the
+ * lock was granted to a different host, this class reports the holder's connection and address as unknown.
  */
 public final class LiveKeys {
     private final KeyRows rows;

@@ -10,7 +10,7 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 
-/** Shows which keys another view has narrowed the table to. Pressing the chip shows all keys again. */
+/** Shows which keys another view has narrowed the table to. Pressing the bar's button shows all keys again. */
 final class ScopeBar extends HBox {
     ScopeBar(KeysViewModel model) {
         super(8);

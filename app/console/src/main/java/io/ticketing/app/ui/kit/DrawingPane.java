@@ -18,7 +18,7 @@ public final class DrawingPane extends Region {
     /**
      * Creates a pane with its own theme colors.
      *
-     * @param renderer draws into an empty sketch of the pane's size
+     * @param renderer draws into an empty builder of the pane's size
      */
     public DrawingPane(Consumer<DrawingBuilder> renderer) {
         this(new ThemeColours(), renderer);

@@ -3,7 +3,10 @@ package io.ticketing.app.ui.kit;
 import io.ticketing.app.state.ConsoleState;
 import java.util.Locale;
 
-/** The reason why a table of server activity is empty. A server may be called calm only while it is being observed. */
+/**
+ * The reason why a table of server activity is empty. The console may claim that nothing is happening only while it
+ * receives current data from the server.
+ */
 public enum EmptyReason {
     /** No server is chosen. */
     NONE,

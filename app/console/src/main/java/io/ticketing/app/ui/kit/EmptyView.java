@@ -23,8 +23,8 @@ public final class EmptyView extends VBox {
     private final Texts texts;
 
     /**
-     * Creates a placeholder without a button, showing the icon and the texts that {@link #showMessage(String)} finds for the
-     * name.
+     * Creates a placeholder without a button, showing the icon and the resource strings {@code NAME.title} and
+     * {@code NAME.text}.
      */
     public EmptyView(Ikon ikon, Texts texts, String name) {
         this.texts = texts;

@@ -11,8 +11,8 @@ import org.kordamp.ikonli.Ikon;
 import org.kordamp.ikonli.javafx.FontIcon;
 
 /**
- * A cell of a {@link LiveTable}. It reads its row again on each tick instead of listening for changes. Use it only on
- * the JavaFX thread.
+ * A cell of a {@link LiveTable}. It reads its row again on each periodic refresh instead of listening for changes. Use
+ * it only on the JavaFX thread.
  */
 public final class LiveCell<R> extends TableCell<R, R> {
     static final double HINT_WIDTH = 420;

@@ -71,7 +71,7 @@ public class LiveTable<R> extends TableView<R> {
         setId(id);
         getStyleClass().addAll(id, "dense");
         setRowFactory(_ -> row());
-        // The names may have changed while the table was hidden.
+        // The service names shown next to keys and addresses may have changed while the table was hidden.
         sceneProperty().addListener((_, _, _) -> render(nanoTime.getAsLong()));
         Map<String, TableColumn<R, R>> groups = new HashMap<>();
         for (Column<V> column : columns.onScreen()) {
@@ -83,12 +83,15 @@ public class LiveTable<R> extends TableView<R> {
         }
     }
 
-    /** Makes every table under the given scene root show these names next to keys and addresses. */
+    /**
+     * Makes every table under the given scene root show the service and host names from {@code lookup} next to keys and
+     * addresses.
+     */
     public static void installNames(Parent root, NameLookup lookup) {
         root.getProperties().put(NameLookup.class, lookup);
     }
 
-    /** Returns the names of the window that contains this table. */
+    /** Returns the lookup for service and host names that is installed in this table's window. */
     protected final NameLookup names() {
         return getScene() != null
                         && getScene().getRoot().getProperties().get(NameLookup.class) instanceof NameLookup lookup
@@ -197,8 +200,8 @@ public class LiveTable<R> extends TableView<R> {
     }
 
     /**
-     * Delegates sorting to the model. A click on a column header passes it the column's id and whether to sort in
-     * ascending order. If no column is chosen, the model receives the given defaults.
+     * Delegates sorting to the model. A click on a column header passes the column's id to the model, and whether to
+     * sort in ascending order. If no column is chosen, the model receives the given defaults.
      */
     public final void sortBy(BiConsumer<String, Boolean> model, String usualId, boolean usuallyAscending) {
         sortInPlace();

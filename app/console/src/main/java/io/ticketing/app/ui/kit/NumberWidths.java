@@ -14,8 +14,8 @@ import javafx.scene.text.Text;
 import javafx.util.Callback;
 
 /**
- * Widens columns and fields to fit fencing tokens and terms. These numbers have 1 to 20 digits and differ in the last
- * digits, which a fixed width would cut off. Use this class only on the JavaFX thread.
+ * Widens columns and fields to fit fencing tokens and Raft terms. These numbers have 1 to 20 digits and differ in the
+ * last digits, which a fixed width would cut off. Use this class only on the JavaFX thread.
  */
 public final class NumberWidths {
     private static final int MAX_DIGITS = 20;
@@ -57,7 +57,7 @@ public final class NumberWidths {
                         field.insetsProperty()));
     }
 
-    /** Returns whether the column's width comes from its numbers, and not from the operator. */
+    /** Returns whether the column's width was fitted to the numbers in it, and not set by the operator. */
     public static boolean isFitted(TableColumn<?, ?> column) {
         return column.getWidth() <= column.getMinWidth();
     }

@@ -42,7 +42,7 @@ public final class Painter {
         return new Picture.Pixels(width, height, pixels);
     }
 
-    /** Paints the drawing over the canvas's previous content. */
+    /** Paints the drawing with an opaque background, which covers the canvas's previous content. */
     public void paint(Drawing drawing) {
         paint(new DrawingElement.Box(0, 0, drawing.width(), drawing.height(), ThemeColour.SURFACE, 1));
         canvas.setTextBaseline(VPos.CENTER);

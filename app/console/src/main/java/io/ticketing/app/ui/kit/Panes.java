@@ -15,7 +15,7 @@ import javafx.scene.layout.VBox;
 public final class Panes {
     private Panes() {}
 
-    /** Creates a row whose parts are centered vertically. */
+    /** Creates a row whose nodes are centered vertically. */
     public static HBox row(double gap, Node... parts) {
         HBox row = new HBox(gap, parts);
         row.setAlignment(Pos.CENTER_LEFT);

@@ -2,7 +2,8 @@ package io.ticketing.app.ui.kit;
 
 /**
  * Tracks whether the user pointed or typed within the last second, during which nothing on the screen may move. Times
- * come from the window's {@link WindowClocks#pace} clock. Use this class only on the JavaFX thread.
+ * come from the window's real clock ({@link WindowClocks#pace}), which keeps running while a recording is paused. Use
+ * this class only on the JavaFX thread.
  */
 public final class RecentInteraction {
     private static final long SECOND = 1_000_000_000L;
