@@ -127,9 +127,9 @@ final class ContendedLoad implements AutoCloseable {
     }
 
     @SuppressWarnings(
-            "ThreadPriorityCheck") // Acquires the key, increments its counter and releases the key. The thread yields
-                                   // while it holds the key, which makes it more likely that a second holder is
-                                   // detected.
+            "ThreadPriorityCheck") // Acquires the key, checks that its fencing token has increased, increments its
+                                   // counter and releases the key. The thread yields while it holds the key, which
+                                   // makes it more likely that a second holder is detected.
     private void operate(int key) throws InterruptedException {
         long token = locks.acquire(key);
         if (Long.compareUnsigned(token, tokens[key]) <= 0) {

@@ -25,7 +25,7 @@ import org.springframework.integration.support.MessageBuilder;
 
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SpringIntegrationTest {
-    /** This lease is longer than the test's timeout, so that no test can pass because a lease expired. */
+    /** This duration is longer than the test's timeout, so that no test can pass because a lease expired. */
     private static final Duration LONG = ofMinutes(4);
 
     @AutoClose

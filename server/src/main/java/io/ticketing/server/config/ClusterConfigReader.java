@@ -109,8 +109,8 @@ public final class ClusterConfigReader {
     }
 
     /**
-     * Replaces this node's default observer address, which is derived from its client address, with the configured one
-     * if there is one.
+     * Gives this node's observer address the configured observer port, unless none is configured or it is 0. The
+     * default port is derived from the client port.
      */
     private static List<ClusterNode> withOwnObserver(ConfigCheck check, List<ClusterNode> byConvention, int slot) {
         List<ClusterNode> nodes = new ArrayList<>(byConvention);

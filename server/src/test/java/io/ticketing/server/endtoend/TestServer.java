@@ -159,7 +159,7 @@ final class TestServer implements AutoCloseable {
         await().atMost(PATIENCE).until(() -> read(it -> it.figures().openCount()) == count);
     }
 
-    /** Returns how many requests have matched this case of the lock specification, such as A1. */
+    /** Returns how often this case of the lock specification, such as A1, has occurred. */
     long count(MatrixRow row) {
         return read(it -> it.rows().of(row));
     }
