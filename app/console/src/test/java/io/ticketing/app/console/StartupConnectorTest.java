@@ -34,7 +34,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests the ways to open a cluster that is saved with TLS, a wire version, custom observer ports, tokens and marks. */
+/**
+ * Tests the ways to open a cluster that is saved with TLS, a protocol version, custom observer (monitoring) ports,
+ * access tokens and marks such as production.
+ */
 class StartupConnectorTest {
     private static final Tokens KEPT = Tokens.of("client-secret", "observer-secret");
     private static final Tokens OF_ENVIRONMENT = Tokens.of("", "from-environment");

@@ -55,7 +55,10 @@ class ContrastTest {
         assertThat(contrast(Color.WHITE, Color.web(ground.group(1)))).isGreaterThanOrEqualTo(TEXT);
     }
 
-    /** While the link is silent, stale data may be all there is. Paler text would fall below the required contrast. */
+    /**
+     * While the server sends nothing, stale data may be all there is. Paler text would fall below the required
+     * contrast.
+     */
     @Test
     void staleDataKeepsItsOpacity() throws IOException {
         assertThat(read("theme/console.css", ContrastTest::ofResources)
@@ -64,7 +67,7 @@ class ContrastTest {
                 .isEmpty();
     }
 
-    /** Returns the color tokens of the base theme, overridden by ours. */
+    /** Returns the CSS color variables of the base theme, overridden by ours. */
     private static Map<String, String> tokens(String theme) throws IOException {
         String base = theme.equals("light")
                 ? new PrimerLight().getUserAgentStylesheet()

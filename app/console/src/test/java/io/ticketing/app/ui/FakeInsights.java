@@ -9,7 +9,7 @@ import io.ticketing.app.insight.series.TimeWindow;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Returns the snapshot that a test has set. */
+/** A fake source of statistics, which returns the snapshot that a test has set. */
 public final class FakeInsights implements InsightSource {
     private InsightSnapshot newest = InsightSnapshot.NONE;
     private InsightQuery query = InsightQuery.DEFAULT;

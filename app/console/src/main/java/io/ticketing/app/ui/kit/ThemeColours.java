@@ -44,7 +44,7 @@ public final class ThemeColours {
         return letter.getFont().getSize();
     }
 
-    /** Returns the ink's color in the current theme. */
+    /** Returns the given color as the current theme defines it. */
     public Paint of(ThemeColour colour) {
         Rectangle swatch = swatches.get(colour);
         return swatch == null ? Color.GRAY : swatch.getFill();

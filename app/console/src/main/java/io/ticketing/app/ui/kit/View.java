@@ -8,7 +8,10 @@ import java.util.function.Supplier;
 
 /** A view that the window's navigation bar can show. All methods are called on the JavaFX thread. */
 public interface View {
-    /** Takes the changes since the last frame. It is also called while the view is hidden. */
+    /**
+     * Receives a frame, which is the batch of state changes since the previous call. It is also called while the view
+     * is hidden.
+     */
     default void accept(Frame frame) {}
 
     /**
@@ -18,12 +21,15 @@ public interface View {
     default void tick(long nowNanos) {}
 
     /**
-     * Brings a part of this view to the front. It is called when the view is opened by the id of a former view that was
-     * merged into it, such as "audit".
+     * Brings one of this view's panes to the front. It is called when the view is opened by the id of a former view
+     * that was merged into it, such as "audit".
      */
     default void showPart(String formerId) {}
 
-    /** Returns what the view can export, starting with what it shows. {@code now} supplies the displayed time. */
+    /**
+     * Returns the tables and charts that the view can export, starting with the one that it shows. {@code now} supplies
+     * the displayed time.
+     */
     default List<Exportable> exports(Supplier<ClockMapping> now) {
         return List.of();
     }

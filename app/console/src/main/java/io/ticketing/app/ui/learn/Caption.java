@@ -8,8 +8,8 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 
 /**
- * The large text below the stage. It explains what has just happened, followed by the question before the next step or
- * by the summary.
+ * The large text below a lesson's picture of the lock. It explains what has just happened, followed by the question
+ * before the next step or by the summary.
  */
 final class Caption extends ScrollPane {
     private final double heightEms;
@@ -28,7 +28,8 @@ final class Caption extends ScrollPane {
     }
 
     /**
-     * Sets the text size in pixels. The caption keeps the same height in every step, so that the stage does not move.
+     * Sets the text size in pixels. The caption keeps the same height in every step of a lesson, so that the picture
+     * above it does not move.
      */
     void fit(long em) {
         List.of(answer, question).forEach(label -> label.setStyle("-fx-font-size: " + em + "px;"));

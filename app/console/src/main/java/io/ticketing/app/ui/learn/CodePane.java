@@ -7,7 +7,7 @@ import io.ticketing.app.words.Texts;
 import java.util.List;
 import javafx.scene.layout.VBox;
 
-/** Shows the latest step as code in each programming language that has a client. */
+/** Shows the lesson's latest step as code, in each programming language that has a client library. */
 final class CodePane extends VBox {
     private final Texts texts = Texts.forPackageOf(CodePane.class);
 

@@ -14,7 +14,7 @@ import java.util.OptionalLong;
 /**
  * The immutable content of the form in which a learner types a request. Its methods validate and parse the text.
  *
- * @param token the token for a release or a write; if it is blank, the actor's latest token is used
+ * @param token the token for a release or a write; if it is blank, the latest token of the chosen client is used
  */
 record CustomStepForm(
         String actor, Request request, String key, String waitSeconds, String leaseSeconds, String token) {
@@ -84,7 +84,7 @@ record CustomStepForm(
         return new Step.Pass(NO_NOTE, 1_000 * seconds, false, Optional.empty(), List.of());
     }
 
-    /** Returns a step that closes the actor's connection. */
+    /** Returns a step that closes the chosen client's connection. */
     Step disconnect() {
         return new Step.Disconnect(NO_NOTE, actor, List.of());
     }

@@ -119,8 +119,8 @@ final class CustomStepsPane extends StoryPane {
     }
 
     /**
-     * Enables or disables the controls. While a guess is due, the learner can neither advance the time nor send another
-     * request.
+     * Enables or disables the controls. While the learner has yet to guess which rule the pending request triggers, the
+     * controls can neither advance the time nor send another request.
      */
     private void updateEnabled() {
         ask.setDisable(!model.takesSteps() || typed().step().isEmpty());

@@ -5,12 +5,13 @@ import io.ticketing.protocol.MatrixRow;
 import java.util.List;
 
 /**
- * The explanation of one outcome, as text and as bytes in both wire versions.
+ * The explanation of one request and its outcome, as text and as bytes in both protocol versions.
  *
  * @param request the request as text, or a note that it is unknown
  * @param reply the reply as text, or a note that there is none yet
- * @param frames the frames of both wire versions, requests before replies
- * @param hasRequestIds whether the request ids of wire 0.4 are the connection's real ones; otherwise they are unknown
+ * @param frames the protocol frames of both versions, requests before replies
+ * @param hasRequestIds whether the request ids of protocol 0.4 are the connection's real ones; otherwise they are
+ *     unknown
  */
 record Exchange(
         MatrixRow row,

@@ -15,8 +15,8 @@ import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.VBox;
 
 /**
- * Explains why a row of the specification fired: the request, the state before and after, the reply, and the bytes in
- * both wire versions.
+ * Explains why a rule of the specification (such as A4) applied: the request, the state before and after, the reply,
+ * and the bytes in both protocol versions.
  */
 final class ExchangePane extends ScrollPane {
     private final Texts texts = Texts.forPackageOf(ExchangePane.class);
@@ -33,7 +33,7 @@ final class ExchangePane extends ScrollPane {
         Retranslation.onLanguageChange(this, () -> shown = List.of());
     }
 
-    /** Shows a sentence instead of exchanges. */
+    /** Shows a sentence instead of the explanations of requests and replies. */
     void showMessage(String sentence) {
         shown = List.of();
         content.getChildren().setAll(Labels.paragraph(sentence, "hint"));

@@ -41,8 +41,8 @@ public final class LearnView extends BorderPane implements View {
     private final Map<Mode, Node> parts = new EnumMap<>(Mode.class);
     private final MatrixView live;
     /**
-     * This pane always contains the live view, even when that is hidden, so that its table columns follow the text
-     * size.
+     * This pane always contains the view of the connected server's activity, even when that view is hidden, so that its
+     * table columns follow the text size.
      */
     private final StackPane middle = new StackPane();
 
@@ -62,7 +62,7 @@ public final class LearnView extends BorderPane implements View {
     /**
      * Creates the view, which starts with the first lesson.
      *
-     * @param events the event list that a click on a live row filters
+     * @param events the event list, which is filtered when the user clicks a rule of the specification
      * @param worker reads and writes files
      * @param fx runs tasks on the JavaFX thread
      * @param nanoTime the real clock, which keeps running while a recording is paused
@@ -114,7 +114,10 @@ public final class LearnView extends BorderPane implements View {
         };
     }
 
-    /** Steps through the story on Space, Page Down and Page Up. A presenter's remote control sends the page keys. */
+    /**
+     * Steps through the lesson or scenario on Space, Page Down and Page Up. A presenter's remote control sends the page
+     * keys.
+     */
     private void press(KeyEvent event) {
         KeyCode code = event.getCode();
         boolean steps = code == KeyCode.SPACE || code == KeyCode.PAGE_DOWN || code == KeyCode.PAGE_UP;
@@ -129,8 +132,8 @@ public final class LearnView extends BorderPane implements View {
     }
 
     /**
-     * Returns whether the focused node needs the keys itself. That is true of a text field, a button outside this view,
-     * and any control reached with Tab, unless it is an already selected toggle of a group.
+     * Returns whether the focused node needs key presses itself. That is true of a text field, a button outside this
+     * view, and any control reached with Tab, unless the control is an already selected toggle of a group.
      */
     private boolean keepsKeys(@Nullable Node focused) {
         if (focused == null

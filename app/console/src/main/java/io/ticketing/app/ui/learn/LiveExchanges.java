@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
 final class LiveExchanges {
     private static final int MAX_REQUESTS = 2_048;
 
-    /** Matches an outcome with its request. The number is the owner for an acquire, and the token for a release. */
+    /**
+     * Matches an outcome with its request. For an acquire, {@code number} is the owner (the id that the client sent
+     * with the request); for a release, it is the token.
+     */
     private record Identity(long connection, KeySet keys, long number) {}
 
     private final Texts texts = Texts.forPackageOf(LiveExchanges.class);

@@ -44,7 +44,7 @@ final class MatrixFormatter {
         };
     }
 
-    /** Returns the text for an effect without a request, such as the end of a lease. */
+    /** Returns the text to show instead of a request when no request caused the change, as when a lease ends. */
     String noRequest() {
         return texts.text("request.none");
     }
@@ -133,7 +133,7 @@ final class MatrixFormatter {
                 Formats.unsigned(write.highest()));
     }
 
-    /** Formats one effect of a step in one line. */
+    /** Formats one result of a scenario step, such as a grant or an expiry, in one line. */
     String outcome(StepEffect effect) {
         String row = effect.row() == null ? "" : effect.row().name();
         return texts.text("outcome." + effect.outcome(), row, effect.actor(), token(effect));

@@ -22,8 +22,8 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows the specification's two tables and the causes below them, with each row as a button. A highlighted row also
- * gets a mark, so that color is not the only cue.
+ * Shows the rules of the specification as buttons: the table for acquires, the table for releases, and below them other
+ * causes such as an expiry. A highlighted rule also gets a mark, so that color is not the only cue.
  */
 final class MatrixGrid extends VBox {
     private static final PseudoClass LIT = PseudoClass.getPseudoClass("lit");
@@ -96,7 +96,7 @@ final class MatrixGrid extends VBox {
         label(row, counts).setText(count == 0 ? "" : Formats.count(count));
     }
 
-    /** Highlights these rows and no others. */
+    /** Highlights these rules of the specification and no others. */
     void highlight(Collection<MatrixRow> fired) {
         rows.forEach((row, button) -> {
             boolean lit = fired.contains(row);
@@ -105,7 +105,7 @@ final class MatrixGrid extends VBox {
         });
     }
 
-    /** Marks the row that the events are filtered by, or none if {@code chosen} is null. */
+    /** Marks the rule of the specification that the events are filtered by, or none if {@code chosen} is null. */
     void choose(@Nullable MatrixRow chosen) {
         rows.forEach((row, button) -> button.pseudoClassStateChanged(CHOSEN, row == chosen));
     }

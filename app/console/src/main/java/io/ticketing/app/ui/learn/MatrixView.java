@@ -20,11 +20,11 @@ import javafx.scene.control.Label;
 import javafx.scene.control.SplitPane;
 import javafx.scene.layout.BorderPane;
 
-/** Shows the specification's tables and highlights the rows as they fire on the connected server. */
+/** Shows the tables of the specification's rules, and highlights each rule when the connected server applies it. */
 final class MatrixView extends BorderPane implements View {
     private static final long LIT_NANOS = 700_000_000L;
-    // The minimum time between two explanations. Under load, every frame would otherwise bring a new one, too fast to
-    // read.
+    // The minimum time between two explanations. Under load, every batch of events would otherwise bring a new one, too
+    // fast to read.
     private static final long SHOW_EVERY_NANOS = 250_000_000L;
 
     private final Texts texts = Texts.forPackageOf(MatrixView.class);
@@ -40,7 +40,7 @@ final class MatrixView extends BorderPane implements View {
     private boolean changed;
     private long nextShowNanos = Long.MIN_VALUE;
 
-    /** Creates the view. A click on a row filters {@code events}. */
+    /** Creates the view. A click on a rule of the specification filters {@code events} by that rule. */
     MatrixView(EventsViewModel events) {
         this.events = events;
         SplitPane sides = new SplitPane(Panes.scrolling(grid), Panes.split(0.6, exchange, new EventsView(events)));
@@ -69,7 +69,7 @@ final class MatrixView extends BorderPane implements View {
         }
     }
 
-    /** Explains the chosen row or, if none is chosen, the row that fired last. */
+    /** Explains the chosen rule of the specification or, if none is chosen, the rule that the server applied last. */
     private void showLiveExchange() {
         Optional<MatrixRow> row =
                 Optional.ofNullable(events.rowProperty().get()).or(live::newest);
@@ -82,7 +82,7 @@ final class MatrixView extends BorderPane implements View {
         events.rowProperty().set(row == events.rowProperty().get() ? null : row);
     }
 
-    /** Takes the changes since the last frame. {@link #tick} shows them. */
+    /** Counts the events that have arrived since the previous call. {@link #tick} shows the result. */
     @Override
     public void accept(Frame frame) {
         live.accept(frame);

@@ -12,8 +12,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts how often each row of the specification has fired since the console connected, and remembers what fired it
- * last. Use it only on the JavaFX thread.
+ * Counts how often the server has applied each row (rule) of the specification since the console connected, and
+ * remembers the last event of each row. Use it only on the JavaFX thread.
  */
 final class MatrixViewModel {
     private record Seen(ReportedEvent event, @Nullable ReportedEvent request) {}
@@ -25,7 +25,7 @@ final class MatrixViewModel {
     private Set<MatrixRow> fired = EnumSet.noneOf(MatrixRow.class);
     private long missed;
 
-    /** Takes the changes since the last frame. */
+    /** Counts the events that have arrived since the previous call. */
     void accept(Frame frame) {
         if (frame.newServer()) {
             clear();
@@ -59,7 +59,7 @@ final class MatrixViewModel {
         newest = Optional.of(row);
     }
 
-    /** Returns how often the row has fired. */
+    /** Returns how often the server has applied this row (rule) of the specification. */
     long count(MatrixRow row) {
         return counts.getOrDefault(row, 0L);
     }
@@ -69,17 +69,20 @@ final class MatrixViewModel {
         return missed;
     }
 
-    /** Returns the rows that fired in the last frame. */
+    /** Returns the rows (rules) of the specification that the server applied in the latest batch of events. */
     Set<MatrixRow> fired() {
         return fired;
     }
 
-    /** Returns the row that fired most recently. */
+    /** Returns the row (rule) of the specification that the server applied most recently. */
     Optional<MatrixRow> newest() {
         return newest;
     }
 
-    /** Returns the explanation of what fired the row last, or empty if it has not fired. */
+    /**
+     * Explains the last event to which the server applied this row (rule) of the specification. Returns empty if there
+     * was none.
+     */
     Optional<Exchange> lastOf(MatrixRow row) {
         return Optional.ofNullable(last.get(row)).map(seen -> exchanges.explain(seen.event(), row, seen.request()));
     }

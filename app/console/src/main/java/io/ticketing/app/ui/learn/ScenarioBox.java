@@ -9,7 +9,10 @@ import javafx.scene.control.ComboBox;
 import javafx.scene.control.ListCell;
 import org.jspecify.annotations.Nullable;
 
-/** A drop-down list of scenario titles. The open list also shows the specification rows that each scenario covers. */
+/**
+ * A drop-down list of scenario titles. The open list also shows the rules of the specification (such as A4) that each
+ * scenario covers.
+ */
 final class ScenarioBox extends ComboBox<Scenario> {
     private final Texts texts = Texts.forPackageOf(ScenarioBox.class);
 

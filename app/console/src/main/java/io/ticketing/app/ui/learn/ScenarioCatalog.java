@@ -76,7 +76,7 @@ final class ScenarioCatalog {
     }
 
     /**
-     * Adds a scenario, or replaces the one from the same file in place. Removing that one first would make the
+     * Adds a scenario, or replaces the scenario from the same file in place. Removing the old one first would make the
      * drop-down list select another scenario.
      */
     private void put(Scenario scenario) {
@@ -94,7 +94,10 @@ final class ScenarioCatalog {
         return all.stream().skip(all.indexOf(chosen.get()) + 1L).findFirst();
     }
 
-    /** Writes the teacher's page for all scenarios. On success, {@code saved} runs on the JavaFX thread. */
+    /**
+     * Writes a printable HTML page for teachers, with the questions and answers of all scenarios. On success,
+     * {@code saved} runs on the JavaFX thread.
+     */
     void savePage(Path file, Runnable saved) {
         List<Scenario> scenarios = List.copyOf(all);
         problems.set(List.of());
@@ -108,7 +111,7 @@ final class ScenarioCatalog {
         });
     }
 
-    /** Chooses the next scenario that covers the given row. */
+    /** Chooses the next scenario that covers the given row (rule) of the specification. */
     void chooseFor(MatrixRow row) {
         int now = all.indexOf(chosen.get());
         for (int i = 1; i <= all.size(); i++) {

@@ -19,7 +19,7 @@ import javafx.stage.FileChooser;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
-/** Plays a story from a catalog of lessons or scenarios, or from the user's own file. */
+/** Plays a lesson or scenario step by step. It comes from a bundled catalog or from the user's own file. */
 final class ScenarioPane extends StoryPane {
     private static final int MAX_PROBLEMS = 4;
 
@@ -53,7 +53,7 @@ final class ScenarioPane extends StoryPane {
         }
     }
 
-    /** Takes the next step or, at the end of a story, moves to the next story. */
+    /** Takes the next step or, at the end of a scenario, moves to the next scenario. */
     @Override
     void forward() {
         if (model.isOver()) {
@@ -79,8 +79,8 @@ final class ScenarioPane extends StoryPane {
     }
 
     /**
-     * Handles a click on a row of the specification. Unless a story is in progress or the user is guessing, the click
-     * chooses a scenario that covers the row.
+     * Handles a click on a row (rule) of the specification. Unless a scenario is in progress or the user is guessing
+     * rules, the click chooses a scenario that covers the rule.
      */
     @Override
     void clicked(MatrixRow row) {

@@ -16,8 +16,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Plays a scenario step by step on a private lock table, whose clock stands still between steps. In prediction mode,
- * each request waits until the user has guessed which row it fires. Use this class only on the JavaFX thread.
+ * Plays a scenario step by step on a private lock table, whose clock is stopped between steps. In prediction mode, each
+ * request waits until the user has guessed which row (rule) of the specification applies to it. Use this class only on
+ * the JavaFX thread.
  */
 final class ScenarioViewModel {
     private static final long STEP_EVERY_NANOS = 4_000_000_000L;
@@ -27,7 +28,10 @@ final class ScenarioViewModel {
     private final List<StepReport> reports = new ArrayList<>();
     private Scenario scenario;
     private ScenarioRun run;
-    /** The number of reports that are shown. It is less than the total after the user has stepped back. */
+    /**
+     * The number of steps whose results are shown. It is less than the number of steps run after the user has stepped
+     * back.
+     */
     private int position;
 
     private StageState stage;
@@ -40,7 +44,7 @@ final class ScenarioViewModel {
     private int rightGuesses;
     private Optional<Guess> lastGuess = Optional.empty();
 
-    /** The row that the user guessed and the row that fired. */
+    /** The row (rule) of the specification that the user guessed, and the row that actually applied. */
     record Guess(MatrixRow guessed, MatrixRow fired) {
         boolean isRight() {
             return guessed == fired;
@@ -53,7 +57,7 @@ final class ScenarioViewModel {
         stage = StoryStage.after(first, List.of());
     }
 
-    /** Starts the given scenario and resets the score. */
+    /** Starts the given scenario and resets the count of correct guesses. */
     void choose(Scenario chosen) {
         scenario = chosen;
         restart();
@@ -68,7 +72,7 @@ final class ScenarioViewModel {
         rightGuesses = 0;
     }
 
-    /** Turns prediction mode on or off. */
+    /** Turns prediction mode on or off. In that mode, the user guesses which rule applies before each request runs. */
     void predict(boolean wanted) {
         predicting = wanted;
         if (scenario.isOpen() && !wanted && position == reports.size()) {
@@ -77,8 +81,8 @@ final class ScenarioViewModel {
     }
 
     /**
-     * Adds a step, discarding any steps after the current position, and runs it unless a guess is due first. Does
-     * nothing if {@link #takesSteps} is false.
+     * Adds a step, discarding any steps after the current position, and runs it unless the user must first guess which
+     * rule applies. Does nothing if {@link #takesSteps} is false.
      */
     void add(Step step) {
         if (!takesSteps()) {
@@ -118,14 +122,17 @@ final class ScenarioViewModel {
         sinceStepNanos = 0;
     }
 
-    /** Runs the next step, unless the run is over or a guess is due. */
+    /** Runs the next step, unless the scenario is over or the user must first guess which rule applies. */
     void step() {
         if (!isOver() && !isGuessDue()) {
             advance();
         }
     }
 
-    /** Records a guess at the row that the next request fires, and runs the step. Does nothing if no guess is due. */
+    /**
+     * Records the user's guess at the row (rule) of the specification that applies to the next request, and runs the
+     * step. Does nothing if no guess is expected.
+     */
     void guess(MatrixRow row) {
         if (!isGuessDue()) {
             return;
@@ -151,7 +158,10 @@ final class ScenarioViewModel {
         }
     }
 
-    /** Returns the row that the latest step's own request fired. */
+    /**
+     * Returns the row (rule) of the specification that applied to the latest step's own request, as opposed to other
+     * requests that the step affected.
+     */
     private Optional<MatrixRow> ownRow() {
         StepReport latest = reports.getLast();
         return latest.effects().stream()
@@ -193,7 +203,7 @@ final class ScenarioViewModel {
         return position == reports.size() && run.isOver();
     }
 
-    /** Returns whether the next step is a request whose row the user must guess first. */
+    /** Returns whether the next step is a request for which the user must first guess the rule that applies. */
     boolean isGuessDue() {
         return predicting
                 && position == reports.size()
@@ -205,7 +215,7 @@ final class ScenarioViewModel {
         return scenario;
     }
 
-    /** Returns the reports of the steps up to the current position. */
+    /** Returns the results of the steps up to the current position. */
     List<StepReport> reports() {
         return List.copyOf(reports.subList(0, position));
     }
@@ -217,14 +227,14 @@ final class ScenarioViewModel {
                 : Optional.of(position < reports.size() ? reports.get(position).step() : run.upcoming());
     }
 
-    /** Returns the stage after the latest step. */
+    /** Returns what the picture of the lock and its clients shows after the latest step. */
     StageState stage() {
         return stage;
     }
 
     /**
-     * Returns the animated stage. If the latest step advanced the clock, the lease visibly runs down before the step's
-     * result appears.
+     * Returns the animated state of the picture of the lock. If the latest step advanced the clock, the lease visibly
+     * runs down before the step's result appears.
      */
     StageState movingStage() {
         return passingFrom
@@ -247,12 +257,12 @@ final class ScenarioViewModel {
         return rightGuesses;
     }
 
-    /** Returns the guess for the latest step, if there was one. */
+    /** Returns the user's guess at the rule that applied to the latest step, if there was one. */
     Optional<Guess> lastGuess() {
         return lastGuess;
     }
 
-    /** Returns the rows that the latest step fired. */
+    /** Returns the rows (rules) of the specification that applied in the latest step. */
     List<MatrixRow> fired() {
         return latest().stream()
                 .flatMap(report -> report.effects().stream())
@@ -265,7 +275,7 @@ final class ScenarioViewModel {
         return position == 0 ? Optional.empty() : Optional.of(reports.get(position - 1));
     }
 
-    /** Returns an explanation for each row that the latest step fired. */
+    /** Returns an explanation for each row (rule) of the specification that applied in the latest step. */
     List<Exchange> exchanges() {
         return latest().stream()
                 .flatMap(report -> report.effects().stream().flatMap(effect -> explain(report, effect)))

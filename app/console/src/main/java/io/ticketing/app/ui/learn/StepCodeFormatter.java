@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Formats a step as client code: the call that one program makes, followed by comments with the result that each
- * program sees.
+ * Formats a scenario step as client code: the call that one program makes, followed by comments with the result that
+ * each program sees.
  */
 final class StepCodeFormatter {
     private final Texts texts = Texts.forPackageOf(StepCodeFormatter.class);
@@ -23,7 +23,7 @@ final class StepCodeFormatter {
         this.language = language;
     }
 
-    /** Returns the code for the last of the given steps. The list must start with the story's first step. */
+    /** Returns the code for the last of the given steps. The list must start with the scenario's first step. */
     String of(List<StepReport> done) {
         StepReport report = done.getLast();
         SentRequest asked = report.asked();
@@ -45,8 +45,8 @@ final class StepCodeFormatter {
     }
 
     /**
-     * Returns whether the client libraries could send this request. They acquire a single key, choose the owner
-     * themselves, and release only what they were granted, and only once.
+     * Returns whether the client libraries could send this request. The libraries acquire a single key, choose the
+     * request's owner number themselves, and release only what they were granted, and only once.
      */
     private static boolean canBeSent(SentRequest asked, List<StepReport> done) {
         if (asked.keys().keys().size() > 1) {

@@ -28,8 +28,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 
 /**
- * Shows a story on the stage. The caption and the controls are below it, and tabs for code, steps, rows and bytes are
- * next to it.
+ * Shows a scenario step by step as a picture of a lock and its clients. The caption and the controls are below the
+ * picture. Next to it are tabs for the client code, the steps, the specification's rules and the protocol bytes.
  */
 abstract class StoryPane extends BorderPane implements View {
     /** Caps the time between two ticks, so that the time in which the pane was hidden does not count. */
@@ -66,7 +66,8 @@ abstract class StoryPane extends BorderPane implements View {
     }
 
     /**
-     * Lays out the pane. Call it once, with the content to show next to the stage, which must include {@link #details}.
+     * Lays out the pane. Call it once, with the content to show next to the picture of the lock. That content must
+     * include {@link #details}.
      */
     final void layOut(Region side) {
         side.setMinSize(0, 0);
@@ -84,8 +85,8 @@ abstract class StoryPane extends BorderPane implements View {
     }
 
     /**
-     * Scales the title and the caption with the window, like the stage. Their text is never smaller than that of the
-     * controls.
+     * Scales the title and the caption with the window, like the picture of the lock. Their text is never smaller than
+     * that of the controls.
      */
     private void fitTextSize() {
         long em = Math.round(Math.max(step.getFont().getSize(), getWidth() / WIDTH_EMS));
@@ -152,7 +153,10 @@ abstract class StoryPane extends BorderPane implements View {
         refresh();
     }
 
-    /** Handles a click on a row of the specification, which counts as the guess if one is due. */
+    /**
+     * Handles a click on a row (rule) of the specification. If the user has been asked which rule applies next, the
+     * click is the answer.
+     */
     void clicked(MatrixRow row) {
         act(() -> model.guess(row));
     }

@@ -15,7 +15,7 @@ import java.util.Map;
 
 /**
  * Renders lessons as one printable HTML file. Each lesson starts on a new page and lists every question with its answer
- * and the resulting stage. Any thread may use this class.
+ * and a picture of the resulting lock state. Any thread may use this class.
  */
 final class TeacherPage {
     private static final String STYLE =

@@ -1,5 +1,6 @@
 /**
- * The Learn view, which plays lessons and scenarios on the stage and shows the rows of the specification as they fire.
+ * The Learn view, which plays lessons and scenarios as a picture of a lock, and shows which rules of the specification
+ * apply.
  */
 @NullMarked
 package io.ticketing.app.ui.learn;

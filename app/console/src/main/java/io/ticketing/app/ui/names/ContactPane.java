@@ -32,8 +32,8 @@ public final class ContactPane extends VBox {
     }
 
     /**
-     * Shows the service of a holder, whose address may be empty, and the service of the key if that differs. It is
-     * cheap enough to call on every tick.
+     * Shows the service that a holder belongs to, and the service that the key belongs to if that differs. The holder's
+     * address may be empty. This method is cheap enough to call many times per second.
      */
     public void show(String holderAddress, Key key) {
         List<Service> next = Stream.concat(lookup.ofAddress(holderAddress).stream(), lookup.ofKey(key.text()).stream())

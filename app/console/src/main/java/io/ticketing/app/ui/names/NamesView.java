@@ -37,8 +37,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
 /**
- * The editor for a server's table of names, with fields for a new row or the selected row. Use it only on the JavaFX
- * thread.
+ * The editor for a server's table of names, which maps key prefixes and addresses to services. It has fields for a new
+ * row or the selected row. Use it only on the JavaFX thread.
  */
 public final class NamesView extends ScrollPane implements View {
     private final Texts texts = Texts.forPackageOf(NamesView.class);

@@ -24,8 +24,9 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a window's names in sync with the server's names file, and edits that file. While the file cannot be read, the
- * names read last stay in use. Use this class only on the JavaFX thread.
+ * Loads and edits a server's names file, which maps key prefixes and addresses to services, and keeps the service names
+ * in a window in sync with it. While the file cannot be read, the names read last stay in use. Use this class only on
+ * the JavaFX thread.
  */
 public final class NamesViewModel {
     private static final long READ_EVERY_NANOS = 5_000_000_000L;
@@ -57,7 +58,7 @@ public final class NamesViewModel {
         this.notice = notice;
     }
 
-    /** Switches to the names of the given server. */
+    /** Switches to the service names of the given server. */
     public void moveTo(Optional<Target> next) {
         if (!next.equals(target)) {
             target = next;

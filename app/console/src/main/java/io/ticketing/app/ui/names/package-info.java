@@ -1,4 +1,6 @@
-/** Shows whom to contact about a key or a client, and edits the table of names. */
+/**
+ * Shows whom to contact about a key or a client, and edits the table that maps key prefixes and addresses to services.
+ */
 @NullMarked
 package io.ticketing.app.ui.names;
 

@@ -27,7 +27,7 @@ public final class DivergenceBanner extends HBox {
     private Optional<Divergence> shown = Optional.empty();
 
     /**
-     * Creates the banner, which is hidden until there is a divergence.
+     * Creates the banner, which is hidden until two nodes have different states at the same log index.
      *
      * @param look opens the view of the nodes
      * @param acknowledge runs when the user acknowledges the warning
@@ -51,7 +51,7 @@ public final class DivergenceBanner extends HBox {
         Retranslation.onLanguageChange(this, () -> shown.ifPresent(found -> message.setText(sentence(found))));
     }
 
-    /** Shows the divergence that has not been acknowledged yet, if any. */
+    /** Shows the first difference between two nodes' states that the user has not acknowledged yet, if any. */
     public void accept(ConsoleState state) {
         Optional<Divergence> unseen = state.nodes().divergences().firstUnacknowledged();
         if (!unseen.equals(shown)) {

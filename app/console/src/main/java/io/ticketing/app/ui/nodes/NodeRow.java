@@ -29,7 +29,7 @@ public record NodeRow(
         boolean differs,
         OptionalLong behind,
         Optional<FollowerLag> seenByLeader) {
-    /** Returns the node's observer address. */
+    /** Returns the address of the node's observer (monitoring) port, which identifies the node. */
     HostPort id() {
         return node.id();
     }

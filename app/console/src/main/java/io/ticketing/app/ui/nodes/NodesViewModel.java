@@ -18,8 +18,8 @@ import javafx.collections.ObservableList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the nodes, the leader changes and the selected node. A node stays selected whatever happens to its link. Use
- * this class only on the JavaFX thread.
+ * Holds the nodes, the leader changes and the selected node. A node stays selected even if the connection to it is
+ * lost. Use this class only on the JavaFX thread.
  */
 public final class NodesViewModel {
     private final ObservableList<LiveRow<NodeRow>> lines = FXCollections.observableArrayList();
@@ -47,7 +47,7 @@ public final class NodesViewModel {
         return isRecorded;
     }
 
-    /** Returns the nodes, ordered by slot. */
+    /** Returns the nodes in the order of the cluster's peer list. */
     public ObservableList<LiveRow<NodeRow>> lines() {
         return lines;
     }
@@ -57,7 +57,9 @@ public final class NodesViewModel {
         return changes;
     }
 
-    /** Returns the observer address of the selected node; the value is null if none is selected. */
+    /**
+     * Returns the address of the selected node's observer (monitoring) port; the value is null if no node is selected.
+     */
     public ObjectProperty<@Nullable HostPort> selectedProperty() {
         return selected;
     }
@@ -103,7 +105,7 @@ public final class NodesViewModel {
         return without ? Optional.of(leadership.leaderlessSinceNanos()) : Optional.empty();
     }
 
-    /** Takes the changes since the last frame. */
+    /** Updates the nodes and the leader changes from the console's newest state. */
     @SuppressWarnings("ReferenceEquality") // The value is large, and is the same object while unchanged.
     public void accept(Frame frame) {
         if (frame.state().nodes() != state.nodes()) {
@@ -119,8 +121,8 @@ public final class NodesViewModel {
     }
 
     /**
-     * Requests the selected node's replica. The leader is skipped, because its keys are the reference for the
-     * comparison.
+     * Requests the selected node's keys, to compare them with the leader's. Nothing is requested if the selected node
+     * is the leader.
      */
     private void chooseReplica() {
         Optional<HostPort> next = selectedLine()

@@ -28,7 +28,10 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
-/** Shows the selected node: the details of its link and, for a follower, its keys compared with the leader's. */
+/**
+ * Shows the selected node: the status of the console's connection to it and, for a follower, its keys compared with the
+ * leader's.
+ */
 final class ReplicaPane extends StackPane {
     private final Texts texts = Texts.forPackageOf(ReplicaPane.class);
     private final ReplicaFormatter formatter;

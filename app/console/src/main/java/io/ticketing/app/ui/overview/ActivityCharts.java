@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The activity charts of a situation, with descriptions of their markers. They cover the last hour, or as much of it as
- * is known. This class is immutable.
+ * The overview's charts of server activity, such as waiters and grants, with descriptions of their markers. The charts
+ * cover the last hour, or as much of it as is known. This class is immutable.
  */
 public final class ActivityCharts {
     private static final List<Integer> SPANS_MINUTES = List.of(2, 5, 15, 30, 60);
@@ -168,8 +168,8 @@ public final class ActivityCharts {
     }
 
     /**
-     * Returns the metric's current value, or NaN while the server is not observed. Counts match those in the top bar,
-     * and the other metrics come from the newest slot.
+     * Returns the metric's current value, or NaN while no current data arrives from the server. The numbers of waiters
+     * and held keys match those in the top bar, and the other metrics come from the chart's newest time interval.
      */
     public double now(Metric metric) {
         if (!snapshot.state().link().isLive()) {

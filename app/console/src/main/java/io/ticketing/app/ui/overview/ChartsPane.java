@@ -20,7 +20,7 @@ import javafx.scene.layout.VBox;
 
 /**
  * Shows the charts of the last hour. Each chart displays the current value, or the value at the time under the pointer.
- * A click opens the history at that time.
+ * A click shows the server as it was at that time.
  */
 final class ChartsPane extends VBox {
     private final Texts texts = Texts.forPackageOf(ChartsPane.class);

@@ -5,7 +5,7 @@ import io.ticketing.app.diagnosis.FindingFormatter;
 import io.ticketing.app.export.Cell;
 import io.ticketing.app.table.Columns;
 
-/** The columns for exporting findings. */
+/** The columns for exporting findings (diagnosed problems). */
 final class FindingColumns extends Columns<Finding> {
     FindingColumns(FindingFormatter formatter) {
         field("kind", finding -> new Cell.Text(finding.kind().id()));

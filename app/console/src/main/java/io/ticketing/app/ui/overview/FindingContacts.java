@@ -9,13 +9,16 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Determines whom to contact about a finding. Any thread may use this class. */
+/** Determines whom to contact about a finding (a diagnosed problem). Any thread may use this class. */
 public final class FindingContacts {
     private static final int MAX_NAMED = 3;
 
     private FindingContacts() {}
 
-    /** Returns a line that names the finding's first few clients, or an empty string if it has none. */
+    /**
+     * Returns a line that names the first few clients involved in a finding (a diagnosed problem), or an empty string
+     * if there are none.
+     */
     public static String line(Finding finding, NameLookup lookup) {
         Texts texts = Texts.forPackageOf(FindingContacts.class);
         List<String> all = addresses(finding);
@@ -43,7 +46,10 @@ public final class FindingContacts {
                 .toList();
     }
 
-    /** Returns the services of the finding's clients, followed by the service of its first key. */
+    /**
+     * Returns the services that the clients involved in a finding (a diagnosed problem) belong to, followed by the
+     * service of the finding's first key.
+     */
     public static List<Service> services(Finding finding, NameLookup lookup) {
         return Stream.concat(
                         finding.clients().stream().flatMap(client -> lookup.ofAddress(client.address()).stream()),

@@ -16,8 +16,8 @@ import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 
 /**
- * Reports warnings and critical findings with a badge and with notices, whichever view is open. Use it only on the
- * JavaFX thread.
+ * Reports findings (diagnosed problems) that are warnings or critical, with a badge and with pop-up notices, whichever
+ * view is open. Use it only on the JavaFX thread.
  */
 public final class FindingNotifier {
     private final Texts texts = Texts.forPackageOf(FindingNotifier.class);
@@ -30,10 +30,10 @@ public final class FindingNotifier {
     private @Nullable OverviewSnapshot shown;
 
     /**
-     * Creates a notifier for the model's findings.
+     * Creates a notifier for the model's findings (diagnosed problems).
      *
-     * @param isQuiet returns whether notices are turned off
-     * @param showNotice shows a notice
+     * @param isQuiet returns whether pop-up notices are turned off
+     * @param showNotice shows a pop-up notice
      * @param open opens the view of the findings
      */
     public FindingNotifier(
@@ -46,13 +46,16 @@ public final class FindingNotifier {
         model.target().addListener((_, _, _) -> announcer = new FindingAnnouncer());
     }
 
-    /** Returns the badge that shows the number of urgent findings. It is hidden while there are none. */
+    /**
+     * Returns the badge that shows the number of active warnings and critical problems. It is hidden while there are
+     * none.
+     */
     public Node badge() {
         return badge;
     }
 
-    /** Updates the badge and announces new findings. */
-    @SuppressWarnings("ReferenceEquality") // The situation is large, and is the same object while unchanged.
+    /** Updates the badge and announces newly diagnosed problems. */
+    @SuppressWarnings("ReferenceEquality") // The snapshot is large, and is the same object while unchanged.
     public void tick(long nowNanos) {
         model.refresh();
         OverviewSnapshot snapshot = model.situation();

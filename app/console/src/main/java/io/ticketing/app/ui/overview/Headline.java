@@ -9,7 +9,7 @@ import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.javafx.FontIcon;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 
-/** Shows the verdict as a large headline, with its basis below. */
+/** Shows the overall assessment of the server as a large headline, with what was examined below it. */
 final class Headline extends HBox {
     private final FontIcon icon = Icons.of(MaterialDesignH.HELP_CIRCLE_OUTLINE, "headline-icon");
     private final Label headline = Labels.note("overview-sentence");

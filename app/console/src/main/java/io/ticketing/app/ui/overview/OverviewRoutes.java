@@ -12,11 +12,11 @@ import java.util.function.Predicate;
  * The navigation callbacks of the overview. Call them on the JavaFX thread.
  *
  * @param keys shows the keys that match a predicate under a title, regardless of the filter
- * @param step performs a finding's next step, except for the step that shows its keys
- * @param isPossible returns whether a step can currently be performed in this window
+ * @param step performs the action recommended for a diagnosed problem, except for showing the affected keys
+ * @param isPossible returns whether such an action can currently be performed in this window
  * @param node shows the node with the given client address
- * @param moment goes to the given time of the displayed clock, and selects the key if there is one
- * @param thresholds opens the threshold editor
+ * @param moment goes to the given time of the window's monotonic clock, and selects the key if there is one
+ * @param thresholds opens the editor for alarm thresholds
  */
 public record OverviewRoutes(
         BiConsumer<String, Predicate<Key>> keys,

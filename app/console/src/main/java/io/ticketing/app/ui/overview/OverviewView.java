@@ -26,9 +26,12 @@ import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 
-/** The first view of a server. It lists the findings, with the charts of the last hour next to or below them. */
+/**
+ * The first view of a server. It lists the findings (diagnosed problems), with the charts of the last hour next to or
+ * below them.
+ */
 public final class OverviewView extends BorderPane implements View {
-    /** The minimum width and height of the view, in ems, at which the charts fit next to the findings. */
+    /** The minimum width and height of the view, in ems, at which the charts fit next to the list of problems. */
     private static final double WIDE_EMS = 88;
 
     private static final double HIGH_EMS = 48;
@@ -53,7 +56,8 @@ public final class OverviewView extends BorderPane implements View {
     /**
      * Creates the view.
      *
-     * @param dress applies the console's theme to the wall display's scene, scaled by the given percentage
+     * @param dress applies the console's theme to the scene of the full-screen wall display, scaled by the given
+     *     percentage
      * @param paceNanos the window's real clock, which keeps running while a recording is paused
      */
     public OverviewView(
@@ -119,7 +123,7 @@ public final class OverviewView extends BorderPane implements View {
     }
 
     @Override
-    @SuppressWarnings("ReferenceEquality") // The situation is large, and is the same object while unchanged.
+    @SuppressWarnings("ReferenceEquality") // The snapshot is large, and is the same object while unchanged.
     public void tick(long nowNanos) {
         model.refresh();
         OverviewSnapshot snapshot = model.situation();
@@ -137,7 +141,7 @@ public final class OverviewView extends BorderPane implements View {
         alarms.tick(nowNanos);
     }
 
-    /** Moves the buttons above the nodes if they do not fit next to them. */
+    /** Moves the buttons above the list of cluster nodes if they do not fit next to that list. */
     private void placeTools() {
         double width = tools.getChildren().stream()
                 .mapToDouble(tool -> Math.ceil(tool.prefWidth(-1) + tools.getHgap()))
@@ -151,8 +155,8 @@ public final class OverviewView extends BorderPane implements View {
     }
 
     /**
-     * Positions the charts. They fill the view while there are no findings, and otherwise move next to or below the
-     * active findings.
+     * Positions the charts. They fill the view while no problems are listed, and otherwise move next to or below the
+     * active problems.
      */
     private void placeCharts() {
         double em = alarmsSwitch.getFont().getSize();

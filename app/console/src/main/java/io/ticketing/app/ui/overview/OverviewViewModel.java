@@ -18,8 +18,8 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.value.ObservableValue;
 
 /**
- * Holds the situation that the overview, the wall display, the notices and the incident page share. Use it only on the
- * JavaFX thread.
+ * Holds the snapshot of the server's condition that the overview, the full-screen wall display, the pop-up notices and
+ * the incident report share. Use it only on the JavaFX thread.
  */
 public final class OverviewViewModel {
     private final InsightSource source;
@@ -48,7 +48,7 @@ public final class OverviewViewModel {
         this.snapshot = read();
     }
 
-    /** Returns the current situation, which is the same object until something changes. */
+    /** Returns the current snapshot of the server's condition, which is the same object until something changes. */
     public OverviewSnapshot situation() {
         return snapshot;
     }
@@ -64,7 +64,7 @@ public final class OverviewViewModel {
         refresh();
     }
 
-    /** Builds a new situation if its sources have changed. Otherwise the call is cheap. */
+    /** Builds a new snapshot if the data behind it has changed. Otherwise the call is cheap. */
     public void refresh() {
         long nowNanos = now.get().nowNanos();
         boolean standsStill = nowNanos == refreshedNanos;
@@ -75,8 +75,8 @@ public final class OverviewViewModel {
     }
 
     /**
-     * Returns whether the situation matches the newest data exactly. The data for a paused moment arrives in parts, and
-     * no later update would correct a partial situation.
+     * Returns whether the snapshot matches the newest data exactly. While a replay is paused, the data for that moment
+     * arrives in several pieces, and no later update would correct a snapshot built from only some of them.
      */
     @SuppressWarnings("ReferenceEquality") // The values are large, and are the same objects while unchanged.
     private boolean isExactlyOf(long nowNanos) {
@@ -85,15 +85,15 @@ public final class OverviewViewModel {
                 && snapshot.insight().activity() == source.newest().activity();
     }
 
-    /** Builds a new situation unconditionally. */
+    /** Builds a new snapshot unconditionally. */
     public void update() {
         language = Locale.getDefault();
         snapshot = read();
     }
 
     /**
-     * Returns whether the situation is recent enough. Statistics and findings are computed once per second, which is as
-     * fast as anyone can read them.
+     * Returns whether the snapshot is recent enough. Statistics and the diagnosis are computed once per second, which
+     * is as fast as anyone can read them.
      */
     @SuppressWarnings("ReferenceEquality") // The diagnosis is large, and is the same object while unchanged.
     private boolean isCurrent() {

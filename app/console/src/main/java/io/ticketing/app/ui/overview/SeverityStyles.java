@@ -10,7 +10,10 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignI;
 
-/** Maps each severity and each verdict tone to its own icon, and to a pseudo-class that sets its color. */
+/**
+ * Maps each severity of a problem, and each level of the server's overall assessment, to an icon and to a pseudo-class
+ * that sets the color.
+ */
 final class SeverityStyles {
     private SeverityStyles() {}
 

@@ -36,8 +36,8 @@ final class TileGrid extends VBox {
     }
 
     /**
-     * Adjusts the number of columns. Call it on a tick, because a change during a layout pass would not reach the
-     * parents.
+     * Adjusts the number of columns. Call it from the periodic refresh, because a change during a layout pass would not
+     * reach the parents.
      */
     void fit(int maxColumns) {
         int fitting = getWidth() > 0

@@ -24,7 +24,7 @@ public record Verdict(VerdictLevel level, String headline, String scope, String 
     private static final long MIN_OBSERVATION_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Texts texts = Texts.forPackageOf(Verdict.class);
 
-    /** The level of a verdict, which determines its icon and color. */
+    /** The level of the server's overall assessment, which determines its icon and color. */
     public enum VerdictLevel {
         CRITICAL,
         WARNING,

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignF;
 
 /**
- * The wall display, which shows the findings and the charts full screen so that they can be read from across a room. It
- * has its own window, so the console stays usable on another screen.
+ * The wall display, which shows the diagnosed problems and the charts full screen so that they can be read from across
+ * a room. It has its own window, so the console stays usable on another screen.
  */
 final class WallDisplay extends VBox {
     /** The display is laid out for a screen of this size in pixels, and scaled to the actual screen. */
@@ -62,7 +62,7 @@ final class WallDisplay extends VBox {
         getChildren().addAll(bar, headline, findings, charts);
     }
 
-    @SuppressWarnings("ReferenceEquality") // The situation is large, and is the same object while unchanged.
+    @SuppressWarnings("ReferenceEquality") // The snapshot is large, and is the same object while unchanged.
     private void refresh(OverviewSnapshot now) {
         if (now != shown) {
             shown = now;
@@ -79,7 +79,10 @@ final class WallDisplay extends VBox {
                 now.diagnosis().active().size() > 1 ? ActivityCharts.Metric.values().length : COLUMNS_OF_LARGE_CHARTS);
     }
 
-    /** Opens the wall display on the console's screen. See {@link OverviewView} for {@code dress}. */
+    /**
+     * Opens the wall display on the console's screen. {@code dress} applies the console's theme to the display's scene,
+     * scaled by the given percentage.
+     */
     static void show(Window console, OverviewViewModel model, OverviewRoutes routes, ObjIntConsumer<Scene> dress) {
         Stage stage = new Stage();
         WallDisplay wall = new WallDisplay(model.situation(), routes, stage::close);

@@ -12,8 +12,8 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
 /**
- * Shows as many findings as fit on the wall display, and lists the rest in one line, because nobody scrolls a wall
- * display.
+ * Shows as many findings (diagnosed problems) as fit on the full-screen wall display, and lists the rest in one line,
+ * because nobody scrolls a wall display.
  */
 final class WallFindings extends VBox {
     private static final int MAX_CARDS = 6;
@@ -54,14 +54,16 @@ final class WallFindings extends VBox {
                 .map(finding -> (formatter.title(finding) + " " + KeyText.escaped(finding.subject())).strip())
                 .toList();
         setVisible(!findings.isEmpty());
-        // A few findings leave the remaining space to the charts. Many findings take all that the charts can spare.
+        // With few problems listed, the charts get the remaining space. With many, the list takes all the space that
+        // the charts can spare.
         boolean areFew = findings.size() <= FEW;
         setPrefHeight(areFew ? USE_COMPUTED_SIZE : 0);
         setVgrow(this, areFew ? Priority.NEVER : Priority.ALWAYS);
     }
 
     /**
-     * Shows as many cards as fit. Call it on a tick, because a change during a layout pass would not reach the parents.
+     * Shows as many cards as fit. Call it from the periodic refresh, because a change during a layout pass would not
+     * reach the parents.
      */
     void fit() {
         int count = 0;

@@ -7,16 +7,19 @@ import io.ticketing.app.words.Texts;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Explains in a few sentences whether a pattern's lease is long enough or needlessly long. */
+/**
+ * Explains in a few sentences whether the lease used for a key pattern (such as {@code order:*}) is long enough or
+ * needlessly long.
+ */
 final class LeaseAdviceFormatter {
     private final Texts texts = Texts.forPackageOf(LeaseAdviceFormatter.class);
 
-    /** Returns the answer in one sentence. */
+    /** Returns one sentence on whether the lease suits how long the keys are held. */
     String answer(PatternSummary row) {
         return texts.text("answer." + row.fit());
     }
 
-    /** Returns the evidence for the answer, followed by advice. */
+    /** Returns the evidence on whether the lease suits how long the keys are held, followed by advice. */
     String reasons(PatternSummary row) {
         List<String> sentences = new ArrayList<>();
         if (row.longestLease() > 0) {

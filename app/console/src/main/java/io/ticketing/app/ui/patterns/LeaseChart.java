@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Draws a pattern's hold times and its lease as bars on one scale. The part of a hold that exceeds the lease has the
- * alarm color.
+ * Draws the hold times and the lease of a key pattern (such as {@code order:*}) as bars on one scale. The part of a
+ * hold that exceeds the lease has the alarm color.
  */
 final class LeaseChart {
     static final double HEIGHT_EMS = 11;

@@ -20,8 +20,8 @@ import javafx.scene.layout.VBox;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignK;
 
 /**
- * Shows whether the selected pattern's lease fits, charts its hold times against the lease, and links to its keys. Use
- * it only on the JavaFX thread.
+ * Shows whether the lease of the selected key pattern (such as {@code order:*}) suits its hold times, charts the hold
+ * times against the lease, and links to the matching keys. Use it only on the JavaFX thread.
  */
 final class LeasePane extends HBox {
     private final Texts texts = Texts.forPackageOf(LeasePane.class);
@@ -56,7 +56,7 @@ final class LeasePane extends HBox {
     }
 
     /**
-     * Shows a pattern.
+     * Shows a key pattern, such as {@code order:*}.
      *
      * @param row the pattern's statistics, or empty if it has none in the chosen time window
      */

@@ -28,7 +28,10 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignI;
 
-/** Lists the key patterns, and shows for each whether its lease is long enough or needlessly long. */
+/**
+ * Lists the key patterns (such as {@code order:*}), and shows for each whether its lease is long enough or needlessly
+ * long.
+ */
 public final class PatternsView extends BorderPane implements View {
     private final Texts texts = Texts.forPackageOf(PatternsView.class);
     private final PatternsViewModel model;
@@ -42,8 +45,8 @@ public final class PatternsView extends BorderPane implements View {
     /**
      * Creates the view.
      *
-     * @param showKeys shows the keys of a pattern
-     * @param connect the action of the button in the empty view
+     * @param showKeys shows the keys that match a pattern
+     * @param connect runs when the user presses the button that is shown while no server is chosen
      */
     public PatternsView(PatternsViewModel model, WindowClocks clocks, Consumer<KeyPattern> showKeys, Runnable connect) {
         this.model = model;
@@ -108,8 +111,8 @@ public final class PatternsView extends BorderPane implements View {
     }
 
     /**
-     * Passes the prefixes from the table of names to the statistics. Call it on every tick, even while this view is
-     * hidden.
+     * Passes the key prefixes that the user has assigned to services to the statistics, which group keys by them. Call
+     * it on every periodic refresh, even while this view is hidden.
      */
     public void followNames() {
         model.followNames();

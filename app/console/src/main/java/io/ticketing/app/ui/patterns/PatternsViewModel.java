@@ -20,8 +20,8 @@ import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 
 /**
- * Holds the sorted patterns and the selected one. Rows are updated in place, and are not sorted while the user
- * interacts with the table. Use this class only on the JavaFX thread.
+ * Holds the sorted key patterns (such as {@code order:*}) and the selected one. Rows are updated in place, and are not
+ * sorted while the user interacts with the table. Use this class only on the JavaFX thread.
  */
 public final class PatternsViewModel {
     static final String DEFAULT_SORT_COLUMN = "VERDICT";
@@ -45,8 +45,8 @@ public final class PatternsViewModel {
     }
 
     /**
-     * Passes the prefixes from the table of names to the statistics if they have changed. Findings also refer to
-     * patterns, so this runs whichever view is open.
+     * Passes the key prefixes that the user has assigned to services to the statistics, if the prefixes have changed.
+     * Diagnosed problems also refer to the resulting key patterns, so this runs whichever view is open.
      */
     public void followNames() {
         List<String> next = lookup.prefixes();
@@ -64,7 +64,10 @@ public final class PatternsViewModel {
         return window;
     }
 
-    /** Chooses a pattern, or none. The pattern stays chosen while it has no row, and is selected when it gets one. */
+    /**
+     * Chooses a key pattern, or none. The pattern stays chosen while it has no table row, and is selected when it gets
+     * one.
+     */
     void choose(Optional<KeyPattern> pattern) {
         chosen = pattern;
     }

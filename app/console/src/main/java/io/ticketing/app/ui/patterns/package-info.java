@@ -1,4 +1,6 @@
-/** The view of key patterns, which compares their holds with their leases. */
+/**
+ * The view of key patterns (such as {@code order:*}), which compares how long their keys are held with their leases.
+ */
 @NullMarked
 package io.ticketing.app.ui.patterns;
 

@@ -60,7 +60,7 @@ public final class ComparisonViewModel implements AutoCloseable {
         return comparison.map(both -> List.of(both.first(), both.second()));
     }
 
-    /** Returns the flaws found in the second file. */
+    /** Returns the defects found in the second recording. */
     List<RecordingDefect> flawsOfOther() {
         return comparison.map(Comparison::flawsOfSecond).orElse(List.of());
     }

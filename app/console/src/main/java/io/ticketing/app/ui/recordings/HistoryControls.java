@@ -28,7 +28,8 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
 /**
- * The history controls in the top bar: a menu that goes back in time, and a button that copies a link to what is shown.
+ * The controls in the top bar for going back in time: a menu of earlier times at which to show the server, and a button
+ * that copies a link to what is shown.
  */
 public final class HistoryControls extends HBox {
     private static final List<Integer> MINUTES = List.of(1, 5, 15, 60);
@@ -62,7 +63,7 @@ public final class HistoryControls extends HBox {
         tick();
     }
 
-    /** Updates the controls, which show whether history is being loaded. */
+    /** Updates the controls, which show whether an earlier state of the server is being loaded. */
     public void tick() {
         setVisible(model.live().target().isPresent());
         menu.setText(texts.text(model.isLoading() ? "past.loading" : "past.back"));

@@ -18,8 +18,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a window back to a moment in its server's history, and returns it to live data. Use this class only on the
- * JavaFX thread.
+ * Makes a window show its server as it was at an earlier time, using the history that the server stores, and returns
+ * the window to live data. Use this class only on the JavaFX thread.
  */
 public final class HistoryViewModel {
     private final Texts texts = Texts.forPackageOf(HistoryViewModel.class);
@@ -30,18 +30,17 @@ public final class HistoryViewModel {
     private boolean isLoading;
     private @Nullable Linked linked;
 
-    /** The window that shows either history or live data. */
+    /** The window that shows either an earlier state of the server or live data. */
     public interface Display {
         /**
-         * Shows the target's history instead of the current content. The display must close the replay when it is done
-         * with it.
+         * Shows a replay of the given server's stored history instead of the current content. The display must close
+         * the replay when it no longer needs it.
          */
         void showHistory(HistoryReplay history, Target target, Optional<Key> key);
 
         /** Shows live data, and selects the key if there is one. */
         void showLive(Optional<Key> key);
 
-        /** Shows a notice. */
         void showNotice(String notice);
     }
 
@@ -52,7 +51,10 @@ public final class HistoryViewModel {
         this.fx = fx;
     }
 
-    /** Takes the live state. */
+    /**
+     * Receives the server's current state. Switching to another server returns the window to live data, and a pending
+     * link is opened once its server is connected.
+     */
     public void accept(ConsoleState state) {
         if (!state.target().equals(live.target())) {
             returnToNow();
@@ -70,17 +72,17 @@ public final class HistoryViewModel {
         }
     }
 
-    /** Goes to the link's key and time as soon as its server is connected. */
+    /** Goes to the key and the time in a {@code ticketing://} link, as soon as the link's server is connected. */
     public void follow(Target target, ProfileLink link) {
         linked = new Linked(target, link);
     }
 
-    /** Returns the live state. Any thread may call it. */
+    /** Returns the console's current state, even while the window shows an earlier time. Any thread may call it. */
     public ConsoleState live() {
         return live;
     }
 
-    /** Returns how far back the history reaches, or empty if no history can be read now. */
+    /** Returns how far back the server's stored history reaches, or empty if no history can be read now. */
     Optional<Duration> reach() {
         return live.nodes().all().stream()
                 .filter(NodeState::offersHistory)
@@ -93,8 +95,8 @@ public final class HistoryViewModel {
     }
 
     /**
-     * Loads and shows the given moment, unless another one is being loaded. If that fails, the key is shown live and a
-     * notice gives the reason.
+     * Loads and shows the server as it was at the given time, unless another time is being loaded. If loading fails,
+     * the key is shown with live data and a notice gives the reason.
      */
     public void goTo(Instant moment, Optional<Key> key) {
         if (isLoading) {
@@ -129,7 +131,7 @@ public final class HistoryViewModel {
         }
     }
 
-    /** Returns to live data, and abandons any moment that is being loaded. */
+    /** Returns to live data, and abandons any earlier state that is being loaded. */
     public void returnToNow() {
         newestRequest++;
         isLoading = false;

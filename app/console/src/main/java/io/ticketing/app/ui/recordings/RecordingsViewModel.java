@@ -63,7 +63,7 @@ public final class RecordingsViewModel {
         return connected.getReadOnlyProperty();
     }
 
-    /** Takes the changes since the last frame. */
+    /** Updates whether a server is selected. */
     public void accept(Frame frame) {
         connected.set(frame.state().target().isPresent());
     }

@@ -34,7 +34,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
  * controls.
  */
 public final class ReplayBar extends VBox {
-    /** The banner mentions loading only after this many ticks, which is a quarter of a second. */
+    /** The banner mentions loading only after this many periodic refreshes, which take a quarter of a second. */
     private static final int SHORT_TICKS = 5;
 
     private final Texts texts = Texts.forPackageOf(ReplayBar.class);

@@ -49,7 +49,7 @@ public final class ReplayViewModel {
         speed.addListener((_, _, wanted) -> player.setSpeed(wanted));
     }
 
-    /** Returns the facts about the recording that is replayed. */
+    /** Returns the metadata of the recording that is replayed. */
     public RecordingMetadata recorded() {
         return recorded;
     }

@@ -1,4 +1,4 @@
-/** Makes, replays and compares recordings, and navigates the server's history. */
+/** Makes, replays and compares recordings, and shows a server as it was at an earlier time. */
 @NullMarked
 package io.ticketing.app.ui.recordings;
 

@@ -11,8 +11,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * One field of a frame, with its bytes and their meaning, as {@code docs/wire.md} specifies. Bytes that do not fit the
- * layout form a final field called "rest", so that no byte is omitted.
+ * One field of a protocol frame, with its bytes and their meaning, as {@code docs/wire.md} specifies. Bytes that do not
+ * fit the layout form a final field called "rest", so that no byte is omitted.
  *
  * @param bytes the field's bytes, which must not be modified
  */

@@ -16,7 +16,7 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/** Shows the bytes of one frame field by field, each with its name and decoded value. */
+/** Shows the bytes of one protocol frame field by field, each with its name and decoded value. */
 public final class FrameLine extends HBox {
     /** The width taken by padding, gaps and a scroll bar. */
     private static final double MARGIN_WIDTH = 44;

@@ -15,12 +15,12 @@ public final class RequestStatusFormatter {
 
     private final NameLookup lookup;
 
-    /** Creates a formatter that uses the given names for holders. */
+    /** Creates a formatter that shows keys and holders with the service and host names from {@code lookup}. */
     public RequestStatusFormatter(NameLookup lookup) {
         this.lookup = lookup;
     }
 
-    /** Returns a sentence without a final period or, for a batch, several complete sentences. */
+    /** Returns a sentence without a final period or, for a batch of force releases, several complete sentences. */
     public String of(RequestStatus status) {
         return switch (status) {
             case RequestStatus.Running _ -> texts.text("status.running");
@@ -69,7 +69,7 @@ public final class RequestStatusFormatter {
         return status instanceof RequestStatus.Released ? texts.text("status.released.briefly") : of(status);
     }
 
-    /** Returns the request's key and, for a batch, the number of further locks. */
+    /** Returns the request's key and, for a batch of force releases, the number of further locks. */
     public String subjectOf(RequestEntry entry) {
         int others = entry.parts().size() - 1;
         String key = lookup.key(entry.key());

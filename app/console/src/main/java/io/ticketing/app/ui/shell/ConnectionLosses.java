@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Decides which connection losses deserve a notice. A loss is reported once it has lasted for a second, and only once,
- * however often reconnecting fails. Losing all nodes counts as one loss, so a machine that slept or changed its network
- * causes few notices or none.
+ * Decides which connection losses deserve a pop-up notice. A loss is reported once it has lasted for a second, and only
+ * once, however often reconnecting fails. Losing all nodes counts as one loss, so a machine that slept or changed its
+ * network causes few notices or none.
  */
 final class ConnectionLosses {
     static final long LASTING_NANOS = 1_000_000_000L;
@@ -43,7 +43,7 @@ final class ConnectionLosses {
 
     private record Open(Loss loss, long sinceNanos, boolean isReported) {}
 
-    /** Updates the open losses from the current state. */
+    /** Updates the ongoing connection losses from the console's current state. */
     void update(ConsoleState state, long nowNanos) {
         if (!state.target().equals(target)) {
             target = state.target();
@@ -55,7 +55,10 @@ final class ConnectionLosses {
         updateNodes(state.nodes(), nowNanos);
     }
 
-    /** Updates the losses of the link. A connection attempt in progress neither starts nor ends a loss. */
+    /**
+     * Records whether the connection to the server, or to the cluster's leader, is lost. A connection attempt in
+     * progress neither starts nor ends a loss.
+     */
     private void updateLink(ConsoleState state, long nowNanos) {
         switch (state.link()) {
             case Link.Live _ -> {

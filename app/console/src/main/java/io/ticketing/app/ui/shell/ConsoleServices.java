@@ -27,14 +27,14 @@ import java.util.function.Supplier;
  * The dependencies of a console window.
  *
  * @param servers manages the saved servers and connects to them
- * @param names the services behind the displayed keys and addresses
+ * @param names the services that the displayed keys and addresses belong to
  * @param documents the directory for files that are saved without asking for a location
- * @param intents executes the operator's intents
+ * @param intents executes the operator's commands, such as connect or release
  * @param worker filters and sorts the keys
  * @param fx runs tasks on the JavaFX thread
- * @param owners generates the owners of acquire requests
- * @param drill the model of drills
- * @param source the statistics and findings derived from the events
+ * @param owners generates the owner (an id chosen by the client) of each acquire request
+ * @param drill the model of drills (failover tests)
+ * @param source the statistics and diagnosed problems derived from the events
  * @param alarms the alarms for exceeded thresholds
  * @param audit the log of what operators did
  * @param archive the events stored on disk
@@ -80,9 +80,9 @@ public record ConsoleServices(
     }
 
     /**
-     * Saves the last hour, or the displayed recording, in the background, and overwrites an existing file. Any thread
-     * may call it. If it fails, for example because the server keeps no history, {@code Problem.from} extracts the
-     * reason.
+     * Saves the server's last hour, or the displayed recording, as a recording file in the background. An existing file
+     * is overwritten. Any thread may call this method. If saving fails, for example because the server stores no
+     * history, {@code Problem.from} extracts the reason.
      */
     CompletableFuture<Void> saveLastHour(Path file) {
         return switch (recordings) {
@@ -94,7 +94,10 @@ public record ConsoleServices(
         };
     }
 
-    /** Cancels any connection attempt in progress, and then starts a sandbox or disconnects, as the intent says. */
+    /**
+     * Cancels any connection attempt in progress, and then executes the given command, which starts a local server or
+     * cluster or disconnects.
+     */
     void switchServer(Intent intent) {
         servers.cancel();
         intents.accept(intent);
@@ -103,7 +106,8 @@ public record ConsoleServices(
     /** Returns the displayed time. */
     ClockMapping now() {
         long nanos = clocks.shownNanos();
-        // Derive both from one reading, because after a replay jumps, its wall clock catches up only at the next tick.
+        // Derive the monotonic and the wall-clock time from one reading, because after a replay jumps, its wall clock
+        // catches up only at the next refresh.
         return new ClockMapping(
                 nanos,
                 recordings instanceof WindowMode.ReplayMode mode
@@ -111,7 +115,9 @@ public record ConsoleServices(
                         : recordings.wall().millis());
     }
 
-    /** Returns whether the window shows a recording or history, where no actions are possible. */
+    /**
+     * Returns whether the window shows a recording or an earlier state of the server, where no actions are possible.
+     */
     boolean isReplay() {
         return recordings.isReplay();
     }

@@ -30,7 +30,10 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
-/** The root of the console's window. It assembles the window's parts and forwards each frame and tick to them. */
+/**
+ * The root of the console's window. It assembles the bars and views, and forwards each batch of state changes and each
+ * periodic refresh to them.
+ */
 public final class ConsoleWindow extends BorderPane {
     private final Texts texts = Texts.forPackageOf(ConsoleWindow.class);
     private final ConsoleServices services;
@@ -52,7 +55,7 @@ public final class ConsoleWindow extends BorderPane {
     private final PaletteCommands commands;
     private ConsoleState state = ConsoleState.EMPTY;
 
-    /** Creates the window's content, which has no server until the first frame arrives. */
+    /** Creates the window's content, which shows no server until {@link #accept} is first called. */
     public ConsoleWindow(ConsoleServices given) {
         Theming.applyBase(given.settings().current().theme());
         this.services = given.boundTo(() -> state.target());
@@ -85,7 +88,8 @@ public final class ConsoleWindow extends BorderPane {
                 services.isReplay());
         this.keysPage = new KeysPage(services, navigation, actions, layouts);
         this.dialogs = dialogs();
-        // The names file gets its own thread, because a shared directory may hang and must not block the worker.
+        // The file of service names gets its own thread, because a shared directory may hang and must not block the
+        // worker.
         this.names = new NamesViewModel(
                 services.settings(),
                 services.names(),
@@ -171,7 +175,7 @@ public final class ConsoleWindow extends BorderPane {
         return scene == null ? null : scene.getWindow();
     }
 
-    /** Shows the changes since the last frame. */
+    /** Shows the state changes that have arrived since the previous call. */
     public void accept(Frame frame) {
         if (state.target().isPresent()
                 && !state.target()
@@ -288,7 +292,7 @@ public final class ConsoleWindow extends BorderPane {
         return navigation.keys();
     }
 
-    /** Returns the statistics and findings that the views show. */
+    /** Returns the source of the statistics and diagnosed problems that the views show. */
     public InsightSource insights() {
         return services.source();
     }

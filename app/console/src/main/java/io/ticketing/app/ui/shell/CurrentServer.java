@@ -6,8 +6,8 @@ import io.ticketing.app.ui.connect.PromptFormatter;
 import java.util.Optional;
 
 /**
- * Tracks the server that a window is connected to, and updates what depends on it: the layout, the profile's color and
- * the view to open next. Use this class only on the JavaFX thread.
+ * Tracks the server that a window is connected to, and updates what depends on that server: the layout, the color of
+ * the top bar's stripe and the view to open next. Use this class only on the JavaFX thread.
  */
 final class CurrentServer {
     private final ServerLayouts layouts;
@@ -42,7 +42,8 @@ final class CurrentServer {
     }
 
     /**
-     * Switches to the given target. Returns whether it was newly chosen, which includes choosing the same server again.
+     * Switches to the given server. Returns whether the user has just chosen it, which includes choosing the same
+     * server again.
      */
     @SuppressWarnings("ReferenceEquality")
     boolean moveTo(Optional<Target> next) {

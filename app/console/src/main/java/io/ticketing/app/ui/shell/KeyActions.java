@@ -44,7 +44,7 @@ final class KeyActions {
     private final ReadOnlyStringWrapper forceOff = new ReadOnlyStringWrapper("");
     private final ReadOnlyStringWrapper clientOff = new ReadOnlyStringWrapper("");
     private final ReadOnlyStringWrapper acquireOff = new ReadOnlyStringWrapper("");
-    /** Whether the window shows a recording or history, where no action is possible. */
+    /** Whether the window shows a recording or an earlier state of the server, where no action is possible. */
     private final boolean isReplay;
 
     KeyActions(
@@ -160,7 +160,7 @@ final class KeyActions {
         return keys.marked().countProperty().get() > 1;
     }
 
-    /** Selects the key and asks whether to release it, unless another token holds it by now. */
+    /** Selects the key and asks whether to release it, unless the key is no longer held with the given token. */
     void forceReleaseOf(Key key, long seenToken) {
         keys.reveal(key);
         if (selectedRow()
@@ -171,7 +171,7 @@ final class KeyActions {
         }
     }
 
-    /** Asks whether to release exactly these keys, each with the token in its given state. */
+    /** Asks whether to release exactly these keys, each only with the token that holds it in {@code seen}. */
     void forceReleaseAll(List<ReportedKey> seen) {
         if (!isReplay) {
             dialogs.askAboutAll(List.copyOf(seen).stream());

@@ -126,8 +126,8 @@ final class KeysPage implements View {
     }
 
     /**
-     * Shows only the given keys, regardless of the filter, and selects the first. A chip with the title leads back to
-     * all keys.
+     * Shows only the given keys, regardless of the filter, and selects the first. A button labeled with the title leads
+     * back to all keys.
      *
      * @param keys selects the keys; it is called on a worker thread
      */

@@ -62,7 +62,10 @@ record Navigation(
         }
     }
 
-    /** Moves the whole window to the given time of its displayed clock, and selects the key if there is one. */
+    /**
+     * Makes the whole window show the given earlier time, which is on the window's monotonic clock, and selects the key
+     * if there is one.
+     */
     void showAt(Optional<Key> key, long atNanos) {
         if (services.recordings() instanceof WindowMode.ReplayMode mode) {
             mode.model().moveTo(atNanos);

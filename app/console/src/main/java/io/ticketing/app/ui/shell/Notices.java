@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 final class Notices {
     private static final long QUIET_NANOS = 10_000_000_000L;
     /**
-     * The maximum delay of a request's notice. A reply often arrives just before the state and the events that show its
-     * consequences.
+     * The maximum time for which the notice about a finished request waits for details, such as the next holder. A
+     * reply often arrives just before the state and the events that show its consequences.
      */
     private static final long MAX_REQUEST_DELAY_NANOS = 1_000_000_000L;
 

@@ -6,7 +6,10 @@ import io.ticketing.app.settings.SettingsStore;
 import io.ticketing.app.table.KeyColumns;
 import io.ticketing.app.ui.keys.ColumnPreferences;
 
-/** Stores the key table's columns in the settings. Widths are stored as they would be at the default text size. */
+/**
+ * Stores the visibility and width of the key table's columns in the settings. Widths are stored as they would be at the
+ * default text size.
+ */
 final class SavedColumns implements ColumnPreferences {
     private final SettingsStore settings;
     private final ServerLayouts layouts;

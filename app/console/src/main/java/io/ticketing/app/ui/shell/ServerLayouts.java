@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Saves and restores a separate layout for each saved server. All other servers share one layout. Use this class only
- * on the JavaFX thread.
+ * Saves and restores a separate window layout for each saved server. All other servers share one layout. Use this class
+ * only on the JavaFX thread.
  */
 final class ServerLayouts {
     private final SettingsStore settings;
@@ -31,7 +31,10 @@ final class ServerLayouts {
         this.settings = settings;
     }
 
-    /** Registers a part. The part keeps its current arrangement until the server changes. */
+    /**
+     * Registers a part of the window whose arrangement is saved in the layout. The part keeps its current arrangement
+     * until the server changes.
+     */
     void add(Part part) {
         parts.add(part);
     }
@@ -62,7 +65,7 @@ final class ServerLayouts {
         parts.forEach(part -> part.restore().accept(layout));
     }
 
-    /** Saves the current arrangement of all parts. */
+    /** Saves the current arrangement of all registered parts of the window. */
     void saveCurrent() {
         change(layout -> {
             Layout noted = layout;

@@ -23,8 +23,8 @@ record ShortcutHandler(
         Runnable openPalette,
         Optional<ReplayBar> replay) {
     void listenTo(Scene scene) {
-        // A key causes a pressed event and then a typed event. By the second, its command may have moved the focus into
-        // a text field, so the typed event must be consumed too.
+        // A keystroke causes a pressed event and then a typed event. By the second, the command may have moved the
+        // focus into a text field, so the typed event must be consumed too.
         AtomicBoolean wasCommand = new AtomicBoolean();
         scene.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
             wasCommand.set(shortcut(event) || (isFreeLetter(event) && letter(event)));
@@ -40,7 +40,8 @@ record ShortcutHandler(
     }
 
     /**
-     * Returns whether a key may be a single-letter command, which it is not in a text field or with Ctrl, Alt or Meta.
+     * Returns whether a key press may be a single-letter command. It is not one in a text field, or with Ctrl, Alt or
+     * Meta held down.
      */
     private static boolean isFreeLetter(KeyEvent event) {
         return !(event.getTarget() instanceof TextInputControl

@@ -40,7 +40,7 @@ final class SideSplit extends SplitPane {
         }
     }
 
-    /** Saves and restores the divider's position in the layouts, under the given name. */
+    /** Saves and restores the divider's position as part of each server's window layout, under the given name. */
     void persistIn(ServerLayouts layouts, String name) {
         Consumer<Layout> show = layout -> {
             share = layout.splits().getOrDefault(name, share);

@@ -15,8 +15,8 @@ import javafx.application.Application;
 import javafx.scene.Scene;
 
 /**
- * Applies the theme to a window and to everything that opens over it. A theme consists of the base theme, our color
- * tokens for it, and our own rules on top.
+ * Applies the theme to a window and to everything that opens over it. A theme consists of the AtlantaFX base theme, our
+ * CSS color variables for it, and our own rules on top.
  */
 final class Theming {
     private static final String FOLDER = "/io/ticketing/resources/theme/";

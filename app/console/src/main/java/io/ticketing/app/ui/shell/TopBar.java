@@ -35,7 +35,7 @@ final class TopBar extends VBox {
     /**
      * Creates the bar.
      *
-     * @param bell the badge that opens the findings
+     * @param bell the badge that opens the list of diagnosed problems
      */
     TopBar(ConsoleServices services, Views views, Node bell, Supplier<Optional<Key>> selected) {
         this.replay = services.recordings() instanceof WindowMode.ReplayMode mode

@@ -16,9 +16,9 @@ import org.kordamp.ikonli.Ikon;
  *
  * @param id identifies the view for the navigation bar, the shortcuts and the tests
  * @param title the label in the navigation bar
- * @param accept takes the changes since the last frame, even while the view is hidden
+ * @param accept receives each batch of state changes, even while the view is hidden
  * @param tick updates times and picks up new data; it is called only while the view is shown, and before an export
- * @param exports supplies what the view can export, starting with what it shows
+ * @param exports supplies the tables and charts that the view can export, starting with the one that it shows
  */
 public record ViewEntry(
         String id,
@@ -28,7 +28,10 @@ public record ViewEntry(
         Consumer<Frame> accept,
         LongConsumer tick,
         Supplier<List<Exportable>> exports) {
-    /** Returns the exports. Each one refreshes the view first, because a hidden view is not kept up to date. */
+    /**
+     * Returns the view's exportable tables and charts. Exporting one refreshes the view first, because a hidden view is
+     * not kept up to date.
+     */
     Stream<Exportable> exportsAt(LongSupplier nanoTime) {
         return exports.get().stream().map(one -> one.after(() -> tick.accept(nanoTime.getAsLong())));
     }

@@ -44,7 +44,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignR;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignS;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignV;
 
-/** Creates the window's views, each with its exports. */
+/** Creates the window's views, each with the tables and charts that it can export. */
 final class ViewFactory {
     private final Texts texts = Texts.forPackageOf(ViewFactory.class);
     private final ConsoleServices services;

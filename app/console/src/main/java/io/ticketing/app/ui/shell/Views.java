@@ -104,19 +104,22 @@ final class Views {
         all.forEach(entry -> Retranslation.translateTree(entry.view()));
     }
 
-    /** Passes a frame to all views, including hidden ones. */
+    /** Passes a batch of state changes to all views, including hidden ones. */
     void accept(Frame frame) {
         all.forEach(entry -> entry.accept().accept(frame));
     }
 
-    /** Returns the exports of all views, starting with the open view. Each export reads its data when it is run. */
+    /**
+     * Returns the exportable tables and charts of all views, starting with the open view. Each reads its data when it
+     * is exported.
+     */
     List<Exportable> exports(LongSupplier nanoTime) {
         return Stream.concat(open.get().stream(), all.stream().filter(entry -> !isOpen(entry.id())))
                 .flatMap(feature -> feature.exportsAt(nanoTime))
                 .toList();
     }
 
-    /** Passes a tick to the open view. */
+    /** Passes the periodic refresh to the open view. */
     void tick(long nowNanos) {
         open.get().ifPresent(entry -> entry.tick().accept(nowNanos));
     }

@@ -11,10 +11,13 @@ public sealed interface WindowMode {
     /** The window shows live data. It can record that data and open recordings. */
     record LiveMode(RecordingsViewModel model, Optional<HistoryViewModel> history) implements WindowMode {}
 
-    /** The window shows a recording. If {@code mode} is present, the recording is the connected server's history. */
+    /**
+     * The window shows a recording. If {@code history} is present, the recording is a replay of the connected server's
+     * stored history.
+     */
     record ReplayMode(ReplayViewModel model, Optional<HistoryViewModel> history) implements WindowMode {}
 
-    /** Returns the model for navigating the server's history, or empty for a recording from a file. */
+    /** Returns the model for showing the server as it was at an earlier time, or empty for a recording from a file. */
     Optional<HistoryViewModel> history();
 
     /** Returns the wall clock of the displayed time. */
@@ -25,7 +28,9 @@ public sealed interface WindowMode {
         };
     }
 
-    /** Returns whether the window shows a recording or history, where no actions are possible. */
+    /**
+     * Returns whether the window shows a recording or an earlier state of the server, where no actions are possible.
+     */
     default boolean isReplay() {
         return this instanceof ReplayMode;
     }

@@ -11,7 +11,8 @@ import javafx.scene.AccessibleRole;
 import javafx.scene.layout.StackPane;
 
 /**
- * Shows the stage on the screen, and describes it in a sentence for screen readers. Use it only on the JavaFX thread.
+ * Shows the stage (the teaching picture of a lock and its clients), and describes it in a sentence for screen readers.
+ * Use it only on the JavaFX thread.
  */
 public final class StagePane extends StackPane {
     private final Texts texts = Texts.forPackageOf(StagePane.class);
@@ -27,7 +28,9 @@ public final class StagePane extends StackPane {
         getChildren().add(drawing);
     }
 
-    /** Draws the state. Call it on every tick, so that the pane also follows changes of theme and language. */
+    /**
+     * Draws the state. Call it on every periodic refresh, so that the pane also follows changes of theme and language.
+     */
     public void show(StageState state) {
         shown = Optional.of(state);
         ScenarioKey key = state.key();

@@ -17,8 +17,9 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Draws the stage, the teaching picture of one lock, as large as the space allows. The queue is on the left, the key
- * and its holder are inside the ring of the lease, the resource is on the right, and bystanders are in the lower
- * corners. Everything that does not fit is listed below.
+ * and its holder are inside a ring that shows the remaining lease, and the protected resource is on the right.
+ * Bystanders (clients that neither hold nor wait) are in the lower corners. Everything that does not fit is listed
+ * below.
  */
 public final class StageRenderer {
     private static final double HEIGHT = 450;
@@ -50,7 +51,7 @@ public final class StageRenderer {
         this.sketch = new StageSketch(target, columns * COLUMN, height(count, columns));
     }
 
-    /** Draws the state into the sketch, in the current language. Any thread may call it. */
+    /** Draws the picture of the lock into the builder, in the current language. Any thread may call it. */
     public static void draw(DrawingBuilder builder, StageState state) {
         StageRenderer stage = new StageRenderer(builder, state);
         stage.keyAndClock();
@@ -160,8 +161,8 @@ public final class StageRenderer {
     }
 
     /**
-     * Draws the arrow of a write, from the holder or from the first bystander's position. The arrow of a refused write
-     * ends in a cross.
+     * Draws the arrow of a write to the protected resource. It starts at the holder or, if the writer neither holds nor
+     * waits, in the lower right corner. The arrow of a refused write ends in a cross.
      */
     private void arrow(WriteResult write, ThemeColour colour) {
         String writer = write.step().actor();
@@ -191,8 +192,8 @@ public final class StageRenderer {
     }
 
     /**
-     * Returns a bystander's x position. The first takes the right corner and the second the left; the third shares the
-     * left corner and the fourth the right.
+     * Returns the x position of a bystander (a client that neither holds nor waits). The first takes the right corner
+     * and the second the left; the third shares the left corner and the fourth the right.
      */
     private double bystanderX(int place) {
         double fromMiddle = sharesCorner(place) ? SIDE_X + (place < 2 ? -80 : 80) : SIDE_X;
@@ -203,7 +204,10 @@ public final class StageRenderer {
         return state.bystanders().size() > (place == 1 || place == 2 ? 2 : 3);
     }
 
-    /** Returns the bystanders with the writer first, so that the writer appears below the resource. */
+    /**
+     * Returns the bystanders (clients that neither hold nor wait). The one that writes to the protected resource comes
+     * first, so that it appears below the resource.
+     */
     private static List<Person> bystandersOf(StageState state) {
         String writer = state.resource()
                 .flatMap(StageState.Resource::write)

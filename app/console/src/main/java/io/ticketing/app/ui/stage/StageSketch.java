@@ -5,8 +5,8 @@ import io.ticketing.app.drawing.DrawingElement;
 import io.ticketing.app.drawing.ThemeColour;
 
 /**
- * Draws the shapes of the stage in the stage's own units, scaled to fill a sketch. The x coordinate is measured from
- * the center and y from the top.
+ * Draws the shapes of the teaching picture of a lock. Coordinates are in the picture's own units, which are scaled to
+ * fill the drawing. The x coordinate is measured from the center and y from the top.
  */
 final class StageSketch {
     /** The text size of labels. In a window of 1280 by 800 pixels it matches the controls at 200%. */
@@ -39,7 +39,10 @@ final class StageSketch {
                 pixelX(x), pixelY(y), cut(text, room / (LETTER_EMS * SMALL)), colour, size * scale, false));
     }
 
-    /** Draws bold, centered text. If that would have to be smaller than a note, it is drawn as a note. */
+    /**
+     * Draws bold, centered text. If the text would have to be smaller than a label to fit, {@link #note} draws it in
+     * normal weight instead.
+     */
     void heading(double x, double y, String text, ThemeColour colour, double size, double room) {
         double fitting = Math.floor(room / (BOLD_LETTER_EMS * Math.max(1, text.length())));
         if (fitting < LABEL) {

@@ -23,7 +23,9 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignL;
 
-/** The bar at the top of the window, which shows the server, the health of the link and the age of the data. */
+/**
+ * The bar at the top of the window, which shows the server, the health of the connection to it and the age of the data.
+ */
 public final class ConnectionBar extends VBox {
     /**
      * A bar narrower than this always has two lines, whatever its content, so that a new alarm does not move the rows
@@ -96,7 +98,7 @@ public final class ConnectionBar extends VBox {
         stripe.setVisible(!styleClass.endsWith("none"));
     }
 
-    /** Sets whether the window shows a recording, in which case the link is not described as live. */
+    /** Sets whether the window shows a recording, in which case the connection is not described as live. */
     public void setReplay(boolean past) {
         isReplay = past;
     }
@@ -133,7 +135,7 @@ public final class ConnectionBar extends VBox {
                 - (state.link() instanceof Link.NoLeader none ? Math.min(none.sinceNanos(), asOfNanos) : asOfNanos));
     }
 
-    /** Shows a different icon for each link status, so that color is not the only cue. */
+    /** Shows a different icon for each connection status, so that color is not the only cue. */
     private void showSign(Link now) {
         sign.setIconCode(
                 switch (now) {

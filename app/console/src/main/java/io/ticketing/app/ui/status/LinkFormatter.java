@@ -7,7 +7,10 @@ import io.ticketing.app.words.Formats;
 import io.ticketing.app.words.Texts;
 import io.ticketing.client.ConnectionState;
 
-/** Formats the status of the observer link and of the client connection. */
+/**
+ * Formats the status of the console's two connections: the observer link, which receives the server's state, and the
+ * client connection, which sends requests.
+ */
 public final class LinkFormatter {
     private final Texts texts = Texts.forPackageOf(LinkFormatter.class);
 
@@ -30,7 +33,7 @@ public final class LinkFormatter {
                 .orElseGet(() -> texts.text("target.leaderless", name, nodes));
     }
 
-    /** Describes the status of the observer link. */
+    /** Describes the status of the observer link, the connection that receives the server's state. */
     public String link(ConsoleState state, long nowNanos) {
         return switch (state.link()) {
             case Link.None _ -> texts.text("none");

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Assigns bars to lanes so that they do not overlap. In a key's timeline, the holds are in the first lane, because
- * there is only one at a time, and the waits are below. A client's timeline has lanes for each key. This record is
- * immutable.
+ * Assigns the bars of a timeline (holds and waits) to horizontal lanes so that they do not overlap. In a key's
+ * timeline, the holds are in the first lane, because there is only one at a time, and the waits are below. A client's
+ * timeline has lanes for each key. This record is immutable.
  *
  * @param keys for a client's timeline, an entry per lane; a key appears at the first of its lanes
  * @param leftOut the number of bars that got no lane
@@ -22,7 +22,10 @@ record Lanes(List<PlacedBar> bars, List<Optional<Key>> keys, int leftOut) {
     static final Lanes NONE = new Lanes(List.of(), List.of(), 0);
     private static final int MAX_LANES = 1_000;
 
-    /** Returns the bars that overlap the span, sorted by start time. A bar that has not ended extends to now. */
+    /**
+     * Returns the bars (holds and waits) that overlap the given time range, sorted by start time. A bar that has not
+     * ended extends to now.
+     */
     static List<LockSpan> within(List<LockSpan> bars, Span span, long nowNanos) {
         List<LockSpan> visible = new ArrayList<>();
         for (LockSpan bar : bars) {
@@ -36,7 +39,7 @@ record Lanes(List<PlacedBar> bars, List<Optional<Key>> keys, int leftOut) {
     }
 
     /**
-     * Assigns lanes to the bars.
+     * Assigns a horizontal lane of the timeline to each bar (a hold or a wait).
      *
      * @param visible the bars, sorted by start time
      */

@@ -19,7 +19,7 @@ final class QueueDepth {
     private record Step(long atNanos, int change) {}
 
     /**
-     * Computes the depth from the wait bars.
+     * Computes the number of waiters over time from the waits among the timeline's bars.
      *
      * @param unseen the waiters that have no bar
      */
@@ -44,8 +44,8 @@ final class QueueDepth {
     }
 
     /**
-     * Divides the span into equal parts and returns the maximum number of waiters in each, so that no short peak is
-     * lost.
+     * Divides the time range into equal parts and returns the maximum number of waiters in each, so that no short peak
+     * is lost.
      */
     int[] peaks(Span span, int parts) {
         int[] peaks = new int[parts];
@@ -64,7 +64,7 @@ final class QueueDepth {
         return peaks;
     }
 
-    /** Fills the sketch with an area chart of the span, including its scale. */
+    /** Draws the number of waiters in the given time range as an area chart with its scale. */
     void draw(DrawingBuilder builder, Span span, TimelineFormatter formatter) {
         int[] peaks = peaks(span, Math.max(1, (int) builder.width()));
         int highest = Arrays.stream(peaks).max().orElse(0);

@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Formats the bars, gaps and spans of a timeline. */
+/**
+ * Formats the texts of a timeline: its bars (holds and waits), the periods that were not observed, and its time range.
+ */
 final class TimelineFormatter {
     private static final int LAST_DIGITS = 4;
 
@@ -60,7 +62,7 @@ final class TimelineFormatter {
         };
     }
 
-    /** Describes a bar in full, with exact times. */
+    /** Describes a bar (a hold or a wait) in full, with exact times. */
     String exact(LockSpan span, TimelineViewModel model) {
         long end = Lanes.end(span, model.nowNanos());
         String owner = texts.text("owner", Formats.unsigned(span.owner()));
@@ -134,7 +136,7 @@ final class TimelineFormatter {
         return gap.missed() == 0 ? texts.text("gap.outage") : texts.text("gap", Formats.count(gap.missed()));
     }
 
-    /** Returns the explanation to show when the pointer is over a gap. */
+    /** Returns the explanation to show when the pointer is over a period that was not observed. */
     String gapExplained(Gap gap) {
         return gap.missed() == 0 ? texts.text("gap.outage.why") : texts.text("gap.why", gap.missed());
     }

@@ -18,8 +18,9 @@ public final class TimelinePicture {
     private TimelinePicture() {}
 
     /**
-     * Renders a key's timeline up to {@code now}, regardless of what the view shows. It waits for the insights, so do
-     * not call it on the JavaFX thread. Returns empty if they do not answer within ten seconds.
+     * Renders a key's timeline up to {@code now}, regardless of what the view shows. This method waits for
+     * {@code source} to compute the timeline, so do not call it on the JavaFX thread. Returns empty if that takes more
+     * than ten seconds.
      */
     public static Optional<Drawing> of(
             InsightSource source, Key key, long spanNanos, ClockMapping now, NameLookup lookup)
@@ -39,7 +40,8 @@ public final class TimelinePicture {
             }
             return Optional.empty();
         } finally {
-            // The insights track only one subject, so restore the one that the view was showing.
+            // The source computes the timeline of only one key or client at a time, so restore the one that the view
+            // was showing.
             before.ifPresent(subject ->
                     source.query(query -> query.focus().equals(model.subject()) ? query.withFocus(subject) : query));
         }

@@ -54,7 +54,10 @@ final class TimelineRenderer {
                 + 1;
     }
 
-    /** Returns the number of lanes that do not scroll. The holders of a key always stay above the queue. */
+    /**
+     * Returns the number of lanes that do not scroll. The lane with a key's holders always stays above the chart of the
+     * queue.
+     */
     private int fixedLanes() {
         return model.isOfKey() ? 1 : 0;
     }
@@ -219,8 +222,8 @@ final class TimelineRenderer {
     }
 
     /**
-     * Draws work past the end of the lease as a strip along the bottom of the lane, so that the next holder's bar stays
-     * visible behind it.
+     * Draws the time from the end of a lease until the holder's late release, as a strip along the bottom of the lane.
+     * The next holder's bar stays visible behind the strip.
      */
     private void drawOverrun(PlacedBar placed) {
         OptionalLong releasedNanos = placed.span().lateReleaseNanos();
@@ -306,7 +309,7 @@ final class TimelineRenderer {
                 ThemeColour.WAITING);
     }
 
-    /** Returns the gap that is drawn at the given x coordinate. */
+    /** Returns the unobserved period that is drawn at the given x coordinate. */
     Optional<Gap> gapAt(double x) {
         return model.gaps().stream()
                 .filter(gap -> x >= Math.max(left, x(gap.fromNanos()))
@@ -314,7 +317,10 @@ final class TimelineRenderer {
                 .findFirst();
     }
 
-    /** Returns the bar that is drawn at the given point. A strip of work past the lease maps to its expired hold. */
+    /**
+     * Returns the bar (a hold or a wait) that is drawn at the given point. The strip that marks a late release maps to
+     * the hold whose lease expired.
+     */
     Optional<LockSpan> at(double x, double y) {
         return overrunAt(x, y).or(() -> barAt(x, y));
     }
@@ -346,7 +352,7 @@ final class TimelineRenderer {
         return x >= left && y >= depthTop() && y < lanesTop();
     }
 
-    /** Converts an x coordinate to a relative position in the span. */
+    /** Converts an x coordinate to a relative position in the displayed time range: 0 at the start and 1 at the end. */
     double shareAt(double x) {
         return (x - left) / Math.max(1, builder.width() - left);
     }

@@ -46,7 +46,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignM;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignP;
 
-/** Shows the holds and waits over time, for one key or for all keys of one owner. */
+/** Shows the holds and waits over time, for one key or for all keys of one client. */
 public final class TimelineView extends BorderPane implements View {
     private static final double ZOOM = 1.6;
     private static final long DRAW_EVERY_NANOS = 100_000_000L;
@@ -78,8 +78,9 @@ public final class TimelineView extends BorderPane implements View {
      * Creates the view.
      *
      * @param pace the real clock, which limits the redraw rate when there are many bars
-     * @param connect the action of the empty view's button while there is no server
-     * @param findKeys the action of that button with a server, which leads to keys worth inspecting
+     * @param connect runs when the user presses the placeholder's button while no server is chosen
+     * @param findKeys runs when the user presses that button while a server is chosen, and leads to keys worth
+     *     inspecting
      */
     public TimelineView(
             TimelineViewModel model, NameLookup lookup, LongSupplier pace, Runnable connect, Runnable findKeys) {
@@ -198,7 +199,7 @@ public final class TimelineView extends BorderPane implements View {
         isDrawDue = true;
     }
 
-    /** Shows the timeline of the given subject. */
+    /** Shows the timeline of the given key or client. */
     public void show(Subject next) {
         model.show(next);
         boolean isOwner = next instanceof Subject.OfOwner;

@@ -20,13 +20,14 @@ import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.SimpleBooleanProperty;
 
 /**
- * Holds the timeline's subject, its span and whether it follows the present. All times are monotonic, so setting the
- * wall clock changes only the axis labels. Use this class only on the JavaFX thread.
+ * Holds the key or client whose timeline is shown, the displayed time range, and whether that range follows the
+ * present. All times are monotonic, so setting the wall clock changes only the axis labels. Use this class only on the
+ * JavaFX thread.
  */
 public final class TimelineViewModel {
     private static final long SECOND = 1_000_000_000L;
 
-    /** The server counts as silent once the diagnosis has heard nothing from it for this long. */
+    /** The timeline marks an ongoing interruption once no data has arrived from the server for this long. */
     private static final long SILENCE_NANOS = 2 * SECOND;
 
     private static final long FIRST_LENGTH_NANOS = 60 * SECOND;
@@ -44,8 +45,8 @@ public final class TimelineViewModel {
     private long nowNanos;
 
     /**
-     * Creates the model without a subject. {@code moment} supplies wall-clock times until an event has provided the
-     * server's clock.
+     * Creates the model with no key or client chosen. {@code moment} supplies wall-clock times until an event has
+     * provided the server's clock.
      */
     public TimelineViewModel(InsightSource source, Supplier<ClockMapping> moment) {
         this.source = source;
@@ -53,7 +54,7 @@ public final class TimelineViewModel {
         singleWaits.addListener((_, _, _) -> layOut());
     }
 
-    /** Switches to the timeline of the given subject, and follows the present. */
+    /** Switches to the timeline of the given key or client, and follows the present. */
     public void show(Subject next) {
         subject = Optional.of(next);
         following.set(true);
@@ -74,8 +75,8 @@ public final class TimelineViewModel {
     }
 
     /**
-     * Shows the timeline of the typed key, or of the typed owner if {@code isOwner} is set. Returns the error if the
-     * text is invalid.
+     * Shows the timeline of the typed key or, if {@code isOwner} is set, of the typed owner (the id that a client sends
+     * with its acquires). Returns the error if the text is invalid.
      */
     Optional<InputError> showTyped(String text, boolean isOwner) {
         return isOwner ? showOwner(text.strip()) : showKey(KeyText.ofField(text));
@@ -106,7 +107,7 @@ public final class TimelineViewModel {
         return subject;
     }
 
-    /** Returns whether the end of the span follows the present. */
+    /** Returns whether the end of the displayed time range follows the present. */
     public BooleanProperty followingProperty() {
         return following;
     }
@@ -120,7 +121,7 @@ public final class TimelineViewModel {
         return subject.filter(Subject.OfKey.class::isInstance).isPresent();
     }
 
-    /** Returns all holds and waits in the span, whether or not they are drawn individually. */
+    /** Returns all holds and waits in the displayed time range, whether or not they are drawn individually. */
     List<LockSpan> bars() {
         return bars;
     }
@@ -141,7 +142,9 @@ public final class TimelineViewModel {
         return nowNanos;
     }
 
-    /** Returns the newest timeline data. It may not belong to the chosen subject until {@link #isReady} is true. */
+    /**
+     * Returns the newest timeline data. It may not belong to the chosen key or client until {@link #isReady} is true.
+     */
     TimelineSnapshot line() {
         return newest.timeline();
     }
@@ -157,7 +160,7 @@ public final class TimelineViewModel {
                 .toList();
     }
 
-    /** Returns whether the newest data belongs to the chosen subject. */
+    /** Returns whether the newest data belongs to the chosen key or client. */
     boolean isReady() {
         return subject.isPresent() && subject.equals(newest.timeline().subject());
     }
@@ -167,7 +170,10 @@ public final class TimelineViewModel {
         return wallAt().applyAsLong(nanos);
     }
 
-    /** Returns the same conversion as a function, with the offset fixed at its current value. */
+    /**
+     * Returns a function that converts monotonic times to the server's wall clock, with the offset fixed at its current
+     * value.
+     */
     LongUnaryOperator wallAt() {
         ClockMapping now =
                 line().wallMillis() == 0 ? moment.get() : new ClockMapping(line().toNanos(), line().wallMillis());
@@ -201,15 +207,15 @@ public final class TimelineViewModel {
     }
 
     /**
-     * Scales the span; a factor above 1 makes it longer. While the timeline follows the present, the present stays at
-     * the end.
+     * Scales the displayed time range; a factor above 1 makes it longer. While the timeline follows the present, the
+     * present stays at the end.
      */
     void zoom(double factor, double share) {
         span = notAfterNow(span.zoomed(factor, following.get() ? 1 : share));
         layOut();
     }
 
-    /** Moves the span by the given fraction of its length, and stops following the present. */
+    /** Moves the displayed time range by the given fraction of its length, and stops following the present. */
     void move(double share) {
         following.set(false);
         long end = span.endNanos() + Math.round(share * span.lengthNanos());

@@ -25,8 +25,8 @@ import javafx.scene.layout.VBox;
 
 /**
  * The guided tour. It shows a strip with an explanation and the buttons Back, Next and Leave, and a frame around the
- * part that it explains. The window stays usable during the tour, and the strip takes no space otherwise. Use it only
- * on the JavaFX thread.
+ * part of the window that is being explained. The window stays usable during the tour, and the strip takes no space
+ * otherwise. Use it only on the JavaFX thread.
  */
 public final class TourPane extends HBox {
     private static final int NOWHERE = -1;
@@ -142,7 +142,10 @@ public final class TourPane extends HBox {
         return frame;
     }
 
-    /** Keeps the frame around the current step's part, and hides it while that part is not shown. */
+    /**
+     * Keeps the highlight frame around the node that the current step explains, and hides the frame while that node is
+     * not shown.
+     */
     public void tick() {
         boolean shown =
                 isOn() && step().part().getScene() != null && step().part().isVisible();

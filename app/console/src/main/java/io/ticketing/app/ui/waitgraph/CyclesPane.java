@@ -69,7 +69,7 @@ public final class CyclesPane extends ScrollPane implements View {
         mayRelease = forceRelease.isPresent() && allowsRelease(frame.state());
     }
 
-    /** Returns whether the displayed state is live and the server is not marked as read-only. */
+    /** Returns whether current data is arriving from the server and the server is not marked as read-only. */
     public static boolean allowsRelease(ConsoleState state) {
         return state.link().isLive()
                 && state.target()

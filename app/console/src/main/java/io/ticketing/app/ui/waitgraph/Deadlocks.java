@@ -6,13 +6,13 @@ import io.ticketing.app.insight.blocking.WaitCycle;
 import io.ticketing.app.insight.blocking.WaitLink;
 
 /**
- * Checks whether a wait cycle is a deadlock. Threads that queue behind each other form brief cycles, so only the
- * diagnosis may call a cycle a deadlock.
+ * Checks whether a wait cycle is a deadlock. Threads that queue behind each other form brief cycles, so a cycle counts
+ * as a deadlock only once the console's problem diagnosis reports it as one.
  */
 final class Deadlocks {
     private Deadlocks() {}
 
-    /** Returns whether an active deadlock finding concerns a key of the cycle. */
+    /** Returns whether the diagnosis currently reports a deadlock that involves a key of the cycle. */
     static boolean isDeadlock(WaitCycle cycle, Diagnosis diagnosis) {
         return diagnosis.active().stream()
                 .filter(finding -> finding.kind() == FindingKind.DEADLOCK)

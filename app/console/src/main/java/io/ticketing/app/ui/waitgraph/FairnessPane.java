@@ -23,7 +23,10 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignC;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignH;
 
-/** Shows whether the queues were served in order: what was checked, and each violation with its two requests. */
+/**
+ * Shows whether the queues were served in order: what was checked and, for each violation, the waiter that was
+ * overtaken and the request that overtook it.
+ */
 final class FairnessPane extends BorderPane {
     private static final double MIN_LIST_PIXELS = 80;
 

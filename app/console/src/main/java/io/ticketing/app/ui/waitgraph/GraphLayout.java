@@ -34,7 +34,10 @@ record GraphLayout(Map<Vertex, GridPosition> positions, Map<Arrow, Boolean> arro
     /** An edge from a waiter to a key, or from a key to its holder. */
     record Arrow(Vertex from, Vertex to) {}
 
-    /** Lays out the links that are on cycles and then the others, up to a limit that keeps the picture readable. */
+    /**
+     * Lays out the links (each a waiter, its key and the key's holder), up to a limit that keeps the picture readable.
+     * Links that are on cycles come first.
+     */
     static GraphLayout of(List<WaitLink> all, Predicate<WaitLink> isOnCycle) {
         Map<Vertex, Set<Vertex>> ahead = new LinkedHashMap<>();
         Map<Arrow, Boolean> arrows = new LinkedHashMap<>();

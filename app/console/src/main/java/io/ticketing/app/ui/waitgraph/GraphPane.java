@@ -43,7 +43,7 @@ final class GraphPane extends StackPane {
         return new WaitGraphRenderer(formatter, List.copyOf(model.links()), model::isOnCycle);
     }
 
-    /** Redraws the picture if it has changed. The links change at most once per second. */
+    /** Redraws the picture if it has changed. The waits that it shows are updated at most once per second. */
     void tick() {
         List<?> now = List.of(List.copyOf(model.links()), List.copyOf(model.cycles()), colours.asText(), colours.em());
         if (!now.equals(drawn)) {

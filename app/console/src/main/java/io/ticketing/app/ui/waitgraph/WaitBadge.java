@@ -8,8 +8,8 @@ import javafx.scene.control.Button;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 
 /**
- * A badge above every view, which reports a deadlock, or that a waiter was overtaken on a release since the user last
- * looked. It opens the wait graph, and is hidden while there is nothing to report.
+ * A badge above every view. It reports a deadlock, or that a released key was granted out of queue order since the user
+ * last clicked the badge. It opens the wait graph, and is hidden while there is nothing to report.
  */
 public final class WaitBadge {
     private final Texts texts = Texts.forPackageOf(WaitBadge.class);

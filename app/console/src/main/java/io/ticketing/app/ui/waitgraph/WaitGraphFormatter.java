@@ -12,7 +12,7 @@ import io.ticketing.app.words.Texts;
 import io.ticketing.protocol.Key;
 import io.ticketing.protocol.KeyText;
 
-/** Formats wait links, cycles and fairness violations. */
+/** Formats who waits for whom, wait cycles, and grants that were out of queue order. */
 final class WaitGraphFormatter {
     private final Texts texts;
     private final NameLookup lookup;
@@ -22,7 +22,10 @@ final class WaitGraphFormatter {
         this.texts = texts;
     }
 
-    /** Names a client by its address, followed by its owner or, if it has several, by their number. */
+    /**
+     * Names a client by its address, followed by its owner (the id that it sends with acquires) or, if it uses several
+     * owners, by how many.
+     */
     String party(ClientSnapshot snapshot) {
         String address = snapshot.name(lookup);
         return snapshot.owners() > 1
@@ -87,7 +90,7 @@ final class WaitGraphFormatter {
         return report.unchecked() == 0 ? expiry : texts.text("besides", expiry, Formats.count(report.unchecked()));
     }
 
-    /** Describes a violation with its two requests. */
+    /** Describes a grant that was out of queue order, naming the overtaken request and the request that overtook it. */
     String error(Overtaking error) {
         String overtaken = texts.text(
                 "request.queued",

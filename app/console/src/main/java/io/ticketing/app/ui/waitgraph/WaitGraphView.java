@@ -50,7 +50,7 @@ public final class WaitGraphView extends BorderPane implements View {
     private final Runnable connect;
     private boolean isSeen;
 
-    /** The ways to show the wait links. */
+    /** The ways to show who waits for whom. */
     enum DisplayMode {
         TABLE,
         PICTURE
@@ -60,7 +60,7 @@ public final class WaitGraphView extends BorderPane implements View {
      * Creates the view.
      *
      * @param open navigates to the key or client that was clicked
-     * @param connect the action of the button in the empty view
+     * @param connect runs when the user presses the button that is shown while no server is chosen
      */
     public WaitGraphView(
             WaitGraphViewModel model,

@@ -18,9 +18,9 @@ import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 
 /**
- * Holds the wait links, the cycles and the fairness violations. Cycles are updated at once. Links, of which there are
- * many, are updated once per second and never while the user interacts with the table. Use this class only on the
- * JavaFX thread.
+ * Holds who waits for whom, the wait cycles, and the grants that were out of queue order. Cycles are updated at once.
+ * The waits, of which there are many, are updated once per second and never while the user interacts with the table.
+ * Use this class only on the JavaFX thread.
  */
 public final class WaitGraphViewModel {
     private static final long SECOND = 1_000_000_000L;
@@ -49,7 +49,7 @@ public final class WaitGraphViewModel {
         return cycles;
     }
 
-    /** Returns the waiters that were overtaken on the release path, newest first. */
+    /** Returns the waiters that were overtaken when a released key was granted to another request, newest first. */
     public ObservableList<Overtaking> errors() {
         return errors;
     }

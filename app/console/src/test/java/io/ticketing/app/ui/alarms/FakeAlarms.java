@@ -10,7 +10,10 @@ import io.ticketing.protocol.Key;
 import java.util.List;
 import java.util.Optional;
 
-/** Returns the alarms that a test has set, and records the thresholds that it is asked to watch. */
+/**
+ * A fake source of alarms, which returns the alarms that a test has set and records the thresholds that it is asked to
+ * watch.
+ */
 public final class FakeAlarms implements AlarmSource {
     AlarmsSnapshot newest = AlarmsSnapshot.NONE;
     List<Threshold> watched = List.of();

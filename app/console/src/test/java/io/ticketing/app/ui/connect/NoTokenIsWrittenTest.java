@@ -54,7 +54,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** Sends two tokens along every path that tokens take, and then searches everything that was written for them. */
+/** Sends two access tokens along every path that tokens take, and then searches all written output for those tokens. */
 class NoTokenIsWrittenTest {
     private static final List<String> PLANTED = List.of("planted-Client?Token~1", "planted-Observer?Token~2");
     private static final Tokens RIGHT = Tokens.of(PLANTED.getFirst(), PLANTED.getLast());

@@ -82,7 +82,10 @@ class ContentionViewModelTest {
                 .hasSize(2);
     }
 
-    /** A client's owners have no single number, but the timeline and the event filter accept this name. */
+    /**
+     * A client sends many owner numbers with its acquires, so no single number identifies it. The timeline and the
+     * event filter accept the displayed name instead.
+     */
     @Test
     void theOwnersOfAClientAreExportedByTheNameThatIsShown() {
         ContentionStatistics client = statistics(new Subject.OfOwner(0xC3C2_5506_0000_0007L), 1, 0);

@@ -88,7 +88,7 @@ class OverviewViewModelTest {
         return Formats.clockTime((START + second * SECOND) / 1_000_000);
     }
 
-    /** Returns the situation of a live server with the given diagnosis and markers. */
+    /** Returns the overview's snapshot of a connected server with the given diagnosis and chart markers. */
     private OverviewSnapshot situation(Diagnosis diagnosis, Marker... markers) {
         InsightSnapshot none = InsightSnapshot.NONE;
         Activity activity =

@@ -62,14 +62,16 @@ final class BlockedServer {
                         .build(),
                 System.nanoTime()));
         console.network.send(new Signal.Events(locks.script.take(), 0));
-        // Send a current event, because cycles are not searched for while events are lagging.
+        // Send an event with the current time, because the console does not search for wait cycles while events are
+        // lagging.
         console.network.send(new Signal.Events(
                 new EventScript(System.nanoTime()).busy(6, "user:1").take(), 0));
     }
 
     /**
-     * Waits until the Blocking view has processed the events. The number 5 then appears twice: for the indirect victims
-     * of the worst holder, which only events reveal, and for the same five as direct victims of another holder.
+     * Waits until the Blocking view has processed the events. The number 5 then appears twice: for the requests that
+     * the worst holder blocks indirectly, which only events reveal, and for the same five requests, which another
+     * holder blocks directly.
      */
     static void awaitInBlocking(UiRobot robot) {
         await().until(() ->

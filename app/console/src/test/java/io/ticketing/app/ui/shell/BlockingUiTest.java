@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.framework.junit5.Start;
 
-/** Tests that each part of the Blocking view navigates to its details. */
+/** Tests that each pane of the Blocking view navigates to its details. */
 @ExtendWith(UiRobot.class)
 class BlockingUiTest {
     private final UiRobot robot = new UiRobot();

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Scripts a server's history: keys that are handed over for four minutes, a gap in the events, an overtaken waiter, and
- * two clients that wait for each other.
+ * Scripts a server's recent activity: keys that are handed over for four minutes, some missed events, an overtaken
+ * waiter, and two clients that wait for each other.
  */
 final class BusyServer {
     private static final long MILLI = 1_000_000L;

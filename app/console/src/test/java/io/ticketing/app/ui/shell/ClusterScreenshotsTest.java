@@ -33,7 +33,10 @@ import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 import org.testfx.util.WaitForAsyncUtils;
 
-/** Takes screenshots of a cluster that is healthy, has a differing replica, has no leader, or has diverged. */
+/**
+ * Takes screenshots of a cluster that is healthy, has a follower whose keys differ from the leader's, has no leader, or
+ * has nodes with different states at the same log index.
+ */
 @ExtendWith(UiRobot.class)
 @Tag("pictures")
 class ClusterScreenshotsTest {

@@ -214,7 +214,10 @@ final class ConsoleFixture {
         keeper.close();
     }
 
-    /** A sandbox that starts no server, and at once returns the address that the fake network serves. */
+    /**
+     * A replacement for the embedded demo server. It starts no server, and at once returns the address that the fake
+     * network serves.
+     */
     static final class StubSandbox implements Sandbox {
         @Override
         public Start start(boolean withLoad) {

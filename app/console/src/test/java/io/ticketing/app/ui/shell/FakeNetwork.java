@@ -30,7 +30,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A fake server or cluster that sends the signals that a test scripts, and records the requests that it receives. */
+/**
+ * A fake server or cluster. It sends the signals (notifications such as changed keys or a lost connection) that a test
+ * scripts, and records the requests that it receives.
+ */
 final class FakeNetwork implements Network {
     final List<Target> targets = new CopyOnWriteArrayList<>();
     final List<AcquireRequest> acquires = new CopyOnWriteArrayList<>();
@@ -43,7 +46,7 @@ final class FakeNetwork implements Network {
     volatile Function<HostPort, Welcome> welcomes = _ ->
             Welcome.newBuilder().setServerId("fake").setServerVersion("0.1.0").build();
 
-    /** If this is set, all calls are delegated to it. */
+    /** If this field is set, all calls are delegated to the real network in it. */
     volatile @Nullable Network real;
 
     private final Map<HostPort, Consumer<Signal>> sessions = new ConcurrentHashMap<>();
@@ -63,7 +66,8 @@ final class FakeNetwork implements Network {
     public ObserverSession observe(
             Target target, HostPort node, ObserverSubscription subscription, Consumer<Signal> listener) {
         if (real != null) {
-            // Drop these signals, so that a busy test machine does not look like a silent server.
+            // Drop the notifications that the server fell silent or resumed, so that a busy test machine does not look
+            // like a silent server.
             return real.observe(target, node, subscription, signal -> {
                 if (!(signal instanceof Signal.Silent || signal instanceof Signal.Heard)) {
                     listener.accept(signal);
@@ -72,7 +76,7 @@ final class FakeNetwork implements Network {
         }
         sessions.put(node, listener);
         listener.accept(new Signal.Connected(node, welcomes.apply(node)));
-        // Do this last, because tests wait for the subscription and then send signals at once.
+        // Do this last, because tests wait for the subscription and then send data at once.
         subscriptions.add(subscription);
         asked.put(node, subscription);
         return new ObserverSession() {
@@ -90,19 +94,22 @@ final class FakeNetwork implements Network {
     }
 
     /**
-     * Returns the latest subscription at the given observer address, or one without keys and events if there has been
-     * none.
+     * Returns the console's latest subscription at the node with the given observer (monitoring) address, or a
+     * subscription without keys and events if there has been none.
      */
     ObserverSubscription asked(HostPort node) {
         return asked.getOrDefault(node, ObserverSubscription.figuresOnly(0));
     }
 
-    /** Sends a signal from the only server. */
+    /** Sends a signal (a notification such as changed keys) from the only server to the console. */
     void send(Signal signal) {
         sessions.values().forEach(session -> session.accept(signal));
     }
 
-    /** Sends a signal from the node at the given observer address. The signal is dropped if the node has no session. */
+    /**
+     * Sends a signal (a notification such as changed keys) from the node at the given observer address. The signal is
+     * dropped if the console is not connected to that node.
+     */
     void send(HostPort node, Signal signal) {
         sessions.getOrDefault(node, _ -> {}).accept(signal);
     }

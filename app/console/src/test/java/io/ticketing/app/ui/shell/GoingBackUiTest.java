@@ -38,7 +38,8 @@ import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
 /**
- * Tests against a real server that was restarted, so that everything from its first run can only come from its history.
+ * Tests going back in time against a real server that was restarted, so that everything from its first run can only
+ * come from its stored history.
  */
 @ExtendWith(UiRobot.class)
 class GoingBackUiTest {
@@ -137,7 +138,8 @@ class GoingBackUiTest {
     @Test
     void aMinuteAgoIsTwoClicksAwayAndSaysThatTheServerDidNotRun(FxRobot robot) {
         console.connect(target);
-        // The menu offers only what a live node can provide, and the statistics arrive before the node counts as live.
+        // The menu offers only the times that a connected node can provide, and a node's statistics arrive before the
+        // console counts the node as connected.
         awaitKey(Key.of("today"));
         await().until(() -> console.history.live().facts().figures().getHistoryMillis() > 60_000);
 

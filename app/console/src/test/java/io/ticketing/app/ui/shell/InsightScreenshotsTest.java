@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.testfx.framework.junit5.Start;
 
-/** Takes screenshots of the diagnostic views: Blocking with its parts, the details of a key, and timelines. */
+/** Takes screenshots of the diagnostic views: each pane of the Blocking view, the details of a key, and timelines. */
 @ExtendWith(UiRobot.class)
 @Tag("pictures")
 class InsightScreenshotsTest {

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.testfx.framework.junit5.Start;
 
-/** Tests a console that is opened 100 seconds into the payments story. */
+/** Tests a console that is opened 100 seconds into the demo's simulated incident in a payment service. */
 @ExtendWith(UiRobot.class)
 class OverviewUiTest {
     private final UiRobot robot = new UiRobot();

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 import org.testfx.framework.junit5.Start;
 
-/** Tests against a real server that has more keys than its history can keep. */
+/** Tests against a real server that has more keys than its stored history can keep. */
 @ExtendWith(UiRobot.class)
 class PartialHistoryUiTest {
     private static final int KEYS = 2_000;

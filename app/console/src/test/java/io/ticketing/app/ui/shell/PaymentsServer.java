@@ -25,8 +25,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 
 /**
- * A real server on which the payments story has run for 100 seconds. Its clocks skip that time, and afterwards run with
- * the machine's clocks.
+ * A real server on which the demo's simulated incident in a payment service has run for 100 seconds. The server's
+ * clocks skip that time, and afterwards run with the machine's clocks.
  */
 final class PaymentsServer implements AutoCloseable {
     private static final int SECONDS = 100;
@@ -47,8 +47,8 @@ final class PaymentsServer implements AutoCloseable {
             story.playSecond();
             int blocked = Math.clamp(second / 2 - 4, 0, 40);
             awaitWaiters(blocked + (second >= 20 ? 3 : 0) + (second >= 30 ? 2 : 0));
-            // The history is sampled in real time. Wait here so that a sample contains the whole incident, however fast
-            // this loop runs.
+            // The server samples its keys for its stored history in real time. Wait here so that a sample contains the
+            // whole incident, however fast this loop runs.
             if (second > 32 && second < 36) {
                 history.awaitWrittenAfter(skipped::incrementAndGet);
             } else {
@@ -66,8 +66,8 @@ final class PaymentsServer implements AutoCloseable {
     }
 
     /**
-     * Returns the clock times at which the given second of the story may be displayed. There are several, because the
-     * second also took real time and the clocks are compared over a network.
+     * Returns the clock times at which the given second of the simulated incident may be displayed. There are several,
+     * because the second also took real time and the clocks are compared over a network.
      */
     List<String> clockTimesOf(int second) {
         return LongStream.rangeClosed(

@@ -153,7 +153,7 @@ class ScreenshotsTest {
             console.window.keys().selectedKeyProperty().set(Key.of("order:2026-1042"));
             return null;
         });
-        // Wait for two ticks, so that everything that moves has been drawn once.
+        // Wait for two periodic refreshes, so that everything that moves has been drawn once.
         WaitForAsyncUtils.waitForFxEvents(20);
     }
 

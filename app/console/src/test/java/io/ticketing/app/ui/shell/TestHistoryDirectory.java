@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The history directory of a test's server. It lets the test wait until history has been written. */
+/**
+ * The directory in which a test's server stores its history of events and keys. It lets the test wait until history has
+ * been written.
+ */
 record TestHistoryDirectory(Path path) {
     TicketingServer serve(Clocks clocks) {
         return serve(clocks, ServerFlags.NONE);

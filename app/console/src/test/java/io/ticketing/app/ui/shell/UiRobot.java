@@ -65,7 +65,7 @@ public final class UiRobot extends ApplicationExtension {
         pulsed.orTimeout(PATIENCE_MILLIS, TimeUnit.MILLISECONDS).join();
     }
 
-    /** Ticks the console, so that tests do not depend on when its next regular tick happens. */
+    /** Triggers the console's periodic refresh, so that tests do not depend on when the next regular one happens. */
     private static void tick() {
         Window.getWindows().stream().limit(1).forEach(window -> {
             if (window.getScene().getRoot() instanceof ConsoleWindow console) {
