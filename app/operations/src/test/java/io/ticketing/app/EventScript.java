@@ -58,17 +58,17 @@ public final class EventScript {
         return add(Kind.QUEUED, MatrixRow.A4, null, who, 0, 0, 0, 0, keys);
     }
 
-    /** Adds an immediate grant of a free key (row A1). */
+    /** Adds an immediate grant of a free key (locking rule A1). */
     public EventScript granted(long who, long token, String... keys) {
         return add(Kind.GRANTED, MatrixRow.A1, null, who, token, 0, 0, 0, keys);
     }
 
-    /** Adds a grant that takes over a key whose lease has expired (row A2). */
+    /** Adds a grant that takes over a key whose lease has expired (locking rule A2). */
     public EventScript takenOver(long who, long token, long before, String... keys) {
         return add(Kind.GRANTED, MatrixRow.A2, null, who, token, before, 0, 0, keys);
     }
 
-    /** Adds a grant to a waiter from the queue (row A4). */
+    /** Adds a grant to a waiter from the queue (locking rule A4). */
     public EventScript handed(MatrixRow cause, long who, long token, long before, long waitedMillis, String... keys) {
         return add(Kind.GRANTED, MatrixRow.A4, cause, who, token, before, waitedMillis, 0, keys);
     }
@@ -82,7 +82,7 @@ public final class EventScript {
         return add(Kind.EXPIRED, MatrixRow.EXPIRY, null, who, token, 0, 0, heldMillis, keys);
     }
 
-    /** Adds a release whose token is not current (row R4). */
+    /** Adds a release whose fencing token is not the current one (locking rule R4). */
     public EventScript notCurrent(long who, long token, String... keys) {
         return add(Kind.NOT_CURRENT, MatrixRow.R4, null, who, token, 0, 0, 0, keys);
     }

@@ -46,7 +46,7 @@ public final class Column<R> {
     }
 
     /**
-     * Shows the column on the screen, with the string {@code column.ID} as its title.
+     * Shows the column on the screen, with the translated text that has the key {@code column.ID} as its title.
      *
      * @param id identifies the column in saved layouts
      * @param width the width in pixels at a scale of 100 %
@@ -75,7 +75,8 @@ public final class Column<R> {
     }
 
     /**
-     * Makes the column grow to fit its longest text, for values such as tokens and terms that must not be truncated.
+     * Makes the column grow to fit its longest text, for values such as fencing tokens and Raft terms that must not be
+     * truncated.
      */
     public Column<R> neverCut() {
         isNeverCut = true;
@@ -83,8 +84,9 @@ public final class Column<R> {
     }
 
     /**
-     * Exports the column after the columns that a table of names adds. Use it for a column that is added to a
-     * released table, so that the other columns keep their positions in CSV files.
+     * Exports the column after the extra columns (such as service and team) that exports have when the user has mapped
+     * keys and addresses to services. Use it for a column that is added to a table of an earlier release, so that the
+     * other columns keep their positions in CSV files.
      */
     public Column<R> afterNames() {
         followsNames = true;
@@ -95,7 +97,10 @@ public final class Column<R> {
         return followsNames;
     }
 
-    /** Groups the column with its neighbours under a shared heading, which is the string {@code column.GROUP}. */
+    /**
+     * Groups the column with its neighbours under a shared heading, which is the translated text with the key
+     * {@code column.GROUP}.
+     */
     public Column<R> under(String group) {
         this.group = group;
         return this;
@@ -133,7 +138,8 @@ public final class Column<R> {
     }
 
     /**
-     * Returns the value with a dummy wall clock, on which neither the default sort order nor the default text depends.
+     * Returns the cell's value, computed with a dummy wall-clock time. That is enough for the default sort order and
+     * the default text, which do not depend on the wall clock.
      */
     private Cell valueAt(R row, long nowNanos) {
         return value(row, new ClockMapping(nowNanos, 0));
@@ -166,7 +172,7 @@ public final class Column<R> {
     }
 
     /**
-     * Returns the cell's text for the screen, with the user-defined name added if the column contains keys or
+     * Returns the cell's text for the screen, with the service or host name added if the column contains keys or
      * addresses.
      */
     public String text(R row, long nowNanos, NameLookup lookup) {

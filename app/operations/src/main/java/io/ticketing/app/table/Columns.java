@@ -18,7 +18,8 @@ import java.util.function.Function;
 
 /**
  * Defines the columns of a table. A subclass declares each column in its constructor, in export order, and keeps the
- * titles in its package's strings files. After construction, any thread may read it.
+ * titles in its package's {@code strings.properties} and its translations. After construction, any thread may read an
+ * instance.
  *
  * @param <R> the type of a row
  */
@@ -50,7 +51,7 @@ public abstract class Columns<R> {
         screenOrder = List.of(ids);
     }
 
-    /** Returns the strings of the subclass's package. */
+    /** Returns the translated texts of the subclass's package. */
     public final Texts texts() {
         return Texts.forPackageOf(getClass());
     }
@@ -84,12 +85,12 @@ public abstract class Columns<R> {
         return all.stream().filter(column -> column.id().equals(id)).findFirst().orElseThrow();
     }
 
-    /** Returns a sheet for exporting these rows with their values at this instant. */
+    /** Returns an exportable table of these rows, with their values at this instant. */
     public final Sheet<R> sheet(List<R> rows, ClockMapping now) {
         return sheet(RowSource.of(rows), now);
     }
 
-    /** Returns a sheet for exporting these rows. Use it only if no column depends on the current time. */
+    /** Returns an exportable table of these rows. Use this method only if no column depends on the current time. */
     public final Sheet<R> sheet(RowSource<R> source) {
         return sheet(source, new ClockMapping(0, 0));
     }

@@ -16,7 +16,7 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The columns of every table of events. A gap appears as a row with the number of missed events. */
+/** The columns of every table of events. Where events were missed, the table has a row with their number. */
 public final class EventColumns extends Columns<EventLine> {
     /** The columns for live events. */
     public static final EventColumns LIVE = new EventColumns(false);

@@ -13,14 +13,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
-/** The columns of the table of key patterns, in the console, in an export and in the output of {@code keys --patterns}. */
+/**
+ * The columns of the table of key patterns (groups of similar keys, such as {@code job:*}), in the console, in an
+ * export and in the output of {@code keys --patterns}.
+ */
 public final class PatternColumns extends Columns<PatternSummary> {
     public static final PatternColumns ALL = new PatternColumns();
 
     private static final long NANOS_PER_MILLI = 1_000_000L;
     private static final int MAX_CLIENTS = 1_000;
 
-    /** The verdicts that call for a change come first. */
+    /** The sort order of the assessments of a lease's length. Those that call for a different lease come first. */
     private static final List<LeaseFit> BY_URGENCY = List.of(
             LeaseFit.TOO_SHORT,
             LeaseFit.TIGHT,
@@ -75,12 +78,15 @@ public final class PatternColumns extends Columns<PatternSummary> {
                 row -> row.suggestedLeaseSeconds() == 0 ? Cell.NOTHING : new Cell.Whole(row.suggestedLeaseSeconds()));
     }
 
-    /** Returns the pattern's text, escaped for display. */
+    /** Returns the text of a key pattern, such as {@code job:*}, escaped for display. */
     public String name(KeyPattern pattern) {
         return pattern.equals(PatternTracker.OTHERS) ? texts().text("pattern.others") : pattern.shown();
     }
 
-    /** Returns the requested lease or the range of requested leases, or an empty string if no grant was seen. */
+    /**
+     * Returns the lease length, or the range of lengths, that clients requested for the keys of this pattern, or an
+     * empty string if no grant was seen.
+     */
     public static String lease(PatternSummary row) {
         if (row.longestLease() == 0) {
             return "";
@@ -89,7 +95,7 @@ public final class PatternColumns extends Columns<PatternSummary> {
         return hasOneLease(row) ? longest : wholeSeconds(row.shortestLease()) + "–" + longest;
     }
 
-    /** Returns whether all clients ask for the same lease. */
+    /** Returns whether all clients ask for the same lease length for the keys of this pattern. */
     public static boolean hasOneLease(PatternSummary row) {
         return wholeSeconds(row.shortestLease()) == wholeSeconds(row.longestLease());
     }

@@ -8,15 +8,15 @@ import java.nio.file.NoSuchFileException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the problems of the console and the commands. Their messages are in this package's
- * {@code problems.properties}. This class is thread-safe.
+ * Creates the translatable error messages ({@link Problem} objects) of the console and the commands. Their texts are in
+ * this package's {@code problems.properties}. This class is thread-safe.
  */
 public final class AppProblem {
     static final String BUNDLE = "io.ticketing.app.words.problems";
 
     private AppProblem() {}
 
-    /** Returns the problem with this code. Pass one part for each placeholder in its message. */
+    /** Returns the translatable error message with this code. Pass one argument for each placeholder in its text. */
     public static Problem of(String code, @Nullable Object... parts) {
         return new Problem(BUNDLE, code, parts);
     }

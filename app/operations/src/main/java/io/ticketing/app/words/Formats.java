@@ -10,8 +10,8 @@ import java.util.HexFormat;
 import java.util.Locale;
 
 /**
- * Formats numbers, durations and times consistently throughout the program. Tokens and owners are plain unsigned
- * digits, so that users can copy them.
+ * Formats numbers, durations and times consistently throughout the program. Fencing tokens and owner ids are plain
+ * unsigned digits, so that users can copy them.
  */
 public final class Formats {
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
@@ -25,7 +25,7 @@ public final class Formats {
         return Long.toUnsignedString(number);
     }
 
-    /** Returns the last four hex digits of an owner, which are enough to distinguish similar owners. */
+    /** Returns the last four hex digits of a lock owner's id, which are enough to distinguish similar owners. */
     public static String shortOwner(long owner) {
         return "#" + HexFormat.of().toHexDigits((short) owner);
     }

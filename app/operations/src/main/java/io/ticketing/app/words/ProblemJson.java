@@ -14,7 +14,10 @@ import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.module.SimpleModule;
 
-/** Stores a problem in JSON as its code, its parts, and its English message for readers that do not know the code. */
+/**
+ * Stores a translatable error message in JSON as its code, its arguments, and its English text for readers that do not
+ * know the code.
+ */
 public final class ProblemJson {
     @JsonPropertyOrder({"code", "parts", "english"})
     private record Fields(String code, List<Object> parts, String english) {}

@@ -10,9 +10,9 @@ import java.util.ResourceBundle;
 import java.util.stream.Stream;
 
 /**
- * Restores the problems of the library and of the app from recordings, audit files and drill results. Files store a problem's code
- * and parts. Version 0.1.0 stored only the English sentence, which is looked up in a frozen table of that version's wording, so that
- * today's wording has no effect on how a file is read.
+ * Restores the translatable error messages of the library and the app from recordings, audit files and the results of
+ * failure drills. Files store a message's code and arguments. Version 0.1.0 stored only the English sentence, which is
+ * looked up in a frozen table of that version's wording, so that today's wording has no effect on how a file is read.
  */
 public final class StoredProblems implements ProblemDecoder {
     public static final ProblemDecoder DECODER = new StoredProblems();
@@ -38,7 +38,10 @@ public final class StoredProblems implements ProblemDecoder {
                 .map(bundle -> new Problem(bundle, code, parts));
     }
 
-    /** Delays building the parser until an old file is read. A test ensures that every code of the frozen table still exists. */
+    /**
+     * Delays building the parser for the English messages that version 0.1.0 stored until such a file is read. A test
+     * ensures that every message code in that version's table still exists.
+     */
     private static final class Lazy {
         static final SentenceParser PARSER = new SentenceParser(
                 ResourceBundle.getBundle(FROZEN_SENTENCES, Locale.ROOT),

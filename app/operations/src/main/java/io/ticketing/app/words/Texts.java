@@ -39,14 +39,14 @@ public final class Texts {
         return Strings.isGerman(Locale.getDefault());
     }
 
-    /** Returns the problem's message in the current language. */
+    /** Returns the text of an error message in the current language. */
     public static String localized(Problem problem) {
         return problem.in(Locale.getDefault());
     }
 
     /**
-     * Returns the named string with these values filled in. Problems and numbers are formatted in the string's
-     * language.
+     * Returns the named string with these values filled in. Nested error messages and numbers are formatted in the
+     * string's language.
      */
     public String text(String name, Object... values) {
         String template = strings.in(locale.get()).getString(name);

@@ -2,7 +2,7 @@ package io.ticketing.app.words;
 
 import java.util.OptionalLong;
 
-/** Parses a fencing token or an owner that a user has typed. */
+/** Parses a fencing token or a lock owner's id that a user has typed. */
 public final class UnsignedText {
     private UnsignedText() {}
 

@@ -64,7 +64,10 @@ class ArchiveTest {
         return Recorder.create(path, limitBytes, () -> nowNanos, this::wall);
     }
 
-    /** Reports events with these sequence numbers one second after the previous report, which is on disk by then. */
+    /**
+     * Passes events with these sequence numbers to the writer, and then advances the clock by a second so that they are
+     * written to the disk.
+     */
     private void report(ArchiveWriter files, HostPort node, long... sequences) {
         List<ReportedEvent> events = LongStream.of(sequences)
                 .mapToObj(sequence -> Observed.granted(sequence, "k" + sequence % 3, sequence))

@@ -77,7 +77,7 @@ class ComparisonTest {
         }
     }
 
-    /** A server sends a new observer the earlier events that it still has. */
+    /** When monitoring starts, a server also sends the earlier events that it still has. They must not be counted. */
     @Test
     void whatHappenedOrWasMissedBeforeTheBeginningDoesNotCount() throws IOException {
         Path file = folder.resolve("late");

@@ -21,8 +21,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the fields that commands print but exports omit. The two have differed since the first release, and scripts
- * rely on both.
+ * Tests the empty fields that the JSON output of commands includes but exported files omit. The two formats have
+ * differed since the first release, and scripts rely on both.
  */
 class BlankFieldsTest {
     private static final ClockMapping NOW = new ClockMapping(0, 0);

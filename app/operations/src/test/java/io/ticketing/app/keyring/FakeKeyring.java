@@ -17,7 +17,7 @@ public final class FakeKeyring implements Keyring {
     /** The stored secrets, by the label that users would see. */
     public final Map<String, String> kept = new ConcurrentHashMap<>();
 
-    /** The problem with which every call fails, or empty if calls succeed. */
+    /** The error with which every call fails, or empty if calls succeed. */
     public volatile Optional<Problem> problem = Optional.empty();
 
     /** Returns a store with this keyring and a token file that uses cheap key derivation parameters. */
@@ -51,7 +51,7 @@ public final class FakeKeyring implements Keyring {
         return kept;
     }
 
-    /** Returns the code of the problem that this call throws. */
+    /** Returns the message code of the error that this call throws. */
     static String codeOf(ThrowingCallable call) {
         return Problem.from(catchThrowable(call)).code();
     }

@@ -19,8 +19,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests that hand-written tables are either read or cause a warning with the line number. In the test cases, ~ is a
- * line break.
+ * Tests that hand-written files that map keys and addresses to services are either read or cause a warning with the
+ * line number. In the test cases, ~ is a line break.
  */
 class HandWrittenNamesTest {
     @TempDir

@@ -9,7 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Checks that any names file is either refused with a problem or has the same rows after being saved. */
+/**
+ * Checks that any file that maps keys and addresses to services is either refused with an error message, or has the
+ * same mappings after being saved and read again.
+ */
 class NamesFuzzTest extends FuzzTarget {
     @Override
     protected List<byte[]> examples() {

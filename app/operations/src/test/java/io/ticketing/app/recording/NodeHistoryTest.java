@@ -54,7 +54,10 @@ class NodeHistoryTest {
         return new Signal.Lost(NODE, Link.NO_HISTORY, atNanos);
     }
 
-    /** Writes a segment with a snapshot at its start, and a delta at each of the next two instants. */
+    /**
+     * Writes a history segment file with a snapshot of the keys at {@code start}, and a change to the keys at each of
+     * the next two nanoseconds.
+     */
     private PastDownload.Segment segment(long start, boolean isDamaged) throws IOException {
         Path file = Files.write(
                 folder.resolve(start + ".rec"), RecordingFormat.CURRENT.encode(new RecordingHeader(start, 0)));

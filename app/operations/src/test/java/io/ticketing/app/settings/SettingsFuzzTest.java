@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Checks that any settings file, exported profile or link is either refused with a problem, or is usable and unchanged
- * after being saved.
+ * Checks that any settings file, exported profile or link is either refused with an error message, or is usable and
+ * unchanged after being saved.
  */
 class SettingsFuzzTest extends FuzzTarget {
     @Override

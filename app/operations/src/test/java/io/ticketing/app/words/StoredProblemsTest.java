@@ -54,7 +54,10 @@ class StoredProblemsTest {
         assertThat(StoredProblems.DECODER.fromSentence(text).in(Locale.GERMAN)).isEqualTo(text);
     }
 
-    /** Released files contain these very sentences. If this test fails, undo the change to the table. */
+    /**
+     * Files written by version 0.1.0 contain exactly these sentences. If this test fails, undo the change to the table
+     * of sentences.
+     */
     @Test
     void theTableOfOldSentencesNeverChanges() {
         CRC32 checksum = new CRC32();
