@@ -11,8 +11,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recomputes a replay's insights in the background from a longer period than could be read immediately after a jump:
- * first one minute, then five minutes, then an hour. Call its methods from one thread only.
+ * Recomputes a replay's statistics and alarms in the background. After a jump to another instant, only a short period
+ * before it is read at once, so this class reads longer periods: first one minute, then five minutes, then an hour.
+ * Call its methods from one thread only.
  */
 final class InsightCatchUp implements AutoCloseable {
     private static final long MINUTE_NANOS = 60_000_000_000L;
@@ -30,27 +31,32 @@ final class InsightCatchUp implements AutoCloseable {
     /**
      * Creates an idle instance.
      *
-     * @param fresh creates empty insights
+     * @param fresh creates the empty statistics that each background read starts from
      */
     InsightCatchUp(Recording recording, Supplier<ReplayInsights> fresh) {
         this.recording = recording;
         this.fresh = fresh;
     }
 
-    /** The insights that were computed from an earlier instant on, and the seeker that feeds them. */
+    /**
+     * The statistics that were computed from an earlier instant on, and the reader of the recording that feeds them.
+     */
     record CatchUpResult(StoreSeeker seeker, ReplayInsights insights) {
         long sinceNanos() {
             return seeker.beganNanos();
         }
 
-        /** Advances the insights to the instant that the replay shows now, and returns them. */
+        /** Advances the statistics to the instant that the replay shows now, and returns them. */
         ReplayInsights at(long nowNanos) {
             var _ = seeker.playTowards(nowNanos, Integer.MAX_VALUE);
             return insights;
         }
     }
 
-    /** Reads the given period before the shown instant. It stops early if {@code result} is cancelled. */
+    /**
+     * Computes statistics from the part of the recording that begins {@code reachNanos} before the instant that is
+     * shown. It stops early if {@code result} is cancelled.
+     */
     private CatchUpResult readHistory(long reachNanos, CompletableFuture<CatchUpResult> result) {
         StoreSeeker seeker = new StoreSeeker(recording, reachNanos);
         ReplayInsights insights = fresh.get();
@@ -62,14 +68,14 @@ final class InsightCatchUp implements AutoCloseable {
         return new CatchUpResult(seeker, insights);
     }
 
-    /** Updates the shown instant, which must not be earlier than the previous one. */
+    /** Sets the instant that the replay shows now, which must not be earlier than the previous one. */
     void follow(long nowNanos) {
         shownNanos = nowNanos;
     }
 
     /**
-     * Starts reading the next longer time window that ends at {@code nowNanos} and begins before {@code sinceNanos}, if
-     * there is one.
+     * Starts reading a longer period in the background, if there is one. The period is the shortest of one minute, five
+     * minutes and an hour that ends at {@code nowNanos} and begins before {@code sinceNanos}.
      */
     void readBefore(long sinceNanos, long nowNanos) {
         follow(nowNanos);
@@ -83,7 +89,7 @@ final class InsightCatchUp implements AutoCloseable {
                 });
     }
 
-    /** Cancels the current reading, for example because the replay has jumped to another instant. */
+    /** Cancels the background read, for example because the replay has jumped to another instant. */
     void cancelReading() {
         if (search != null) {
             search.cancel(false);
@@ -91,13 +97,13 @@ final class InsightCatchUp implements AutoCloseable {
         }
     }
 
-    /** Returns whether a reading is in progress or its result has not been taken yet. */
+    /** Returns whether a background read is in progress or its result has not been taken yet. */
     boolean isReading() {
         return search != null;
     }
 
     /**
-     * Returns the result if the reading has finished. Each result is returned only once.
+     * Returns the result if the background read has finished. Each result is returned only once.
      *
      * @throws UncheckedIOException once, if the file can no longer be read
      */

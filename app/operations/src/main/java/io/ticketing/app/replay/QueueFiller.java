@@ -19,7 +19,7 @@ final class QueueFiller {
     private Set<Key> watched = Set.of();
 
     /**
-     * Creates a filler.
+     * Creates an instance that reconstructs no queues yet.
      *
      * @param queueOf returns a key's waiters in order, as derived from the events
      */
@@ -33,7 +33,10 @@ final class QueueFiller {
         watched = Set.copyOf(wanted);
     }
 
-    /** Sends the store the current queue of each watched key for which the recording has no queue. */
+    /**
+     * Adds the reconstructed list of waiters to the replay's state, for each key passed to {@link #watch} whose waiters
+     * the recording does not list.
+     */
     void fill() {
         for (Key key : watched) {
             ReportedKey state = seeker.store().keys().all().get(key);

@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Diagnoses a recording on the caller's thread, as the console does when it replays the recording. Instants use the
- * recording's clock. The methods throw {@link java.io.UncheckedIOException} if the file has no nodes or can no longer
- * be read.
+ * Detects the problems in a recording on the caller's thread, as the console does when it replays the recording.
+ * Instants use the recording's clock. The methods throw {@link java.io.UncheckedIOException} if the file has no nodes
+ * or can no longer be read.
  */
 public final class RecordingAssessor {
     private static final long MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -27,7 +27,7 @@ public final class RecordingAssessor {
     private final StoreSeeker seeker;
     private final ReplayInsights insights;
 
-    /** The findings that have ended, by their number. */
+    /** The detected problems that have ended, by their number. */
     private final Map<Long, Finding> ended = new HashMap<>();
 
     private long collectedNanos = Long.MIN_VALUE;
@@ -40,7 +40,7 @@ public final class RecordingAssessor {
     }
 
     /**
-     * Returns the findings that were active at an instant of the recording, and those that had ended in the hour
+     * Returns the problems that were active at an instant of the recording, and those that had ended in the hour
      * before.
      */
     public static Assessment at(Recording recording, long nanos, List<String> prefixes, List<Threshold> thresholds) {
@@ -50,8 +50,8 @@ public final class RecordingAssessor {
     }
 
     /**
-     * Returns the findings that were active at the end of the recording, and the 5,000 most important findings that had
-     * ended at any time before. The scope covers the whole recording.
+     * Returns the problems that were active at the end of the recording, and the 5,000 most important problems that had
+     * ended at any time before. The observed period in the result covers the whole recording.
      */
     public static Assessment whole(Recording recording, List<String> prefixes, List<Threshold> thresholds) {
         return new RecordingAssessor(recording, prefixes, thresholds).playWhole(recording);
@@ -76,7 +76,8 @@ public final class RecordingAssessor {
                         now.patterns(),
                         now.at());
             }
-            // A finding that has just ended may yet be withdrawn, because its cause is recognised later.
+            // Leave out the problems that ended in the last minute. They may yet be withdrawn if their cause is
+            // detected later.
             collect(last, nanos - MINUTE_NANOS);
         }
     }
@@ -84,8 +85,8 @@ public final class RecordingAssessor {
     private void collect(Diagnosis diagnosis, long untilNanos) {
         for (Finding finding : diagnosis.ended()) {
             long endNanos = finding.untilNanos().orElseThrow();
-            // Once the finding that explains an old alarm is more than an hour old, the alarm reappears as unexplained.
-            // Ignore it then.
+            // Once the problem that explains an old alarm is more than an hour old, the alarm reappears as unexplained.
+            // Ignore the alarm then.
             boolean isOldAlarm = finding.kind() == FindingKind.THRESHOLD && endNanos <= collectedNanos;
             if (endNanos <= untilNanos && !isOldAlarm && !leftOut.contains(finding.number())) {
                 ended.put(finding.number(), finding);

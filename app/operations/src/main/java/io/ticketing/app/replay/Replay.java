@@ -27,8 +27,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plays a recording. A background thread keeps a store at the instant of the replay's clock. This class is thread-safe,
- * and every call except {@link #close} returns at once.
+ * Plays a recording. A background thread keeps a separate copy of the console's state at the playback position. This
+ * class is thread-safe, and every call except {@link #close} returns at once.
  */
 public final class Replay implements Player, AutoCloseable {
     private static final long NANOS_PER_MILLI = 1_000_000L;
@@ -67,8 +67,8 @@ public final class Replay implements Player, AutoCloseable {
 
     private long refreshedNanos;
     /**
-     * The instant from which the store was last rebuilt. The next field is the instant from which {@link #insights} are
-     * complete.
+     * The instant from which the replay's state was last rebuilt. The next field, {@code sinceNanos}, is the instant
+     * from which the statistics are complete.
      */
     private long begunNanos;
 
@@ -128,12 +128,14 @@ public final class Replay implements Player, AutoCloseable {
         return metadata;
     }
 
-    /** Returns the store that the recording feeds. Add listeners before calling {@link #start}. */
+    /**
+     * Returns the holder of the state that the recording is played into. Add listeners before calling {@link #start}.
+     */
     public Store store() {
         return seeker.store();
     }
 
-    /** Returns the insights at the instant that is shown. */
+    /** Returns the statistics and detected problems at the instant that is shown. */
     public InsightSource insights() {
         return new InsightSource() {
             @Override
@@ -173,7 +175,7 @@ public final class Replay implements Player, AutoCloseable {
         return status;
     }
 
-    /** Starts the thread that keeps the store in step with the replay's clock. */
+    /** Starts the thread that keeps the replay's state at the playback position. */
     public void start(ReplayListener listener) {
         thread = Thread.ofPlatform().name("replay").daemon().start(() -> run(listener));
     }
@@ -220,7 +222,7 @@ public final class Replay implements Player, AutoCloseable {
         return new ReplayStatus(shownNanos, clock.isPlaying(), isReading, partlySince, problem);
     }
 
-    /** Dispatches an action to the replay's store, such as choosing a follower to compare. */
+    /** Applies a user action to the replay's state, such as choosing a follower to compare with the leader. */
     public void dispatch(Action action) {
         tasks.add(() -> seeker.store().dispatch(action));
     }
@@ -266,7 +268,10 @@ public final class Replay implements Player, AutoCloseable {
         }
     }
 
-    /** Moves the store towards the clock's instant, and returns whether it has arrived. */
+    /**
+     * Moves the replay's state towards the playback position, updates the views, and returns whether the state has
+     * reached that position.
+     */
     private boolean turn(ReplayListener listener) throws InterruptedException {
         try {
             boolean hasArrived = advance();
@@ -299,8 +304,8 @@ public final class Replay implements Player, AutoCloseable {
     }
 
     /**
-     * Extends the insights backwards. After a jump they cover only a short period, and are replaced as longer periods
-     * are read.
+     * Extends the statistics backwards in time. After a jump they cover only a short period, and are replaced as longer
+     * periods are read in the background.
      */
     private void readHistory(boolean hasArrived) {
         if (seeker.beganNanos() != begunNanos) {

@@ -20,8 +20,9 @@ import java.util.List;
 import java.util.function.LongUnaryOperator;
 
 /**
- * Computes statistics, timelines, the wait graph and alarms from the steps of a recording. The replaying thread does
- * this work using the recording's clock, so no step is skipped at any speed. Any thread may read the snapshots.
+ * Computes statistics, timelines, detected problems and alarms from the state updates of a recording. The replaying
+ * thread does this work using the recording's clock, so no update is skipped at any speed. Any thread may read the
+ * results.
  */
 public final class ReplayInsights {
     private static final long EVALUATE_EVERY_NANOS = 1_000_000_000L;
@@ -35,7 +36,7 @@ public final class ReplayInsights {
     private volatile AlarmsSnapshot alarms = AlarmsSnapshot.NONE;
 
     /**
-     * Creates empty insights.
+     * Creates empty statistics.
      *
      * @param wallMillis converts a monotonic instant to wall-clock time
      */
@@ -44,7 +45,7 @@ public final class ReplayInsights {
         this.wallMillis = wallMillis;
     }
 
-    /** Creates insights that use this machine's clocks, for a history that leads up to the present. */
+    /** Creates empty statistics that use this machine's clocks, for replaying a server's history up to the present. */
     public static ReplayInsights ofPresent(InsightQuery query, List<Threshold> thresholds) {
         Instant origin = Instant.now().minusNanos(System.nanoTime());
         return of(query, thresholds, nanos -> origin.plusNanos(nanos).toEpochMilli());
@@ -58,15 +59,18 @@ public final class ReplayInsights {
     }
 
     /**
-     * Replaces the state of the live feeds with the state that was computed here. Call it on the thread of the feeds'
-     * store, and do not use this object afterwards.
+     * Replaces the live statistics and alarms with those that were computed here. Call this method on the thread that
+     * updates the live state, and do not use this object afterwards.
      */
     public void handOver(InsightFeed insightFeed, AlarmFeed alarmFeed) {
         insightFeed.continueWith(insight);
         alarmFeed.continueWith(monitor);
     }
 
-    /** Processes one step at this instant. A step that discards all known state also resets the alarms. */
+    /**
+     * Processes one state update at this instant. An update that discards all known keys and events also resets the
+     * alarms.
+     */
     public void accept(ConsoleState state, Changes changes, long nowNanos) {
         if (changes.newServer() && changes.replaceAll()) {
             evaluatedNanos = nowNanos;
@@ -82,14 +86,17 @@ public final class ReplayInsights {
     }
 
     /**
-     * Advances the time, and returns the findings without the user's thresholds. This costs far less than
-     * {@link #assess}.
+     * Advances the time, and returns the detected problems without the alarms of the user's thresholds. This costs far
+     * less than {@link #assess}.
      */
     public Diagnosis diagnosis(long nowNanos) {
         return insight.diagnosis(nowNanos);
     }
 
-    /** Returns the full assessment at this instant, which must not be before the last step. */
+    /**
+     * Returns the detected problems, the alarms and the statistics of the key patterns at this instant, which must not
+     * be before the last update.
+     */
     public Assessment assess(long nowNanos) {
         refresh(nowNanos);
         return new Assessment(
@@ -98,7 +105,7 @@ public final class ReplayInsights {
                 new ClockMapping(nowNanos, wallMillis.applyAsLong(nowNanos)));
     }
 
-    /** Recomputes the snapshots for the current query and thresholds. */
+    /** Recomputes the statistics and alarms for the current query and thresholds. */
     void refresh(long nowNanos) {
         snapshot = insight.snapshot(queries.query(), nowNanos);
         monitor.watch(queries.thresholds(), moment(evaluatedNanos));

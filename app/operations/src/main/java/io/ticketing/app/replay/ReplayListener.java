@@ -1,8 +1,8 @@
 package io.ticketing.app.replay;
 
-/** Updates the views of a store that is being replayed. */
+/** Updates the views while a recording is replayed. */
 @FunctionalInterface
 public interface ReplayListener {
-    /** Shows the store's changes since the last call, and returns when they have been shown. */
+    /** Shows the changes to the replay's state since the last call, and returns when they have been shown. */
     void show() throws InterruptedException;
 }

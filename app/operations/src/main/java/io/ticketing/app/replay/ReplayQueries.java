@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * The query and thresholds that the views have set. They stay the same when the replay jumps. This class is
- * thread-safe.
+ * Holds what the views have asked a replay for: which statistics to compute and which alarm thresholds to watch. Both
+ * stay the same when the replay jumps. This class is thread-safe.
  */
 final class ReplayQueries {
     private volatile InsightQuery query = InsightQuery.DEFAULT;

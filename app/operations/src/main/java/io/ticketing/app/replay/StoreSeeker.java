@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Brings a store to its state at any instant of a recording by replaying the signals before that instant. Use it from
- * one thread, on which the store also runs.
+ * Rebuilds the console's state at any instant of a recording by replaying the recorded server messages before that
+ * instant. Use it from one thread, on which the state is also updated.
  */
 public final class StoreSeeker {
     private final Recording recording;
@@ -31,7 +31,7 @@ public final class StoreSeeker {
     private long begunForNanos;
 
     /**
-     * Creates a seeker at the start of the recording, with an empty store that has no listeners.
+     * Creates an instance at the start of the recording, with an empty state that has no listeners.
      *
      * @param historyNanos how long a period before an instant is also replayed when seeking to that instant
      */
@@ -55,8 +55,8 @@ public final class StoreSeeker {
     }
 
     /**
-     * Returns a target for the nodes of a recording, which must have at least one. Only their observer addresses are
-     * known.
+     * Returns connection settings for the nodes of a recording, which must have at least one node. A recording stores
+     * only each node's monitoring (observer) address, so that is used as the client address too.
      */
     public static Target targetOf(Recording recording) {
         return new Target(
@@ -69,12 +69,12 @@ public final class StoreSeeker {
         return store;
     }
 
-    /** Returns the instant up to which signals have been replayed, by the recording's clock. */
+    /** Returns the instant up to which the recording has been replayed, by the recording's clock. */
     public long nowNanos() {
         return nowNanos;
     }
 
-    /** Returns the instant from which signals have been replayed without a break. */
+    /** Returns the instant from which the recording has been replayed without skipping anything. */
     long beganNanos() {
         return beganNanos;
     }
@@ -115,7 +115,8 @@ public final class StoreSeeker {
     }
 
     /**
-     * Returns whether the store must be rebuilt from a full-state block, because playing on is impossible or slower.
+     * Returns whether the state must be rebuilt from one of the full snapshots in the recording, because playing on to
+     * this instant is impossible or slower.
      */
     private boolean isFar(long wantedNanos) {
         long fromNanos = Math.max(nowNanos, begunForNanos);
@@ -128,7 +129,7 @@ public final class StoreSeeker {
         return recording.cursorAt(wantedNanos, historyNanos, maxBytes);
     }
 
-    /** Plays forward like {@link #goTowards}, but never skips any signals. */
+    /** Plays forward like {@link #goTowards}, but never skips any recorded messages. */
     boolean playTowards(long wantedNanos, int maxEvents) {
         int events = 0;
         Optional<SignalEntry> next = cursor.peek();
@@ -157,7 +158,7 @@ public final class StoreSeeker {
         store.dispatch(new Action.Observed(target, entry.node(), entry.signal()));
     }
 
-    /** Dispatches a signal as if the node that supplies the keys had just sent it. */
+    /** Applies a message to the state as if the node that supplies the keys had just sent it. */
     void dispatchFromSource(Signal signal) {
         store.state().nodes().source().ifPresent(node -> store.dispatch(new Action.Observed(target, node, signal)));
     }

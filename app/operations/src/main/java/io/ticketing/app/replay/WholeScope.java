@@ -6,19 +6,19 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Combines the scopes of successive diagnoses, each of which covers at most an hour, into the scope of a whole
- * recording. This class is not thread-safe.
+ * Works out which period of a whole recording was observed. It combines the observed periods (scopes) of successive
+ * diagnoses, each of which covers at most an hour. This class is not thread-safe.
  */
 final class WholeScope {
     private @Nullable DiagnosisScope first;
     private @Nullable DiagnosisScope last;
     private long unobservedNanos;
 
-    /** Adds the scope after the next step. */
+    /** Adds the observed period of the next diagnosis. */
     void add(DiagnosisScope next) {
         if (last != null && first != null) {
-            // The unobserved time falls when a gap leaves the one-hour window, and rises when a new gap ends. Count
-            // only the rises.
+            // The unobserved time falls when a period with missed events leaves the one-hour window, and rises when a
+            // new such period ends. Count only the rises.
             unobservedNanos += Math.max(0, next.unobservedNanos() - last.unobservedNanos());
         } else if (next.observationState() == DiagnosisScope.ObservationState.LIVE) {
             first = next;
@@ -28,8 +28,8 @@ final class WholeScope {
     }
 
     /**
-     * Returns the scope from the first moment at which the server was observed. At least one scope must have been
-     * added.
+     * Returns the whole observed period, from the first moment at which the server was observed. {@link #add} must have
+     * been called at least once.
      */
     DiagnosisScope whole() {
         DiagnosisScope end = Objects.requireNonNull(last);

@@ -1,4 +1,7 @@
-/** Replays a recording by feeding its signals to a separate store that runs on the recording's clock. */
+/**
+ * Replays a recording by feeding its server messages to a separate copy of the console's state, which runs on the
+ * recording's clock.
+ */
 @NullMarked
 package io.ticketing.app.replay;
 

@@ -10,10 +10,12 @@ import java.util.function.BooleanSupplier;
 
 /** An input to the {@link Store}. The state changes only through actions. */
 public sealed interface Action {
-    /** A target was chosen. Everything known about the previous target is discarded. */
+    /**
+     * The operator has chosen a server or cluster to connect to. Everything known about the previous one is discarded.
+     */
     record TargetChosen(Target target, boolean sandbox) implements Action {}
 
-    /** The console has disconnected from its target. */
+    /** The console has disconnected from its server or cluster. */
     record TargetLeft() implements Action {}
 
     /** A server or a cluster is starting on this machine. */
@@ -23,30 +25,31 @@ public sealed interface Action {
     record SandboxFailed(Problem problem) implements Action {}
 
     /**
-     * An observer session of the chosen target has reported a signal.
+     * The connection that monitors one node has delivered data or changed its state.
      *
-     * @param node the observer address of the session's node
+     * @param node the node's monitoring (observer) address
      */
     record Observed(Target target, HostPort node, Signal signal) implements Action {
-        /** Creates the action for a target that is a single server. */
+        /** Creates the action for a single server, which is its own only node. */
         public Observed(Target target, Signal signal) {
             this(target, target.observer(), signal);
         }
     }
 
     /**
-     * The target's history has been read.
+     * The server's history (its record of past lock activity) has been read.
      *
-     * @param isWanted called on the state thread; returns false if the console has since connected to another server
+     * @param isWanted called on the thread that updates the state; returns false if the console has since connected to
+     *     another server
      * @param leaderChanges the leader changes in the history, newest first
      */
     record HistoryRead(BooleanSupplier isWanted, HistoryEvents events, List<LeaderChange> leaderChanges)
             implements Action {}
 
-    /** The target's observer port and client port turned out to belong to different servers. */
+    /** The configured monitoring (observer) port and client port turned out to belong to different servers. */
     record PortsDiffer(Target target, Problem problem) implements Action {}
 
-    /** The state of the client connection has changed. */
+    /** The state of the connection on which the console sends acquires and releases has changed. */
     record ClientChanged(Target target, ConnectionState connection) implements Action {}
 
     /** The operator has started a request. */
@@ -62,8 +65,8 @@ public sealed interface Action {
     record RequestsCleared() implements Action {}
 
     /**
-     * The operator has chosen a follower, by observer address, to compare with the leader. An empty address ends the
-     * comparison.
+     * The operator has chosen a follower, by its monitoring address, whose keys are to be compared with the leader's.
+     * An empty address ends the comparison.
      */
     record ReplicaChosen(Optional<HostPort> node) implements Action {}
 

@@ -7,7 +7,7 @@ import io.ticketing.protocol.Key;
 import java.util.List;
 
 /**
- * The changes to keys and events that one action caused.
+ * The changes to keys and events in one update of the console's state.
  *
  * @param replaceAll whether {@code keys} is a full snapshot that replaces all earlier keys
  * @param newServer whether earlier events came from another server, or from before a restart
@@ -33,7 +33,7 @@ public record Changes(
         return new Changes(true, true, List.of(), List.of(), List.of(), 0, "");
     }
 
-    /** Returns the changes to keys and events that a signal contains. */
+    /** Returns the changes to keys and events that a message from the monitoring connection contains. */
     public static Changes of(Signal signal) {
         return switch (signal) {
             case Signal.Snapshot all -> new Changes(true, false, all.keys(), List.of(), List.of(), 0, "");

@@ -53,8 +53,8 @@ final class ClientAddresses {
 
     /**
      * Chooses the addresses when the operator entered a single address that the nodes do not advertise, such as a host
-     * name for an IP address. It picks the listeners of the wire that the client speaks or, until the client has
-     * connected, the listeners with the same port.
+     * name for an IP address. It picks the advertised addresses for the protocol version that the client speaks or,
+     * until the client has connected, those with the same port.
      */
     private static Optional<List<HostPort>> forClientWire(
             HostPort named, Welcome welcome, ConnectionState client, List<List<HostPort>> each) {

@@ -17,12 +17,13 @@ import java.util.Set;
  * @param problem why the embedded server could not be started, or empty
  * @param nodes the single server, or the nodes of the cluster
  * @param replica the comparison of a follower's keys with the leader's, if the operator has asked for one
- * @param client the state of the client connection
+ * @param client the state of the connection on which the console sends acquires and releases
  * @param clientAddresses the addresses to which requests are sent
  * @param requests a bounded list of the operator's requests, newest first
  * @param earlier the events from the target's history, once it has been read
  * @param outages the lost connections, restarts and leader changes since the target was chosen
- * @param inherited the last known addresses of holders; later steps continue to update this object
+ * @param inherited the last known addresses of holders from before a failover or restart; this object keeps changing
+ *     after the state is created
  */
 public record ConsoleState(
         Optional<Target> target,
@@ -36,7 +37,7 @@ public record ConsoleState(
         HistoryEvents earlier,
         OutageLog outages,
         InheritedHolders inherited) {
-    /** The state before any target is chosen. */
+    /** The state before any server is chosen. */
     public static final ConsoleState EMPTY = new ConsoleState(
             Optional.empty(),
             false,
@@ -50,7 +51,7 @@ public record ConsoleState(
             OutageLog.NONE,
             InheritedHolders.NONE);
 
-    /** Returns the state of the observer connection that supplies the keys and events. */
+    /** Returns the state of the monitoring connection that supplies the keys and events. */
     public Link link() {
         if (isStarting()) {
             return new Link.Connecting(1);
@@ -109,7 +110,10 @@ public record ConsoleState(
                 inherited);
     }
 
-    /** Returns a copy with another target, so that a state from the history can pass as a state of the live target. */
+    /**
+     * Returns a copy with other connection settings, so that a state replayed from a server's history can pass as a
+     * state of the live connection.
+     */
     public ConsoleState withTarget(Optional<Target> next) {
         return new ConsoleState(
                 next, sandbox, problem, nodes, replica, client, clientAddresses, requests, earlier, outages, inherited);

@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The known divergences, at most one for each pair of nodes. A divergence is removed only after the operator has
- * acknowledged it and the two nodes agree again. This record is immutable.
+ * The pairs of nodes that are known to have different states at the same log index. A pair is removed only after the
+ * operator has acknowledged the warning and the two nodes agree again. This record is immutable.
  */
 public record Divergences(List<Divergence> all) {
     static final Divergences NONE = new Divergences(List.of());
 
-    /** Returns a divergence that the operator has not acknowledged yet, if there is one. */
+    /** Returns a pair of differing nodes whose warning the operator has not acknowledged yet, if there is one. */
     public Optional<Divergence> firstUnacknowledged() {
         return all.stream().filter(found -> !found.acknowledged()).findFirst();
     }
 
-    /** Returns whether the node in this slot differs from any other node. */
+    /** Returns whether the state of the node with this index in the cluster differs from that of any other node. */
     public boolean concern(int slot) {
         return all.stream().anyMatch(found -> found.concerns(slot));
     }
@@ -26,7 +26,8 @@ public record Divergences(List<Divergence> all) {
     }
 
     /**
-     * Returns the divergences after the checksum of this slot's node has been compared with those of the other nodes.
+     * Returns the pairs of differing nodes after the state checksum of the node with index {@code slot} has been
+     * compared with those of the other nodes.
      */
     Divergences after(int slot, RecentChecksums.ChecksumMatch verdict) {
         if (all.isEmpty() && verdict.differing().isEmpty()) {

@@ -12,10 +12,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the addresses of holders that a new leader, or a restarted server, has inherited. Such a server either has
- * no address for a holder, or guesses it from the first connection with similar owner numbers. That guess can be wrong,
- * because forked workers on other hosts share those numbers. The state thread writes this object, and any thread may
- * read it. It keeps at most {@value #MAX_HOLDERS} addresses.
+ * Remembers the addresses of holders that got their keys before a change of leader or a restart. The server then either
+ * has no address for such a holder, or guesses it from the first connection that sends similar owner ids with its
+ * requests. That guess can be wrong, because forked workers on other hosts share those ids. The thread that updates the
+ * console's state writes this object, and any thread may read it. It keeps at most {@value #MAX_HOLDERS} addresses.
  */
 public final class InheritedHolders {
     /** An empty instance that is never modified. */
@@ -53,7 +53,10 @@ public final class InheritedHolders {
         grants.clear();
     }
 
-    /** Processes a step's changes. Call it before the changes are applied to {@code before}. */
+    /**
+     * Remembers the previous address of each changed key's holder if the server no longer reports that address. Call
+     * this method before the changes are applied to {@code before}.
+     */
     void accept(Changes changes, KeyMirror before) {
         if (!areKeysVoid) {
             changes.keys().forEach(key -> compare(key, before));
@@ -74,12 +77,15 @@ public final class InheritedHolders {
         }
     }
 
-    /** Forgets the keys that have no holder in the given mirror. */
+    /** Forgets the holders' addresses for all keys that have no holder in {@code keys}. */
     void retain(KeyMirror keys) {
         grants.keySet().removeIf(key -> keys.holder(key) == null);
     }
 
-    /** Learns addresses from the grants in the history, for a console that was opened after the failover. */
+    /**
+     * Learns holders' addresses from the grant events in the server's history, for a console that was opened after a
+     * failover.
+     */
     void learn(List<ReportedEvent> events, KeyMirror keys) {
         for (ReportedEvent event : events) {
             if (event.kind() == ObservedEvent.Kind.GRANTED) {

@@ -5,11 +5,12 @@ package io.ticketing.app.state;
  *
  * @param atNanos when the new leader took over, by the local monotonic clock
  * @param wallMillis the same moment by the new leader's wall clock, in milliseconds since 1970
- * @param from the previous leader's slot, or {@link NodeState#NO_SLOT} if no earlier leader was observed
- * @param to the new leader's slot
+ * @param from the previous leader's index in the cluster, or {@link NodeState#NO_SLOT} if no earlier leader was
+ *     observed
+ * @param to the new leader's index in the cluster
  * @param term the new leader's term
- * @param leaderlessNanos the time from the old leader's last report until the takeover that the new leader reports; 0 if
- *     no earlier leader was observed
+ * @param leaderlessNanos the time from the old leader's last report until the takeover that the new leader reports; 0
+ *     if no earlier leader was observed
  */
 public record LeaderChange(long atNanos, long wallMillis, int from, int to, long term, long leaderlessNanos) {
     /**

@@ -3,15 +3,18 @@ package io.ticketing.app.state;
 import io.ticketing.app.words.AppProblem;
 import io.ticketing.problem.Problem;
 
-/** The state of the observer connection to a server or a cluster. Instants use the local monotonic clock. */
+/**
+ * The state of the connection over which the console monitors a server or a cluster. Instants use the local monotonic
+ * clock.
+ */
 public sealed interface Link {
     /**
-     * The reason with which a node is {@link Lost} during a gap in its history. The node may have been healthy at that
-     * time.
+     * The reason given in {@link Lost} when a node's history is replayed and has no data for a period. The node may
+     * have been healthy at that time.
      */
     Problem NO_HISTORY = AppProblem.of("past.gap");
 
-    /** The console has no target. */
+    /** No server or cluster has been chosen. */
     record None() implements Link {}
 
     /**
@@ -35,13 +38,16 @@ public sealed interface Link {
 
     /** The connection was lost, and the next attempt is scheduled for {@code nextTryNanos}. */
     record Lost(Problem reason, long nextTryNanos) implements Link {
-        /** Returns whether the history merely has a gap here. The node may have been healthy at that time. */
+        /**
+         * Returns whether no connection was really lost, and the replayed history merely has no data for this time. The
+         * node may have been healthy then.
+         */
         public boolean isHistoryGap() {
             return reason.code().equals(NO_HISTORY.code());
         }
     }
 
-    /** The server refused the connection or has no observer port. The console does not retry. */
+    /** The server refused the connection or has no monitoring (observer) port. The console does not retry. */
     record Refused(Problem problem) implements Link {}
 
     /** This node has become the cluster's leader, and its keys are being read. */

@@ -27,7 +27,9 @@ public sealed interface MissingLeader {
         }
     }
 
-    /** In the history, the node {@code witness} reports a leader that has kept no history of that time. */
+    /**
+     * While the history is replayed, the node {@code witness} reports a leader that has kept no history of that time.
+     */
     record Unrecorded(String witness, String leader) implements MissingLeader {
         @Override
         public Problem problem() {

@@ -13,7 +13,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Determines the nodes of a cluster from the addresses that the operator entered and from each node's welcome message.
+ * Determines the nodes of a cluster from the addresses that the operator entered and from the welcome message that each
+ * node sends on a new connection.
  */
 public final class NodeDiscovery {
     /** More nodes than any cluster has. Further nodes in a welcome message are ignored. */
@@ -61,8 +62,8 @@ public final class NodeDiscovery {
     }
 
     /**
-     * Returns whether a majority of the listed nodes match. The lists can differ while a node is being replaced by one
-     * at another address.
+     * Returns whether two nodes list mostly the same cluster members. The lists can differ while a node is being
+     * replaced by one at another address.
      */
     private static boolean isSameCluster(Welcome one, Welcome other) {
         int size = Math.max(one.getNodesCount(), other.getNodesCount());
@@ -73,8 +74,9 @@ public final class NodeDiscovery {
     }
 
     /**
-     * Accepts a match of either address. A node only guesses the observer ports of the other nodes, whereas all nodes
-     * are configured with the same client addresses.
+     * Returns whether two entries describe the same node, because their monitoring (observer) addresses or any of their
+     * client addresses match. A node only guesses the monitoring ports of the other nodes, whereas all nodes are
+     * configured with the same client addresses.
      */
     private static boolean isSameNode(NodeAddress one, NodeAddress other) {
         return one.getObserverAddress().equals(other.getObserverAddress())
@@ -98,8 +100,9 @@ public final class NodeDiscovery {
     }
 
     /**
-     * Resolves conflicts over a slot in favour of the node that has just reported the slot itself. A discovered node
-     * with that slot is removed, and a node whose slot was only guessed loses the slot.
+     * Resolves conflicts over a slot (a node's index in the cluster) in favour of the node that has just reported the
+     * slot itself. A node with that slot is removed if it was learned from another node, and loses the slot if the slot
+     * was only guessed.
      */
     private static List<NodeState> withoutSlotConflicts(List<NodeState> nodes, NodeState placed) {
         return nodes.stream()
@@ -129,7 +132,10 @@ public final class NodeDiscovery {
         return nodes.stream().anyMatch(node -> node.slot() == slot);
     }
 
-    /** Assigns a free slot to the known node whose observer address matches the advertised one. */
+    /**
+     * Assigns an unused slot (index in the cluster) to the known node whose monitoring address matches the advertised
+     * one.
+     */
     private static void assignSlotByAddress(List<NodeState> nodes, int slot, NodeAddress address) {
         Optional<HostPort> observer = read(address.getObserverAddress(), 0);
         if (!isTaken(nodes, slot)) {
@@ -138,8 +144,8 @@ public final class NodeDiscovery {
     }
 
     /**
-     * Fills a slot that is still free. If the operator entered as many nodes as there are slots, they are assumed to be
-     * in slot order. Otherwise the advertised node is added.
+     * Finds a node for a slot (index in the cluster) that is still unused. If the operator entered as many nodes as
+     * there are slots, they are assumed to be in slot order. Otherwise the advertised node is added.
      */
     private static void fill(List<NodeState> nodes, int slot, NodeAddress address, int slots) {
         Optional<HostPort> observer = read(address.getObserverAddress(), 0);
@@ -179,7 +185,9 @@ public final class NodeDiscovery {
         }
     }
 
-    /** Sorts the nodes by slot. Nodes without a slot come last, in their original order. */
+    /**
+     * Sorts the nodes by their index in the cluster. Nodes whose index is unknown come last, in their original order.
+     */
     private static List<NodeState> inOrder(List<NodeState> nodes) {
         return nodes.stream()
                 .sorted((one, other) -> Integer.compareUnsigned(one.slot(), other.slot()))

@@ -4,13 +4,16 @@ import io.ticketing.observer.Signal;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Welcome;
 
-/** Computes the next {@link Nodes} from a signal of one node's observer session. Use it only on the state thread. */
+/**
+ * Computes the next state of the {@link Nodes} from a message of the connection that monitors one node. Use it only on
+ * the thread that updates the console's state.
+ */
 final class NodeReducer {
     private final RecentChecksums checksums = new RecentChecksums();
 
     /**
-     * Returns the nodes after the signal. The source node's keys count as complete from a snapshot until the connection
-     * is lost.
+     * Returns the state of all nodes after one node's message. The keys of the node that supplies the data count as
+     * complete from its snapshot until its connection is lost.
      */
     Nodes after(Nodes nodes, NodeState node, Signal signal, long nowNanos) {
         ServerFacts facts = node.facts();
@@ -49,8 +52,8 @@ final class NodeReducer {
     }
 
     /**
-     * Applies a snapshot. This makes a single server live, whereas a cluster node becomes live when it reports its
-     * role.
+     * Applies a snapshot of all keys. A single server's connection then counts as up to date, whereas a cluster node's
+     * does when the node reports its Raft role.
      */
     private static NodeState snapshot(NodeState node, Signal.Snapshot snapshot) {
         NodeState next = node.withFacts(node.facts().withKeys(snapshot.keysInAll(), snapshot.asOfNanos()));

@@ -6,17 +6,17 @@ import io.ticketing.protocol.HostPort;
 import java.util.Set;
 
 /**
- * The state of a single server, or of one node of a cluster, as its observer session reports it. This record is
- * immutable.
+ * The state of a single server, or of one node of a cluster, as seen over its monitoring (observer) connection. This
+ * record is immutable.
  *
- * @param endpoint the node's addresses; the observer address identifies the node
+ * @param endpoint the node's addresses; the monitoring address identifies the node
  * @param slot the node's index in the cluster, or {@link #NO_SLOT} until some node has reported it
  * @param isDiscovered whether the node was discovered through another node, and not entered by the operator
- * @param link the state of the observer connection
+ * @param link the state of the monitoring connection
  * @param facts what the node has reported about itself
  */
 public record NodeState(Endpoint endpoint, int slot, boolean isDiscovered, Link link, ServerFacts facts) {
-    /** Means that the slot is unknown. */
+    /** Means that a node's index in the cluster is unknown. */
     public static final int NO_SLOT = -1;
 
     private static final long NANOS_PER_MILLI = 1_000_000L;
@@ -29,17 +29,19 @@ public record NodeState(Endpoint endpoint, int slot, boolean isDiscovered, Link 
         return new NodeState(endpoint, slot, true, new Link.Connecting(1), ServerFacts.NONE);
     }
 
-    /** Returns the observer address, which identifies the node. */
+    /** Returns the monitoring (observer) address, which identifies the node. */
     public HostPort id() {
         return endpoint.observer();
     }
 
-    /** Returns a short name such as n2 if the slot is known, and otherwise the client address. */
+    /**
+     * Returns a short name such as n2 if the node's index in the cluster is known, and otherwise the client address.
+     */
     public String name() {
         return slot == NO_SLOT ? endpoint.client().toString() : nameOf(slot);
     }
 
-    /** Returns the name of the node in this slot, such as n2. */
+    /** Returns the name of the node with this index in the cluster, such as n2. */
     public static String nameOf(int slot) {
         return "n" + slot;
     }
@@ -59,19 +61,22 @@ public record NodeState(Endpoint endpoint, int slot, boolean isDiscovered, Link 
         return isLive() && facts.welcome().getKeepsHistory();
     }
 
-    /** Returns whether the session was refused, so that the console does not retry. */
+    /** Returns whether the monitoring connection was refused, so that the console does not retry. */
     public boolean isRefused() {
         return link instanceof Link.Refused;
     }
 
-    /** Returns whether this state falls in a gap of the node's history. The node may have been healthy at that time. */
+    /**
+     * Returns whether this state was replayed from the history for a time of which the node has kept no data. The node
+     * may have been healthy at that time.
+     */
     public boolean lacksHistory() {
         return link instanceof Link.Lost lost && lost.isHistoryGap();
     }
 
     /**
-     * Returns whether the node has just welcomed the console, or the very first attempt to reach it is still in
-     * progress.
+     * Returns whether the console is still connecting: the node has answered but not sent its data yet, or the very
+     * first attempt to reach it is in progress.
      */
     boolean isBeingReached() {
         return link instanceof Link.Connecting connecting
@@ -104,7 +109,8 @@ public record NodeState(Endpoint endpoint, int slot, boolean isDiscovered, Link 
     }
 
     /**
-     * Returns the slot of the leader according to this node, or -1 if the node knows no leader or has not reported yet.
+     * Returns the leader's index in the cluster according to this node, or -1 if the node knows no leader or has not
+     * reported yet.
      */
     public int claimedLeader() {
         return hasStatistics() ? facts.figures().getLeaderSlot() : NO_SLOT;

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The observed server, or the observed nodes of a cluster. This record is immutable.
  *
- * @param all the nodes in slot order, followed by the nodes whose slot is unknown
+ * @param all the nodes in the order of their index in the cluster, followed by the nodes whose index is unknown
  * @param source the node whose keys and events are shown: the single server, or the most recent leader
  * @param isRead whether the source's keys have been read since it became the source or lost its connection
  * @param snapshotGeneration a counter that is incremented whenever the source's keys must be read again
@@ -45,7 +45,7 @@ public record Nodes(
         return source().flatMap(this::node).map(NodeState::name).orElse("");
     }
 
-    /** Returns the node with this observer address. */
+    /** Returns the node with this monitoring (observer) address. */
     public Optional<NodeState> node(HostPort id) {
         return all.stream().filter(node -> node.id().equals(id)).findFirst();
     }
@@ -55,12 +55,12 @@ public record Nodes(
         return ObservedLeadership.leaderOf(all);
     }
 
-    /** Returns what the source node has reported about itself. */
+    /** Returns what the node that supplies the keys and events has reported about itself. */
     public ServerFacts facts() {
         return source.flatMap(this::node).map(NodeState::facts).orElse(ServerFacts.NONE);
     }
 
-    /** Returns the state of the observer connection that supplies the keys and events. */
+    /** Returns the state of the monitoring connection that supplies the keys and events. */
     public Link link() {
         if (all.isEmpty()) {
             return new Link.None();
@@ -106,8 +106,9 @@ public record Nodes(
     }
 
     /**
-     * Decides whether a majority is missing. A node that refuses the console is running, and a node without history may
-     * have been running, so both count as answering.
+     * Returns why there is no leader when no node names one: it is too early to say, a majority is missing, or none has
+     * been elected. A node that refuses the console is running, and a node without history may have been running, so
+     * both count as answering.
      */
     private MissingLeader withoutClaim() {
         if (all.stream().anyMatch(node -> node.isBeingReached() && !node.hasStatistics())) {
@@ -123,7 +124,7 @@ public record Nodes(
                 : new MissingLeader.NoneElected();
     }
 
-    /** Returns the live node that has the most recent knowledge about the leader. */
+    /** Returns the connected node with the highest term, preferring one that knows a leader. */
     private Optional<NodeState> witness() {
         return all.stream()
                 .filter(NodeState::isLive)
@@ -170,24 +171,30 @@ public record Nodes(
         return new Nodes(all, source, isRead, snapshotGeneration, leadership, next);
     }
 
-    /** Returns whether the node with this observer address supplies the keys and events. */
+    /** Returns whether the node with this monitoring address supplies the keys and events. */
     public boolean isSource(HostPort id) {
         return source.filter(id::equals).isPresent();
     }
 
-    /** Marks the node's keys as complete or incomplete. This has no effect unless the node is the source. */
+    /**
+     * Marks the node's keys as complete or incomplete. This has no effect unless the console takes its keys from this
+     * node.
+     */
     Nodes read(NodeState node, boolean complete) {
         return isSource(node.id())
                 ? new Nodes(all, source, complete, snapshotGeneration, leadership, divergences)
                 : this;
     }
 
-    /** Requests a new snapshot from the source. The current keys stay visible in the meantime. */
+    /** Requests a new snapshot from the node that supplies the keys. The current keys stay visible in the meantime. */
     Nodes readAgain() {
         return new Nodes(all, source, isRead, snapshotGeneration + 1, leadership, divergences);
     }
 
-    /** Updates the leadership after a step, and makes a new leader the source. */
+    /**
+     * Updates which node leads according to the nodes' latest reports. A new leader becomes the node that supplies the
+     * keys and events.
+     */
     Nodes settled(long nowNanos) {
         if (!isCluster()) {
             return this;
@@ -201,7 +208,7 @@ public record Nodes(
     }
 
     /**
-     * Clears the source when a supposed single server turns out to be a cluster node. No keys are shown until the
+     * Stops taking keys from a supposed single server that turns out to be a cluster node. No keys are shown until the
      * leader is known.
      */
     Nodes withoutSource() {

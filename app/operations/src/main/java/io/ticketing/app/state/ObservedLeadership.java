@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * The leadership of a cluster, as the console has observed it. This record is immutable. Instants use the local
  * monotonic clock.
  *
- * @param slot the slot of the most recent leader, or {@link NodeState#NO_SLOT}
+ * @param slot the most recent leader's index in the cluster, or {@link NodeState#NO_SLOT}
  * @param term that leader's term
  * @param seenNanos when that leader last reported that it leads
  * @param leaderlessSinceNanos when the console noticed that there is no leader; meaningless while there is a leader

@@ -5,12 +5,12 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * One stage of an outage, such as a lost connection or a new leader. It is shown as a line in the event list. This
- * record is immutable.
+ * An entry in the console's event list about an interruption of service or its end, such as a lost connection or a new
+ * leader. This record is immutable.
  *
- * @param what the message that describes it; its code begins with the prefix of a {@link Kind}
- * @param wallMillis when it was noticed, or when a new leader took over, in milliseconds since 1970; 0 if no clock was
- *     known
+ * @param what the message to show; its code begins with the prefix of a {@link Kind}
+ * @param wallMillis when the change was noticed, or when a new leader took over, in milliseconds since 1970; 0 if no
+ *     clock was known
  */
 public record Outage(Problem what, long wallMillis) {
     /** The kinds of outage. The constants' names appear in exports, so they must not change. */
@@ -38,7 +38,10 @@ public record Outage(Problem what, long wallMillis) {
         }
     }
 
-    /** Returns the outage that a problem describes, or empty if the problem is of another kind. */
+    /**
+     * Returns an entry for the event list if the message is about a lost or restored connection, missing history, a
+     * restart or the leader. Returns empty for other messages.
+     */
     public static Optional<Outage> of(Problem what, long wallMillis) {
         return Kind.of(what).map(_ -> new Outage(what, wallMillis));
     }

@@ -15,8 +15,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Detects outages in the signals of one target. Each outage is reported once, however often reconnecting fails. Use it
- * only on the state thread.
+ * Detects lost and restored connections, restarts and leader changes in the monitoring messages of one server or
+ * cluster. Each is reported once, however often reconnecting fails. Use this class only on the thread that updates the
+ * console's state.
  */
 final class OutageDetector {
     private final Set<HostPort> connected = new HashSet<>();
@@ -24,15 +25,15 @@ final class OutageDetector {
     private Optional<MissingLeader> announced = Optional.empty();
 
     /**
-     * The instant of the first signal. A recording starts with every node's state at one instant, and a connection that
-     * is lost in that state is not a new outage.
+     * The instant of the first monitoring message. A recording starts with every node's state at one instant, and a
+     * connection that is lost in that state is not a new outage.
      */
     private long firstNanos = Long.MAX_VALUE;
 
     /**
-     * Returns the outages that one signal reveals.
+     * Returns the lost and restored connections, restarts and leader changes that one monitoring message reveals.
      *
-     * @param node the state of the sending node before the signal
+     * @param node the state of the sending node before the message
      */
     List<Outage> find(Nodes before, Nodes after, NodeState node, Signal signal, long nowNanos) {
         firstNanos = Math.min(firstNanos, nowNanos);
@@ -121,8 +122,8 @@ final class OutageDetector {
     }
 
     /**
-     * Returns whether the missing leader needs a new line. An unreachable leader does not, because its lost connection
-     * already has one.
+     * Returns whether the missing leader needs a new line in the event list. An unreachable leader does not, because
+     * its lost connection already has one.
      */
     private boolean isNews(MissingLeader missing) {
         return switch (missing) {

@@ -27,7 +27,7 @@ public record Rates(
 
     private static final double MIN_SECONDS = 0.9;
 
-    /** Returns the rates after this report. */
+    /** Returns the rates updated with a new statistics report from the server. */
     Rates after(NodeFigures figures) {
         long now = figures.getClock().getMonotonicNanos();
         double seconds = (now - sinceNanos) / 1e9;
@@ -43,8 +43,9 @@ public record Rates(
     }
 
     /**
-     * Sums the counts of the acquire and release rows. Expiries and disconnects are left out, because they are not
-     * requests.
+     * Returns how many acquires and releases the server has handled. The server counts each rule (row) of
+     * {@code docs/matrix.md} separately, and this method sums A1 to R4. Expiries and disconnects are left out, because
+     * they are not requests.
      */
     private static long operationsIn(NodeFigures figures) {
         return figures.getRowCountsList().stream()

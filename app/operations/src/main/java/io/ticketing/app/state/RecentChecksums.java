@@ -18,10 +18,10 @@ final class RecentChecksums {
     private final Map<Integer, Map<Long, Long>> bySlot = new HashMap<>();
 
     /**
-     * The result of comparing one node's newest checksum with the other nodes.
+     * The result of comparing one node's newest state checksum with those of the other nodes.
      *
-     * @param differing a divergence for each node that has another checksum at the same index
-     * @param agreeing the slots of the nodes that have the same checksum
+     * @param differing an entry for each node that has another checksum at the same log index
+     * @param agreeing the cluster indexes of the nodes that have the same checksum
      */
     record ChecksumMatch(List<Divergence> differing, Set<Integer> agreeing) {}
 

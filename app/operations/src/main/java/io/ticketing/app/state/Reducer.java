@@ -83,8 +83,8 @@ final class Reducer {
     }
 
     /**
-     * Discards all observed data, because it came from the wrong server, and marks all nodes as refused so that their
-     * sessions close.
+     * Discards all observed data when the monitoring port turns out to belong to another server than the client port.
+     * It also marks all nodes as refused, so that their connections close.
      */
     private Step portsDiffer(ConsoleState state, Action.PortsDiffer differ) {
         if (state.target().filter(differ.target()::equals).isEmpty()) {
@@ -126,7 +126,10 @@ final class Reducer {
         return next.equals(before) ? step : new Step(step.state().withRequests(next), step.changes());
     }
 
-    /** Resets the state for a target. Finished requests are kept only if the same target was chosen again. */
+    /**
+     * Resets the state for a newly chosen server or cluster. Finished requests are kept only if the same one was chosen
+     * again.
+     */
     private Step chosen(ConsoleState state, Action.TargetChosen chosen) {
         boolean again = state.target().filter(chosen.target()::equals).isPresent();
         List<RequestEntry> ended = again ? state.requests() : RequestReducer.cleared(state.requests());
@@ -203,8 +206,8 @@ final class Reducer {
     }
 
     /**
-     * Returns the changes in a signal of the source node. In a cluster, deltas are ignored until the leader's snapshot
-     * has arrived.
+     * Returns the changes to keys and events in a message from the node that supplies them. In a cluster, incremental
+     * changes are ignored until the leader's snapshot has arrived.
      */
     private Changes changes(Nodes nodes, Signal signal) {
         if (signal instanceof Signal.Connected connected && !nodes.isCluster()) {

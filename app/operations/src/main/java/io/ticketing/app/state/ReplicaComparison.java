@@ -34,8 +34,10 @@ final class ReplicaComparison {
     private boolean isRead;
 
     /**
-     * A difference between the two tokens of a key. If either token changes, it counts as a new difference.
+     * A difference between the follower's and the leader's fencing token for a key. If either token changes, it counts
+     * as a new difference.
      *
+     * @param here the follower's token
      * @param leaderIndex the leader's applied index soon after the difference appeared, or -1 until that is known
      * @param reachedNanos when the follower was found to have applied that index, or 0 until then
      */
@@ -57,7 +59,8 @@ final class ReplicaComparison {
     /**
      * Creates a comparison.
      *
-     * @param leader the leader's keys; the caller must apply each step to them before passing the step to this object
+     * @param leader the leader's keys; the caller must apply each change to them before passing the change to
+     *     {@link #after}
      */
     ReplicaComparison(KeyMirror leader) {
         this.leader = leader;
@@ -73,8 +76,8 @@ final class ReplicaComparison {
     }
 
     /**
-     * Processes a signal of any node. Returns a new report after statistics or a snapshot, and otherwise the previous
-     * report.
+     * Processes a monitoring message from any node. Returns a new result of the comparison if the message contains
+     * statistics or a snapshot, and otherwise the previous result.
      */
     Optional<ReplicaState> after(ConsoleState state, Action.Observed observed, Changes changes, long now) {
         Nodes nodes = state.nodes();
@@ -175,7 +178,10 @@ final class ReplicaComparison {
                 alike + differing.size() - rows.size());
     }
 
-    /** Returns a sorted sample of the matching keys. Sorting a million keys would block the store for seconds. */
+    /**
+     * Returns a sorted sample of the keys that are equal on the follower and the leader. Sorting a million keys would
+     * block all state updates for seconds.
+     */
     private List<Key> someAlike() {
         return here.keySet().stream()
                 .filter(key -> !differing.containsKey(key))

@@ -25,7 +25,7 @@ public record ReplicaState(
         int differing,
         List<ReplicaRow> rows,
         int leftOut) {
-    /** The maximum number of rows in a report. */
+    /** The maximum number of keys that are listed in {@code rows}. */
     public static final int MAX_ROWS = 1_000;
 
     /** Returns the state before the follower's keys have been read. */

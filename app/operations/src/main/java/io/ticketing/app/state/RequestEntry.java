@@ -9,7 +9,7 @@ import java.util.List;
  * One of the operator's requests and its outcome. This record is immutable.
  *
  * @param id an increasing number that is unique within this console
- * @param owner the unsigned owner of an acquire
+ * @param owner the unsigned owner id that is sent with an acquire
  * @param fencingToken the unsigned token to release, or the token that an acquire was granted (0 until then)
  * @param startedNanos the local monotonic instant at which the request started
  * @param endedNanos the instant at which the request ended, or 0 while it runs
@@ -46,10 +46,10 @@ public record RequestEntry(
     }
 
     /**
-     * A frame that was sent or received.
+     * A protocol message that was sent or received.
      *
-     * @param wire the wire version of the connection
-     * @param bytes the frame's bytes, which must not be modified
+     * @param wire the protocol version of the connection
+     * @param bytes the message's bytes, which must not be modified
      */
     @SuppressWarnings("ArrayRecordComponent")
     public record Frame(boolean sent, WireVersion wire, byte[] bytes) {}

@@ -129,8 +129,8 @@ final class RequestEvidence {
     }
 
     /**
-     * Handles the event of a release. After a handover, the next holder is known only from the grant event that
-     * follows.
+     * Updates the operator's release request from the event that reports the release. If the key went to a waiter, the
+     * next holder is known only from the grant event that follows.
      */
     private static RequestEntry releasedBy(RequestEntry entry, ReportedEvent event) {
         if (event.row() == MatrixRow.R2) {

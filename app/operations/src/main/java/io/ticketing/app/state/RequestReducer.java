@@ -17,7 +17,8 @@ final class RequestReducer {
     private static final int MAX_ENTRIES = 200;
 
     /**
-     * The limit on single requests in the whole list. It is needed because one batch entry can contain many requests.
+     * The limit on single requests in the whole list. It is needed because one entry, a force release of several locks,
+     * can contain many requests.
      */
     private static final int MAX_PARTS = 100_000;
 
@@ -46,7 +47,8 @@ final class RequestReducer {
 
     /**
      * Ends the running requests when the console disconnects, because no reply will come and another server's state
-     * says nothing about them. A batch keeps its outcomes so far, and gets the rest when its closed client fails them.
+     * reveals nothing about them. A force release of several locks keeps its outcomes so far, and gets the rest when
+     * the closed connection fails its remaining releases.
      */
     static List<RequestEntry> left(List<RequestEntry> requests) {
         return each(

@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tracks the waits in the events, and recognises a client that retries after a restart or a failover: the same host and
- * owner queue for the same keys, and the earlier wait has had no outcome. Instants use the local monotonic clock. This
- * class is not thread-safe.
+ * Tracks the waits in the events, and recognises a client that retries after a restart or a failover: a request from
+ * the same host with the same owner id queues for the same keys, and the earlier wait has had no outcome. Instants use
+ * the local monotonic clock. This class is not thread-safe.
  */
 final class ResumedWaits {
     /** An event and a key's state may report the same instant with a difference of up to this much. */
@@ -58,7 +58,10 @@ final class ResumedWaits {
         returnUntilNanos = atNanos + RETURN_NANOS;
     }
 
-    /** Processes new events, and returns the keys for which a wait was resumed or a resumed wait has ended. */
+    /**
+     * Processes new events. Returns the keys for which a client has resumed its wait after a restart or failover, or
+     * for which such a resumed wait has ended.
+     */
     Set<Key> accept(Changes changes) {
         Set<Key> changed = new HashSet<>();
         if (changes.missedEvents() > 0) {
@@ -144,7 +147,10 @@ final class ResumedWaits {
         return oldest;
     }
 
-    /** Returns the key with each resumed wait dated from its first request. */
+    /**
+     * Returns the key's state with corrected start times: a wait that a client has resumed after a restart or failover
+     * is dated from the client's first request.
+     */
     ReportedKey fromFirstRequests(ReportedKey key) {
         Map<Waiter, Wait> waits = resumed.get(key.key());
         if (waits == null || key.waiters() == 0) {

@@ -21,7 +21,7 @@ public record ServerFacts(
         Rates rates,
         long statisticsNanos,
         long asOfNanos) {
-    /** The facts before the server has reported anything. */
+    /** The value before the server has reported anything. */
     public static final ServerFacts NONE =
             new ServerFacts(Welcome.getDefaultInstance(), NodeFigures.getDefaultInstance(), 0, 0, 0, Rates.NONE, 0, 0);
 
@@ -41,8 +41,8 @@ public record ServerFacts(
     }
 
     /**
-     * Returns the facts for a new connection. The rates are reset, but the old statistics stay as the last known
-     * values.
+     * Returns a copy with the welcome message of a new connection. The rates are reset, but the old statistics stay as
+     * the last known values.
      */
     ServerFacts withWelcome(Welcome said) {
         return new ServerFacts(

@@ -26,10 +26,10 @@ final class StatesByKey extends AbstractMap<Key, ReportedKey> {
 
     private final List<ReportedKey> states;
 
-    /** For each bucket, the index of its first state. */
+    /** For each hash bucket, the index in {@code states} of its first entry. */
     private int[] first;
 
-    /** For each state's index, the index of the next state in the same bucket. */
+    /** For each index in {@code states}, the index of the next entry in the same hash bucket. */
     private int[] next;
 
     StatesByKey(int expected) {
@@ -60,7 +60,7 @@ final class StatesByKey extends AbstractMap<Key, ReportedKey> {
         link(states.size() - 1);
     }
 
-    /** Removes the key, and moves the last state into the gap. */
+    /** Removes the key, and moves the last entry of {@code states} to the freed index. */
     void delete(Key key) {
         int place = indexOf(key);
         if (place == NONE) {

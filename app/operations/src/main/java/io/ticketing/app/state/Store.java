@@ -40,10 +40,10 @@ public final class Store implements AutoCloseable {
         return new Store(nanoTime, Runnable::run, () -> {});
     }
 
-    /** Is notified of every step. A step is the result of applying one action. */
+    /** Is notified after each action has been applied to the state. */
     @FunctionalInterface
     public interface Listener {
-        /** Receives the state after a step, and the step's changes to keys and events. */
+        /** Receives the state after an action, and the changes that the action made to keys and events. */
         void onStep(ConsoleState state, Changes changes);
     }
 
@@ -65,7 +65,7 @@ public final class Store implements AutoCloseable {
         listeners.forEach(listener -> listener.onStep(step.state(), step.changes()));
     }
 
-    /** Registers a listener for all later steps. */
+    /** Registers a listener for all later state updates. */
     public Subscription listen(Listener listener) {
         listeners.add(listener);
         return () -> listeners.remove(listener);

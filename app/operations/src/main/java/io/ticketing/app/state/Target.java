@@ -14,11 +14,11 @@ import java.util.stream.Stream;
  * A server or cluster to connect to, with its connection settings.
  *
  * @param name the display name, which defaults to the client addresses
- * @param endpoints the server, or at least one node of the cluster, in slot order; the other nodes are discovered from
- *     the cluster
+ * @param endpoints the server, or at least one node of the cluster, in the order of their index in the cluster; the
+ *     other nodes are discovered from the cluster
  * @param tokens the secrets that the server requires
  * @param tls whether to use TLS, and which certificates to trust
- * @param wire the wire version to use, or empty to detect it
+ * @param wire the protocol version to use, or empty to detect it
  * @param safeguards the restrictions that protect the server from mistakes
  */
 public record Target(
@@ -40,7 +40,7 @@ public record Target(
         }
     }
 
-    /** Creates a target without safeguards, whose wire version is detected. */
+    /** Creates settings that are neither read-only nor marked as production, and that detect the protocol version. */
     public Target(String name, List<Endpoint> endpoints, Tokens tokens, ClientTls tls) {
         this(name, endpoints, tokens, tls, Optional.empty(), Safeguards.NONE);
     }
@@ -68,7 +68,7 @@ public record Target(
         return new Target(name, endpoints, tokens, choice, wire, safeguards);
     }
 
-    /** Returns a copy that uses only this wire version, or detects the version if the argument is empty. */
+    /** Returns a copy that uses only this protocol version, or detects the version if the argument is empty. */
     public Target with(Optional<WireVersion> only) {
         return new Target(name, endpoints, tokens, tls, only, safeguards);
     }
@@ -83,8 +83,8 @@ public record Target(
     }
 
     /**
-     * Returns a copy that takes its observer addresses from the other target, for each client address that both targets
-     * have.
+     * Returns a copy that takes its monitoring (observer) addresses from {@code other}, for each client address that
+     * both have.
      */
     public Target observedAs(Target other) {
         List<Endpoint> looked = endpoints.stream()
@@ -105,7 +105,10 @@ public record Target(
                 .withWire(wire);
     }
 
-    /** Returns the options for observing one node. The observer identifies itself as {@code program}. */
+    /**
+     * Returns the options for a monitoring connection to one node. The connection identifies itself to the node as
+     * {@code program}.
+     */
     public ObserverOptions observerOptions(HostPort node, String program) {
         return ObserverOptions.to(node, program)
                 .withObserverToken(tokens.observer())
@@ -121,8 +124,8 @@ public record Target(
     }
 
     /**
-     * Returns a target for the server at this client address. It uses the default observer port and is named after the
-     * address.
+     * Returns the settings for the server at this client address. They use the default monitoring (observer) port and
+     * are named after the address.
      */
     public static Target at(HostPort client) {
         return new Target(client.toString(), List.of(Endpoint.at(client)), Tokens.NONE);
@@ -138,12 +141,12 @@ public record Target(
         return endpoints.getFirst().observer();
     }
 
-    /** Returns the client addresses in the order of the endpoints. */
+    /** Returns the client address of each configured node, in order. */
     public List<HostPort> clients() {
         return endpoints.stream().map(Endpoint::client).toList();
     }
 
-    /** Returns the observer addresses in the order of the endpoints. */
+    /** Returns the monitoring (observer) address of each configured node, in order. */
     public List<HostPort> observers() {
         return endpoints.stream().map(Endpoint::observer).toList();
     }
@@ -153,7 +156,7 @@ public record Target(
         return written(endpoints.stream().map(Endpoint::client));
     }
 
-    /** Returns the observer addresses, separated by commas. */
+    /** Returns the monitoring (observer) addresses, separated by commas. */
     public String observerText() {
         return written(endpoints.stream().map(Endpoint::observer));
     }

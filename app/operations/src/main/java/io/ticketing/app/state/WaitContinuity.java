@@ -16,10 +16,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Corrects the wait queues in a store's changes for restarts and failovers. A server loses its queues when its term or
- * its process ends, but its clients keep waiting and retry. So a key keeps its last queue while there is no leader, and
- * afterwards a wait is dated from the client's first request. This class must receive every step of one target, and is
- * not thread-safe.
+ * Corrects the reported wait queues for restarts and failovers. A server loses its queues when its term or its process
+ * ends, but its clients keep waiting and retry. So a key keeps its last queue while there is no leader, and afterwards
+ * a wait is dated from the client's first request. This class must receive every state update of one server or cluster,
+ * and is not thread-safe.
  */
 public final class WaitContinuity {
     /** A leader that steps down may report its emptied queues up to this long before it reports its new role. */

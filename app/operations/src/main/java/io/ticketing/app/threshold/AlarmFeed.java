@@ -5,7 +5,10 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.function.LongSupplier;
 
-/** Checks a store's state and events against thresholds four times a second, on a separate thread. */
+/**
+ * Checks the console's state and the server's events against the alarm thresholds four times a second, on a separate
+ * thread.
+ */
 public final class AlarmFeed implements AlarmSource, AutoCloseable {
     private static final long EVERY_MILLIS = 250;
 
@@ -19,7 +22,7 @@ public final class AlarmFeed implements AlarmSource, AutoCloseable {
     private volatile List<Threshold> thresholds = List.of();
 
     /**
-     * Subscribes to the store and starts the thread. No thresholds are watched yet.
+     * Subscribes to the console's state and starts the thread. No thresholds are watched yet.
      *
      * @param nanoTime the monotonic clock that all times are taken from
      * @param clock the wall clock for the timestamps of alarms
@@ -71,8 +74,8 @@ public final class AlarmFeed implements AlarmSource, AutoCloseable {
     }
 
     /**
-     * Replaces the monitor with one that has seen every step so far and also older history. Call this method on the
-     * store's thread.
+     * Replaces the monitor with one that has seen all live updates so far and also the server's older history. Call
+     * this method on the thread that updates the console's state.
      */
     public synchronized void continueWith(ThresholdMonitor next) {
         next.watch(thresholds, now());

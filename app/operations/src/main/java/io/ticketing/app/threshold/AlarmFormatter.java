@@ -17,7 +17,7 @@ public final class AlarmFormatter {
 
     private final Texts texts = Texts.forPackageOf(AlarmFormatter.class);
 
-    /** Returns the alarm's subject in a form that is safe to display. */
+    /** Returns the name of the key, node or server that the alarm is about, in a form that is safe to display. */
     public String subject(Alarm alarm, NameLookup lookup) {
         return switch (alarm.about()) {
             case AlarmSubject.OfKey(Key key) -> lookup.key(key);

@@ -26,7 +26,7 @@ final class AlarmTracker {
     private long lastNumber;
     private int more;
 
-    /** Identifies an alarm by its threshold and its subject. */
+    /** Identifies an alarm by its threshold and the key, node or server that exceeds it. */
     record Cause(Threshold threshold, AlarmSubject about) {}
 
     /**
@@ -47,7 +47,8 @@ final class AlarmTracker {
     }
 
     /**
-     * Applies the results of one evaluation, and returns the alarms that started or ended.
+     * Applies the results of one evaluation of the thresholds, and returns the alarms that started or ended. A cause is
+     * a threshold together with a key, node or server.
      *
      * @param passed the exceeded thresholds with their values
      * @param judged tests whether a cause could be evaluated; the alarms of other causes stay active
@@ -91,8 +92,8 @@ final class AlarmTracker {
         if (current.containsKey(cause)) {
             return Optional.empty();
         }
-        // Only key alarms are limited. They cannot end while the server is down, and must not crowd out the alarm about
-        // that.
+        // Only alarms about keys are limited. They cannot end while the server is down, and must not crowd out the
+        // alarm that the server is down.
         if (current.size() >= MAX_CURRENT && cause.about() instanceof AlarmSubject.OfKey) {
             more++;
             return Optional.empty();

@@ -40,7 +40,7 @@ enum SyntaxPart {
         return pattern;
     }
 
-    /** Returns what to report as expected if this part is missing or invalid. */
+    /** Returns what to report as expected if this token is missing or invalid. */
     ExpectedInput expected() {
         return expected;
     }

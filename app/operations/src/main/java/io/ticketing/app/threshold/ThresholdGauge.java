@@ -57,7 +57,8 @@ final class ThresholdGauge {
     }
 
     /**
-     * Returns the subjects that exceed the threshold now or have exceeded it since the last call, with their values.
+     * Returns the keys, nodes or server that exceed the threshold now or have exceeded it since the last call, with
+     * their values.
      */
     Map<AlarmSubject, Double> measure(ThresholdInputs watched, long nowNanos) {
         measurements++;
@@ -86,8 +87,8 @@ final class ThresholdGauge {
     }
 
     /**
-     * Returns since when the threshold has been exceeded according to the state, if the state shows it. This dates an
-     * alarm whose cause began before measuring did.
+     * Returns since when the threshold has been exceeded, if the state of the key or node shows that. This gives the
+     * right start time to an alarm whose cause began before measuring did.
      */
     OptionalLong exceededSince(AlarmSubject about, ThresholdInputs watched) {
         Stream<ReportedKey> found =

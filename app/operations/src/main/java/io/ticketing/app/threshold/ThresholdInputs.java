@@ -29,7 +29,10 @@ final class ThresholdInputs {
         this.keyFilter = keyFilter;
     }
 
-    /** Applies a store step, and returns its changes with waiting times that continue across restarts and failovers. */
+    /**
+     * Applies an update of the console's state, and returns its changes with waiting times that continue across
+     * restarts and failovers.
+     */
     Changes apply(ConsoleState state, Changes step, long nowNanos) {
         isLive = state.link().isLive();
         unseen.accept(state.nodes(), nowNanos);

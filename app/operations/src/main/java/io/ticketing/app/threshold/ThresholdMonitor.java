@@ -17,8 +17,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Checks a store's state and events against thresholds. Events from before the server was selected are ignored. While
- * keys and events are not arriving, alarms that depend on them neither start nor end. This class is thread-safe.
+ * Checks the console's state and the server's events against alarm thresholds. Events from before the server was
+ * selected are ignored. While keys and events are not arriving, alarms that depend on them neither start nor end. This
+ * class is thread-safe.
  */
 public final class ThresholdMonitor {
     private final Predicate<Key> keyFilter;
@@ -47,7 +48,7 @@ public final class ThresholdMonitor {
         alarms.retain(gauges::containsKey, now);
     }
 
-    /** Applies one step of a store. */
+    /** Applies one update of the console's state. */
     public synchronized void accept(ConsoleState state, Changes step, long nowNanos) {
         if (!state.target().equals(target)) {
             target = state.target();

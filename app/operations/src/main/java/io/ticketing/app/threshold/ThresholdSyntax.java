@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The syntax of each kind of threshold: its name and the parts that follow it. */
+/** The syntax of each kind of threshold: its name and the tokens that follow the name. */
 @SuppressWarnings("ImmutableEnumChecker") // The lists are unmodifiable, and the functions are stateless.
 enum ThresholdSyntax {
     WAITERS(
@@ -34,7 +34,7 @@ enum ThresholdSyntax {
                     Integer.parseInt(parts.get(1)), ThresholdDurations.nanos(parts.get(3)))),
     NODE_DOWN("node-down", "node-down", List.of(), _ -> new Threshold.NodeDown());
 
-    /** Sequences of parts that several kinds of threshold share. */
+    /** Sequences of tokens that several kinds of threshold share. */
     private static final class Shape {
         static final List<SyntaxPart> RATE =
                 List.of(SyntaxPart.ABOVE, SyntaxPart.NUMBER, SyntaxPart.RATE_UNIT, SyntaxPart.OVER);
@@ -66,13 +66,13 @@ enum ThresholdSyntax {
         return parts;
     }
 
-    /** Returns what is allowed after all parts have been read. */
+    /** Returns what the parser should report as expected if more text follows the threshold's last token. */
     ExpectedInput expectedAtEnd(List<String> texts) {
         boolean couldGoOn = parts.contains(SyntaxPart.OVER) && texts.getLast().isEmpty();
         return couldGoOn ? ExpectedInput.OVER_OR_END : ExpectedInput.END;
     }
 
-    /** Creates the threshold from the text of each part. */
+    /** Creates the threshold from the text of each of its tokens. */
     Threshold make(List<String> texts) {
         return maker.apply(texts);
     }

@@ -18,8 +18,8 @@ final class UnreachableNodes {
     private final Map<HostPort, Long> sinceNanos = new HashMap<>();
 
     /**
-     * The nodes that a leader has had no contact with for longer than the grace period, and that have not been seen
-     * since.
+     * The nodes that a leader has not heard from for longer than {@link Threshold.NodeDown#GRACE_NANOS}, and that have
+     * not been seen since.
      */
     private final Set<HostPort> missedByLeader = new HashSet<>();
 
@@ -51,8 +51,8 @@ final class UnreachableNodes {
             sinceNanos.merge(client, contact.orElse(nowNanos), Math::min);
             return;
         }
-        // Without the node's own history, only the other nodes can report on it. A leader's report remains valid after
-        // that leader is gone.
+        // If a node has no history for this time, only the other nodes can show whether it was down. A leader's report
+        // remains valid after that leader is gone.
         if (hasPeerContact(node)) {
             missedByLeader.remove(client);
         }
@@ -74,8 +74,8 @@ final class UnreachableNodes {
     }
 
     /**
-     * Returns whether other nodes are in contact with this node. A new leader reports its election as the last contact
-     * even if it has never heard from the node, so only a later contact counts.
+     * Returns whether other nodes can reach this node. If a new leader has never heard from the node, it reports the
+     * time of its own election as the time of the node's last reply, so only a later time counts.
      */
     private boolean hasPeerContact(NodeState node) {
         return nodes.leader()
@@ -88,7 +88,7 @@ final class UnreachableNodes {
     }
 
     /**
-     * Returns whether the subject is a node that the leader is in contact with, or that the other nodes follow as their
+     * Returns whether an alarm is about a node that the leader can reach, or that the other nodes follow as their
      * leader.
      */
     boolean isReachableByPeers(AlarmSubject subject) {

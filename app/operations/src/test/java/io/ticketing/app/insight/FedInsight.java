@@ -13,7 +13,10 @@ import io.ticketing.protocol.HostPort;
 import io.ticketing.protocol.Key;
 import java.util.List;
 
-/** An insight that a test feeds directly with keys and events. Its server is live unless the test changes that. */
+/**
+ * Computes statistics from keys and events that a test passes in directly. The simulated server is connected unless the
+ * test changes that.
+ */
 final class FedInsight {
     private static final Target SINGLE = Target.at(HostPort.DEFAULT);
 
@@ -46,7 +49,7 @@ final class FedInsight {
         accept(Changes.NONE, atNanos);
     }
 
-    /** Switches to a cluster that this node has led since the given time. */
+    /** Switches to a cluster that the node with index {@code slot} has led since the given time. */
     void leads(int slot, long term, long atNanos) {
         Target cluster = ClusterObservations.cluster();
         nowNanos = atNanos;

@@ -7,7 +7,7 @@ import io.ticketing.observer.ReportedEvent;
 import io.ticketing.observer.ReportedKey;
 import java.util.List;
 
-/** Builds insight snapshots from a few events and keys, for tests of the views. */
+/** Builds snapshots of the statistics from a few events and keys, for tests of the views. */
 public final class InsightFixture {
     private final FedInsight insight;
 
@@ -30,7 +30,7 @@ public final class InsightFixture {
         return this;
     }
 
-    /** Applies the script's new events. */
+    /** Applies the events that the test has added to {@code script} since they were last taken. */
     public InsightFixture see(EventScript script) {
         insight.accept(TestChanges.events(script.take()), script.now);
         return this;
@@ -42,7 +42,7 @@ public final class InsightFixture {
         return this;
     }
 
-    /** Applies the script's new events, preceded by this many missed events. */
+    /** Applies the new events of {@code script}, and reports that {@code missed} events were lost before them. */
     public InsightFixture see(long missed, EventScript script) {
         insight.accept(TestChanges.events(missed, script.take()), script.now);
         return this;
@@ -52,7 +52,7 @@ public final class InsightFixture {
         return insight.snapshot(query, nowNanos);
     }
 
-    /** Applies the state of these locks and then their events, and returns the snapshot. */
+    /** Applies the state of these locks and then their events, and returns the resulting statistics. */
     public InsightSnapshot of(ScriptedLocks locks, InsightQuery query) {
         return keys(locks.script.now, locks.keys()).see(locks.script).at(query, locks.script.now);
     }

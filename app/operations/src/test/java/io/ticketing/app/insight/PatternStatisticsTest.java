@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class PatternStatisticsTest {
     private static final long SECOND = 1_000_000_000L;
 
-    /** Every grant in the script has a lease of 30 s. */
+    /** Every grant that this event builder creates has a lease of 30 s. */
     private final EventScript script = new EventScript(7_200 * SECOND);
 
     private final FedInsight insight = new FedInsight();

@@ -7,7 +7,7 @@ import io.ticketing.protocol.Key;
 import java.util.Arrays;
 import java.util.List;
 
-/** Creates {@link Changes} as the store reports them. */
+/** Creates the changes to keys and events that an update of the console's state would report. */
 final class TestChanges {
     private TestChanges() {}
 

@@ -56,7 +56,7 @@ final class RecordedCluster implements AutoCloseable {
     private int leader;
     private long nowNanos = 5 * Observed.SECOND;
 
-    /** Collects what the views would show for a store. */
+    /** Collects what the views would show for one copy of the console's state. */
     static final class Watched {
         private final Store store;
         private final ReplayQueries queries = new ReplayQueries();
@@ -64,7 +64,7 @@ final class RecordedCluster implements AutoCloseable {
         private final KeyMirror keys = new KeyMirror();
         private final List<ReportedEvent> events = new ArrayList<>();
 
-        /** Starts listening to the store, with the timeline focused on one key. */
+        /** Starts listening to the state, and selects the key k1 for the timeline. */
         Watched(Store store, LongSupplier nanoTime) {
             this.store = store;
             queries.query(query -> query.withFocus(new Subject.OfKey(Key.of("k1"))));

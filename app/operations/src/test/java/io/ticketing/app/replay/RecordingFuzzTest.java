@@ -39,10 +39,10 @@ import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
 
 /**
- * Checks that any input is either refused with a problem, or can be replayed, counted and read as a server's history.
- * An input that begins like a recording is used as the file unchanged. Any other input is split at {@link #BETWEEN}
- * into block bodies, to which this test adds compression and checksums. These blocks use format 1, unless the input
- * begins with {@link #FORMAT_2}.
+ * Checks that any input is either rejected with an error message, or can be replayed, counted and read as a server's
+ * history. An input that begins like a recording is used as the file unchanged. Any other input is split at
+ * {@link #BETWEEN} into block bodies, to which this test adds compression and checksums. These blocks use format 1,
+ * unless the input begins with {@link #FORMAT_2}.
  */
 class RecordingFuzzTest extends FuzzTarget {
     private static final String BETWEEN = "<block>";

@@ -102,7 +102,9 @@ class ReplayTest {
         awaitKey("k6", 6 * SECOND + SECOND / 10);
     }
 
-    /** Second 70 is first shown from the last full-state block, which is ten seconds older. */
+    /**
+     * Second 70 of the recording is first shown from the last full snapshot in the file, which is ten seconds older.
+     */
     @Test
     void whatTakesLongToReadFollowsInTheBackground() throws IOException {
         try (Replay quick = new Replay(Recording.open(folder.resolve("a.rec")), real::get, 0)) {

@@ -39,8 +39,8 @@ class StoreSeekerTest {
                 assertThat(shown.insight().rows())
                         .hasSameElementsAs(seen.insight().rows());
                 assertThat(shown.insight().timeline()).isEqualTo(seen.insight().timeline());
-                // Ignore the fields that the live view has updated since: the certainty, and the details of clients.
-                // Client numbers depend on the order in which clients were first seen.
+                // Ignore the fields that the live view has updated since: whether a wait is known to be still open, and
+                // the details of clients. Client numbers depend on the order in which clients were first seen.
                 assertThat(shown.insight().graph())
                         .usingRecursiveComparison()
                         .ignoringFieldsMatchingRegexes(".*\\.(certain|client|number)")

@@ -16,7 +16,7 @@ import io.ticketing.protocol.HostPort;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Creates the observer messages of a three-node cluster for tests. */
+/** Creates the monitoring messages of a three-node cluster for tests. */
 public final class ClusterObservations {
     /** A fixed time at noon UTC, so that screenshots always show the same times of day. */
     public static final long NOON_MILLIS = 1_764_590_400_000L;
@@ -48,7 +48,8 @@ public final class ClusterObservations {
     }
 
     /**
-     * Returns the welcome message of the node in this slot. It lists all nodes with their {@link #observer} addresses.
+     * Returns the welcome message of the node with this index in the cluster. It lists all nodes with their
+     * {@link #observer} addresses.
      */
     public static Welcome welcome(int slot) {
         return welcome(slot, "start-" + slot);

@@ -2,7 +2,7 @@ package io.ticketing.app.state;
 
 import java.util.function.LongSupplier;
 
-/** Runs the reducer on the caller's thread, for tests of what the state displays. */
+/** Applies actions to the console's state on the caller's thread, for tests of what is displayed for that state. */
 public final class Steps {
     private final Reducer reducer;
     private ConsoleState state = ConsoleState.EMPTY;
@@ -16,7 +16,7 @@ public final class Steps {
         return state;
     }
 
-    /** Returns the last step's changes to keys and events. */
+    /** Returns the changes that the last action made to keys and events. */
     public Changes changes() {
         return changes;
     }

@@ -21,7 +21,8 @@ import java.util.List;
 import java.util.stream.LongStream;
 
 /**
- * Simulates a single server or a three-node cluster on virtual time, and feeds its store steps to a threshold monitor.
+ * Simulates a single server or a three-node cluster on virtual time, and feeds the resulting state updates to a
+ * threshold monitor.
  */
 public final class WatchedServer {
     public static final HostPort CLIENT = new HostPort("10.0.3.1", 5225);
@@ -106,13 +107,13 @@ public final class WatchedServer {
         say(new Signal.Delta(List.of(), List.of(Key.of(key)), 0, 1, now));
     }
 
-    /** Returns the script for further events, set to the current time. */
+    /** Returns the builder for further events, set to the current time. */
     public EventScript script() {
         script.now = now;
         return script;
     }
 
-    /** Delivers the script's new events, preceded by this many missed events. */
+    /** Delivers the new events of {@link #script}, and reports that {@code missed} events were lost before them. */
     public void seen(long missed) {
         say(new Signal.Events(script.take(), missed));
     }
