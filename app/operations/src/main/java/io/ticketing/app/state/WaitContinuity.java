@@ -55,8 +55,8 @@ public final class WaitContinuity {
     private record Emptied(ReportedKey before, ReportedKey now, long atNanos) {}
 
     /**
-     * Returns the changes with corrected queues. Keys whose correction has changed are added, even if the server did
-     * not report them.
+     * Returns the changes with queues and waiting times that continue across restarts and failovers. Keys whose
+     * correction has changed are added, even if the server did not report them.
      */
     public Changes correct(ConsoleState state, Changes changes) {
         Set<Key> corrected = new HashSet<>();
