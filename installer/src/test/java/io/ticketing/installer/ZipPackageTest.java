@@ -107,7 +107,7 @@ class ZipPackageTest {
     }
 
     @Test
-    void withoutAnyFittingJavaTheLauncherSaysHowToGetOne() throws Exception {
+    void withoutASuitableJavaTheLauncherExplainsHowToGetOne() throws Exception {
         String foreign = Platform.current().processor() == Platform.Processor.X64 ? "linux-aarch64" : "linux-x64";
         assertThat(String.join("\n", run(unpacked(foreign, Optional.empty()).resolve("ticketing"))))
                 .contains("no Java 25 for " + foreign, "apt install")

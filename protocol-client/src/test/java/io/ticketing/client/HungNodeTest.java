@@ -41,7 +41,7 @@ class HungNodeTest {
     }
 
     @Test
-    void whereAllAreSlowEachRoundGivesThemMoreTime() {
+    void theConnectTimeoutGrowsEachRoundWhenAllNodesAreSlow() {
         nodes.forEach(node -> node.greetingWith(""));
         open();
         fixture.advanceTime(Duration.ofSeconds(5));
@@ -54,7 +54,7 @@ class HungNodeTest {
     }
 
     @Test
-    void aLeaderThatIsNamedTooLateIsNotCalledAWrongAddress() {
+    void aLateRedirectIsNotReportedAsAWrongAddress() {
         nodes.get(1).greetingWith("");
         var late = open().acquire(acquire("k", 0, 7));
         fixture.advanceTime(Duration.ofMillis(1_900));
@@ -67,7 +67,7 @@ class HungNodeTest {
     }
 
     @Test
-    void nodesThatNameEachOtherAreNotCalledWrongAddresses() {
+    void circularRedirectsAreNotReportedAsWrongAddresses() {
         open();
         for (int i = 0; i < 12; i++) {
             int slot = i % 2;

@@ -41,7 +41,7 @@ class KeepAliveTest {
     }
 
     @Test
-    void aWaiterSendsOneEverySixSecondsAndAWaitThatEndsIsATimeOut() {
+    void aWaiterSendsAKeepAliveEverySixSecondsAndStillTimesOut() {
         var waiting = client.acquire(acquire("k", 120, 1));
         fixture.runDueTasks();
         answerKeepAlives(20);
@@ -52,7 +52,7 @@ class KeepAliveTest {
     }
 
     @Test
-    void aHolderSendsThemToo() {
+    void aHolderSendsKeepAlives() {
         var _ = client.acquire(acquire("k", 0, 1));
         fixture.runDueTasks();
         peer.reply(new Granted(5, 1, K));
@@ -61,7 +61,7 @@ class KeepAliveTest {
     }
 
     @Test
-    void standbyConnectionsSendThemToo() {
+    void standbyConnectionsSendKeepAlives() {
         List<HostPort> addresses =
                 Stream.of("one", "two", "three").map(fixture::address).toList();
         List<ScriptedServer> nodes = addresses.stream().map(fixture::serve).toList();
@@ -74,7 +74,7 @@ class KeepAliveTest {
     }
 
     @Test
-    void aBusyConnectionSendsNone() {
+    void aBusyConnectionSendsNoKeepAlives() {
         for (int owner = 1; owner <= 10; owner++) {
             int before = peer.received().length;
             fixture.advanceTime(Duration.ofSeconds(4));
@@ -86,7 +86,7 @@ class KeepAliveTest {
     }
 
     @Test
-    void aServerThatStopsAnsweringThemIsLeftWithinAMinuteThoughNothingIsAsked() {
+    void anIdleClientDisconnectsWithinAMinuteWhenKeepAlivesAreNoLongerAnswered() {
         answerKeepAlives(1);
         fixture.advanceTime(Duration.ofSeconds(49));
         assertThat(peer.isOpen()).isTrue();
@@ -97,7 +97,7 @@ class KeepAliveTest {
     }
 
     @Test
-    void aServerThatNeverAnswersThemIsNotProbedWhileNothingIsAsked() {
+    void anIdleClientDoesNotProbeAServerThatNeverAnswersKeepAlives() {
         fixture.advanceTime(Duration.ofMinutes(3));
 
         assertThat(peer.isOpen()).isTrue();
@@ -105,7 +105,7 @@ class KeepAliveTest {
     }
 
     @Test
-    void aWaiterProbesSuchAServerAndStaysWhileItAnswers() {
+    void aWaiterProbesASilentServerAndStaysConnectedWhileProbesAreAnswered() {
         var waiting = client.acquire(acquire("k", 600, 1));
         fixture.runDueTasks();
         for (int probes = 1; probes <= 4; probes++) {

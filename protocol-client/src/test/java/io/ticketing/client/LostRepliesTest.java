@@ -69,7 +69,7 @@ class LostRepliesTest {
     }
 
     @Test
-    void aReleaseIsSentAgainAndAReleasedIsCertain() {
+    void aReleaseIsResentAndItsSuccessIsCertain() {
         var release = client.release(release("k", 3));
         fixture.runDueTasks();
         loseConnection();
@@ -141,7 +141,7 @@ class LostRepliesTest {
     }
 
     @Test
-    void aNodeThatDoesNotServeDidNothingSoAnAcquireWithoutWaitIsRefused() {
+    void anAcquireWithoutWaitIsRefusedByANodeThatNeverServed() {
         var acquire = client.acquire(acquire("k", 0, 1));
         fixture.runDueTasks();
         server.peer().reply(new ErrorReply(ErrorReply.NOT_ACTIVE));
@@ -150,7 +150,7 @@ class LostRepliesTest {
     }
 
     @Test
-    void aNodeThatStopsToServeMayHaveActedOnWhatItDidNotAnswer() {
+    void aNodeThatStopsServingMayHaveExecutedUnansweredRequests() {
         var served = client.acquire(acquire("k", 0, 1));
         var open = client.acquire(acquire("j", 0, 2));
         fixture.runDueTasks();
@@ -175,7 +175,7 @@ class LostRepliesTest {
     }
 
     @Test
-    void closingEndsWhatWasSentAsUnknownAndTheRestAsRefused() {
+    void closingEndsSentRequestsAsUnknownAndUnsentOnesAsRefused() {
         var sent = client.acquire(acquire("k", 10, 1));
         fixture.runDueTasks();
         client.close();

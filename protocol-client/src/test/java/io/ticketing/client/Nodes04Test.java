@@ -71,7 +71,7 @@ class Nodes04Test {
     }
 
     @Test
-    void aRequestThatIsTriedAgainAndAgainLeavesNothingBehindForEachTry() {
+    void repeatedRetriesDoNotLeak() {
         var acquire = new PendingAcquire(ClientFixture.acquire("k", 5, 1), WireTap.NONE, 0, 0);
         List<CompletableFuture<Void>> timers =
                 Stream.generate(CompletableFuture<Void>::new).limit(3).toList();
@@ -136,7 +136,7 @@ class Nodes04Test {
     }
 
     @Test
-    void aRequestThatIsSentOnGoesToTheLeaderAndTheOthersKeepTheirAnswers() {
+    void aRedirectedRequestGoesToTheLeaderAndOtherRequestsStillGetTheirReplies() {
         var moved = send("a", 5);
         var answered = send("b", 5);
         reply(0, new Moved(1, 2));
@@ -151,7 +151,7 @@ class Nodes04Test {
     }
 
     @Test
-    void aNodeThatOwesAnAnswerIsNotWaitedForLong() {
+    void switchingNodesWaitsOnlyBrieflyForOutstandingReplies() {
         var _ = send("a", 5);
         var unanswered = send("b", 5);
         reply(0, new Moved(1, 2));
@@ -175,7 +175,7 @@ class Nodes04Test {
     }
 
     @Test
-    void aLeaderWhoseAddressWasNotGivenIsNamed() {
+    void aRedirectToAnUnconfiguredLeaderIsReported() {
         var acquire = send("k", 5);
         reply(0, new Moved(1, 4));
 
@@ -186,7 +186,7 @@ class Nodes04Test {
     }
 
     @Test
-    void aLeaderThatFallsSilentIsLeftWhenTheOthersNameTheNext() {
+    void theClientLeavesASilentLeaderWhenAnotherNodeAnnouncesANewOne() {
         var unanswered = send("a", 5);
         Peer silent = nodes.get(0).peer();
         client.openStandbyConnections();
@@ -228,7 +228,7 @@ class Nodes04Test {
     }
 
     @Test
-    void whatANodeSaysFirstMayBeOutOfDateAndMovesNobody() {
+    void theFirstLeaderAnnouncementOnAStandbyConnectionIsIgnored() {
         Peer working = nodes.get(0).peer();
         client.openStandbyConnections();
         fixture.runDueTasks();

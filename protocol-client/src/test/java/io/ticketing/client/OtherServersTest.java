@@ -46,7 +46,7 @@ class OtherServersTest {
 
     @ParameterizedTest
     @MethodSource("otherServices")
-    void aServerOfAnotherKindIsNamedAndNotTriedAgain(String greeting, String seen, String toTry) {
+    void anotherKindOfServerIsIdentifiedAndNotRetried(String greeting, String seen, String toTry) {
         NettyTicketingClient client = fixture.open(ClientOptions.to(address));
         var acquire = client.acquire(ClientFixture.acquire("k", 5, 1));
         server.peer().send(bytes(greeting));
@@ -58,7 +58,7 @@ class OtherServersTest {
 
     @ParameterizedTest
     @MethodSource("otherServices")
-    void itIsNamedHoweverItsBytesAreCut(String greeting, String seen, String toTry) {
+    void anotherKindOfServerIsIdentifiedHoweverItsBytesAreSplit(String greeting, String seen, String toTry) {
         NettyTicketingClient client = fixture.open(ClientOptions.to(address));
         Peer peer = server.peer();
         for (byte one : bytes(greeting)) {
@@ -73,7 +73,7 @@ class OtherServersTest {
     }
 
     @Test
-    void garbageIsNamedWhateverItIs() {
+    void anyGarbageGreetingIsReported() {
         Random random = new Random(5225);
         for (int round = 0; round < 200; round++) {
             NettyTicketingClient client = fixture.open(ClientOptions.to(address));
@@ -102,7 +102,7 @@ class OtherServersTest {
     }
 
     @Test
-    void silenceForTenSecondsIsNamedWithWhatElseStaysSilentAndTriedAgain() {
+    void tenSecondsOfSilenceAreReportedWithLikelyCausesAndRetried() {
         fixture.open(ClientOptions.to(address));
         fixture.advanceTime(Duration.ofMillis(9_990));
         assertThat(server.peer().isOpen()).isTrue();
@@ -116,7 +116,7 @@ class OtherServersTest {
     }
 
     @Test
-    void aServerThatSpeaksAnotherWireThanTheOneAskedForIsToldNothing() {
+    void nothingIsSentToAServerWithTheWrongWireVersion() {
         NettyTicketingClient client = fixture.open(ClientOptions.to(address).withWire(Optional.of(WireVersion.V0_4)));
         Peer peer = server.peer();
         peer.send(bytes("ticketing nonce\n"));
@@ -129,7 +129,7 @@ class OtherServersTest {
     }
 
     @Test
-    void aBeginningAndThenSilenceIsNamedWithTheBeginning() {
+    void anIncompleteGreetingIsQuotedInTheError() {
         NettyTicketingClient client = fixture.open(ClientOptions.to(address));
         server.peer().send(bytes("Welcome to the gopher hole"));
         fixture.advanceTime(Duration.ofMillis(10_010));
@@ -138,7 +138,7 @@ class OtherServersTest {
     }
 
     @Test
-    void aServerThatHangsUpAtOnceIsNamedWithWhyItMay() {
+    void anImmediateDisconnectIsReportedWithALikelyCause() {
         fixture.open(ClientOptions.to(address));
         server.peer().close();
 

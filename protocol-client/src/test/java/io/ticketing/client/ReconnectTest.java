@@ -53,7 +53,7 @@ class ReconnectTest {
     }
 
     @Test
-    void aListenerThatThrowsKeepsNoRequestFromEndingAndNoAttemptFromBeingMade() {
+    void aThrowingListenerStopsNeitherRequestsNorReconnects() {
         ScriptedServer server = fixture.serve(a);
         NettyTicketingClient client = fixture.open(ClientOptions.to(a).withOnConnection(state -> {
             if (state instanceof ConnectionState.Waiting) {
@@ -126,7 +126,7 @@ class ReconnectTest {
     }
 
     @Test
-    void aRedirectElsewhereIsTheOutcomeAndNotFollowed() {
+    void aRedirectToAnUnconfiguredAddressIsReturnedAndNotFollowed() {
         ScriptedServer follower = fixture.serve(a);
         ScriptedServer unlisted = fixture.serve(b);
         NettyTicketingClient client = fixture.open(ClientOptions.to(a));
@@ -165,7 +165,7 @@ class ReconnectTest {
     }
 
     @Test
-    void theLeaderThatWasAnnouncedIsWhereTheNextConnectionGoes() {
+    void theNextConnectionGoesToTheAnnouncedLeader() {
         ScriptedServer first = fixture.serve(a);
         ScriptedServer leader = fixture.serve(b);
         fixture.open(to(a, b));
@@ -239,7 +239,7 @@ class ReconnectTest {
     }
 
     @Test
-    void whoGetsNoConnectionHearsOfTheRefusalAndNotOfTheNodesThatAreDown() {
+    void aRequestWithoutAConnectionReportsTheRejectedTokenAndNotTheNodesThatAreDown() {
         ScriptedServer odd = fixture.serve(a);
         NettyTicketingClient client = fixture.open(to(a, b, fixture.address("c")));
         var acquire = client.acquire(acquire("k", 0, 1));
@@ -252,7 +252,7 @@ class ReconnectTest {
     }
 
     @Test
-    void theOtherNodesAreListenedToAgainAfterARefusalButNotWhenTheClientHasGivenUp() {
+    void standbyConnectionsReconnectAfterARejectionUntilTheClientGivesUp() {
         ScriptedServer first = fixture.serve(a);
         ScriptedServer second = fixture.serve(b);
         NettyTicketingClient client = fixture.open(to(a, b));
@@ -271,7 +271,7 @@ class ReconnectTest {
     }
 
     @Test
-    void aRefusalFromBeforeALongSessionCountsNoMore() {
+    void aLongSessionClearsEarlierRejections() {
         ScriptedServer first = fixture.serve(a);
         ScriptedServer second = fixture.serve(b);
         HostPort c = fixture.address("c");
@@ -288,7 +288,7 @@ class ReconnectTest {
     }
 
     @Test
-    void aTapThatThrowsKeepsNoRequestFromItsOutcome() {
+    void aRequestCompletesAlthoughItsTapThrows() {
         ScriptedServer server = fixture.serve(a);
         WireTap broken = new WireTap() {
             @Override

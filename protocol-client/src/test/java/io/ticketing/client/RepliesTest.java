@@ -71,7 +71,7 @@ class RepliesTest {
     }
 
     @Test
-    void aReplyThatComesByteByByteCounts() {
+    void aReplyThatArrivesByteByByteIsDecoded() {
         var granted = client.acquire(acquire("k", 0, 10));
         fixture.runDueTasks();
         for (byte b : new byte[] {'A', 0, 0, 0, 0, 0, 0, 0, 10, 0, 0, 0, 0, 0, 0, 0, 10, 'k', '\n'}) {
@@ -83,7 +83,7 @@ class RepliesTest {
     }
 
     @Test
-    void aThousandAnd24RequestsAreInFlightAndOneMoreIsRefused() {
+    void aRequestBeyond1024InFlightIsRefused() {
         List<CompletableFuture<AcquireOutcome>> all = new ArrayList<>();
         for (int owner = 1; owner <= 1_024; owner++) {
             all.add(client.acquire(acquire("k", 5, owner)));
@@ -102,7 +102,7 @@ class RepliesTest {
     }
 
     @Test
-    void aReleaseGoesOutThoughAllPlacesAreTakenByThoseWhoWaitForIt() {
+    void aReleaseIsSentEvenAtTheInFlightLimit() {
         for (int owner = 1; owner <= 1_024; owner++) {
             var _ = client.acquire(acquire("k", 5, owner));
         }
@@ -115,7 +115,7 @@ class RepliesTest {
     }
 
     @Test
-    void whoHearsOfAnOutcomeHasItsPlaceForTheNextRequest() {
+    void anOutcomeCallbackCanSendTheNextRequestAtTheInFlightLimit() {
         var next = client.acquire(acquire("k", 5, 1)).thenCompose(_ -> client.acquire(acquire("k", 5, 2_000)));
         for (int owner = 2; owner <= 1_024; owner++) {
             var _ = client.acquire(acquire("k", 5, owner));
@@ -130,7 +130,7 @@ class RepliesTest {
     }
 
     @Test
-    void aPlaceInFlightIsFreeAgainAfterAnOutcome() {
+    void aCompletedRequestNoLongerCountsAsInFlight() {
         for (int owner = 1; owner <= 3_000; owner++) {
             var granted = client.acquire(acquire("k", 5, owner));
             fixture.runDueTasks();
@@ -140,7 +140,7 @@ class RepliesTest {
     }
 
     @Test
-    void requestsOfOneTurnOfTheLoopGoOutInOneBurst() {
+    void requestsOfOneEventLoopIterationAreFlushedTogether() {
         int before = server.peer().flushes();
         for (int owner = 1; owner <= 64; owner++) {
             var _ = client.acquire(acquire("k", 5, owner));
@@ -177,7 +177,7 @@ class RepliesTest {
     }
 
     @Test
-    void aReasonThatIsNoneOfTheThreeIsLoggedAndTheConnectionStays() {
+    void anUnhandledErrorReplyLeavesTheConnectionOpen() {
         var acquire = client.acquire(acquire("k", 2, 1));
         fixture.runDueTasks();
         server.peer().reply(new ErrorReply("bad_key"));

@@ -54,7 +54,7 @@ class Session04Test {
     private final NettyTicketingClient client = fixture.open(ClientOptions.to(address));
 
     @Test
-    void theWireIsKnownByTheHelloAndConnectedOnceTheAnswerIsAccepted() {
+    void theClientDetectsTheWireFromTheHelloAndIsConnectedOnceAccepted() {
         assertThat(server.peer().received())
                 .isEqualTo(Handshake.answer(new byte[0], Handshake.singleModeFingerprint(), HELLO));
         assertThat(client.connection()).isInstanceOf(ConnectionState.Connecting.class);
@@ -147,7 +147,7 @@ class Session04Test {
     }
 
     @Test
-    void errorsAreRefusalsOrAnotherKeySetAndTheConnectionStays() {
+    void errorRepliesBecomeOutcomesAndLeaveTheConnectionOpen() {
         accept();
         var acquire = client.acquire(acquire("k", 5, 1));
         var release = client.release(release("k", 7));
@@ -214,7 +214,7 @@ class Session04Test {
     }
 
     @Test
-    void whatThisWireCannotCarryIsRefusedAndNotSent() {
+    void aRequestBeyondTheWireLimitsIsRefusedAndNotSent() {
         accept();
         var longWait = client.acquire(acquire("k", 256, 1));
         var longLease = client.acquire(new AcquireRequest(K, 0, 251, 1));
@@ -249,7 +249,7 @@ class Session04Test {
     }
 
     @Test
-    void aClientOfAClusterAndAServerInSingleModeDoNotTakeEachOtherForTheirOwn() {
+    void aMismatchBetweenClusterModeAndSingleModeIsRefused() {
         IdentityFingerprint identity = IdentityFingerprint.parse("ab".repeat(32));
         NettyTicketingClient ofCluster = fixture.open(ClientOptions.to(address).withIdentity(Optional.of(identity)));
         assertRejected(ofCluster, "single mode");

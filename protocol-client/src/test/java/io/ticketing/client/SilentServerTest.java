@@ -90,7 +90,7 @@ class SilentServerTest {
     }
 
     @Test
-    void whatHasTimeLeftIsSentAgainOverTheNewOne() {
+    void requestsWithTimeLeftAreResentOnTheNewConnection() {
         var waiting = client.acquire(acquire("k", 60, 7));
         fixture.advanceTime(Duration.ofSeconds(1));
         var _ = client.release(release("other", 3));
@@ -107,7 +107,7 @@ class SilentServerTest {
     }
 
     @Test
-    void aServerIsRightlySilentWhileAnAcquireMayWaitAndWhileNothingIsAsked() {
+    void silenceIsToleratedWhileAnAcquireWaitsOrTheClientIsIdle() {
         var waiting = client.acquire(acquire("k", 40, 1));
         fixture.advanceTime(Duration.ofSeconds(44));
         assertThat(silent.isOpen()).isTrue();

@@ -55,7 +55,7 @@ class TlsHandshakeTest {
     }
 
     @Test
-    void aSocketThatBreaksAtAWriteOfTheHandshakeIsNoRefusal() {
+    void aFailedWriteDuringTheHandshakeIsNotARejection() {
         EmbeddedChannel channel = new EmbeddedChannel(new ChannelOutboundHandlerAdapter() {
             @Override
             public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
@@ -88,7 +88,7 @@ class TlsHandshakeTest {
     }
 
     @Test
-    void aRequestThatRunsOutOfTimeMeanwhileSaysSo() {
+    void aRequestThatTimesOutDuringTheHandshakeReportsTheHandshake() {
         var acquire = client.acquire(ClientFixture.acquire("k", 0, 1));
         fixture.advanceTime(Duration.ofSeconds(3));
 
@@ -98,7 +98,7 @@ class TlsHandshakeTest {
     }
 
     @Test
-    void withoutTlsARequestThatRunsOutOfTimeNamesTls() {
+    void withoutTlsATimedOutRequestMentionsTls() {
         NettyTicketingClient plain = fixture.open(ClientOptions.to(address));
         var acquire = plain.acquire(ClientFixture.acquire("k", 0, 1));
         fixture.advanceTime(Duration.ofSeconds(3));

@@ -41,7 +41,8 @@ class WireDetectionTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("hellos")
-    void inOnePiece(String what, String hello, Optional<IdentityFingerprint> identity, WireVersion wire) {
+    void detectsTheWireFromAGreetingInOnePiece(
+            String what, String hello, Optional<IdentityFingerprint> identity, WireVersion wire) {
         NettyTicketingClient client = fixture.open(ClientOptions.to(address).withIdentity(identity));
         server.peer().send(bytes(hello));
 
@@ -50,7 +51,8 @@ class WireDetectionTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("hellos")
-    void byteByByteWithPauses(String what, String hello, Optional<IdentityFingerprint> identity, WireVersion wire) {
+    void detectsTheWireFromAGreetingThatArrivesByteByByte(
+            String what, String hello, Optional<IdentityFingerprint> identity, WireVersion wire) {
         NettyTicketingClient client = fixture.open(ClientOptions.to(address).withIdentity(identity));
         for (byte one : bytes(hello)) {
             assertThat(server.peer().received()).isEmpty();

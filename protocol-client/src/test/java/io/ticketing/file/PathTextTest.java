@@ -30,7 +30,7 @@ class PathTextTest {
 
     @ParameterizedTest
     @CsvSource({"~/a, no home folder", "~ada/a, ~NAME"})
-    void aHomeFolderThatIsNotKnownIsNamedAsTheCause(String typed, String cause) {
+    void anUnknownHomeDirectoryIsReported(String typed, String cause) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> PathText.read(typed, new UserFolders("Linux", "?", Map.of())))
                 .withMessageContaining(cause);

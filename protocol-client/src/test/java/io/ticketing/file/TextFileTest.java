@@ -20,7 +20,7 @@ class TextFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"a\r\nb\r\n", "a\rb\r", "\uFEFFa\r\n\uFEFFb\n\032"})
-    void linesOfEverySystemAndOfJoinedFilesAreTheSame(String saved) throws IOException {
+    void lineEndingsAndConcatenatedFilesAreNormalized(String saved) throws IOException {
         assertThat(TextFile.decode(saved.getBytes(StandardCharsets.UTF_8))).isEqualTo("a\nb\n");
     }
 

@@ -22,7 +22,7 @@ class UserFoldersTest {
         "Mac OS X, Library/Application Support, Library/Logs",
         "Windows 11, AppData/Roaming, AppData/Local"
     })
-    void eachSystemHasItsPlaces(String system, String settings, String state) {
+    void eachOperatingSystemHasItsOwnDirectories(String system, String settings, String state) {
         UserFolders folders = new UserFolders(system, home.toString(), Map.of());
 
         assertThat(folders.settings()).contains(home.resolve(settings, "ticketing"));
@@ -41,7 +41,7 @@ class UserFoldersTest {
     }
 
     @Test
-    void foldersThatAreNamedNeedNoHome() {
+    void directoriesFromVariablesNeedNoHome() {
         UserFolders folders =
                 new UserFolders("Linux", "?", Map.of("XDG_CONFIG_HOME", home + "/c", "XDG_STATE_HOME", home + "/s"));
 
@@ -51,7 +51,7 @@ class UserFoldersTest {
     }
 
     @Test
-    void anotherHomeInTheEnvironmentLeavesTheSettingsWithTheAccount() {
+    void theHomeVariableDoesNotMoveTheSettings() {
         UserFolders folders = new UserFolders("Linux", home.toString(), Map.of("HOME", home + "/other"));
 
         assertThat(folders.home()).contains(home.resolve("other"));

@@ -18,7 +18,7 @@ class WholeFileTest {
     private Path folder;
 
     @Test
-    void aWriteThatFailsLeavesWhatWasThereAndNothingElse() throws IOException {
+    void aFailedWriteKeepsTheOldContentAndLeavesNoTemporaryFile() throws IOException {
         Path file = Files.writeString(folder.resolve("a"), "before");
         WholeFile.Contents failing = out -> {
             out.write(new byte[100_000]);

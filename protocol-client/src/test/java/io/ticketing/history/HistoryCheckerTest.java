@@ -27,12 +27,12 @@ class HistoryCheckerTest {
     // ---- valid client histories
 
     @Test
-    void nothingAtAllIsPossible() {
+    void anEmptyHistoryIsValid() {
         isPossible(new HistoryBuilder());
     }
 
     @Test
-    void handingAKeyOnIsPossible() {
+    void aHandoverIsValid() {
         isPossible(new HistoryBuilder()
                 .granted("a", 1, 0, 1)
                 .granted("a", 2, 0.5, 5)
@@ -79,13 +79,13 @@ class HistoryCheckerTest {
     }
 
     @Test
-    void aKeyMayBeRefusedWhileItsReleaseIsOnTheWay() {
+    void anAcquireMayTimeOutWhileTheReleaseIsInFlight() {
         isPossible(
                 new HistoryBuilder().granted("a", 1, 0, 1).timedOut("a", 2, 3).released("a", 1, 2.5, 4));
     }
 
     @Test
-    void aSetAndItsKeysAreOneHolderAtATime() {
+    void aSetAndItsKeysMayBeHeldOneAfterTheOther() {
         isPossible(new HistoryBuilder()
                 .granted("a+b", 1, 0, 1)
                 .timedOut("b", 2, 3)
@@ -95,7 +95,7 @@ class HistoryCheckerTest {
     }
 
     @Test
-    void tokensOfGrantsThatOverlapMayRunAgainstTheirReturns() {
+    void overlappingAcquiresMayReturnOutOfTokenOrder() {
         isPossible(new HistoryBuilder().granted("a", 2, 0, 1).granted("b", 1, 0.5, 3));
     }
 
@@ -107,7 +107,7 @@ class HistoryCheckerTest {
     // ---- violations
 
     @Test
-    void tokenZeroIsNone() {
+    void tokenZeroIsAViolation() {
         assertViolation(Rule.TOKEN_ZERO, new HistoryBuilder().granted("a", 0, 0, 1), 1);
     }
 
@@ -130,13 +130,13 @@ class HistoryCheckerTest {
     }
 
     @Test
-    void twoHoldersAtOnceAreSeen() {
+    void twoHoldersAtOnceAreAViolation() {
         assertViolation(
                 Rule.TWO_HOLDERS, new HistoryBuilder().granted("a", 1, 0, 1).granted("a", 2, 5, 9.9), 1, 2);
     }
 
     @Test
-    void aSetIsHeldAsMuchAsASingleKey() {
+    void aSetExcludesOtherHoldersLikeASingleKey() {
         assertViolation(
                 Rule.TWO_HOLDERS,
                 new HistoryBuilder()
@@ -149,7 +149,7 @@ class HistoryCheckerTest {
     }
 
     @Test
-    void aReleaseThatWasAskedForLaterExcusesNoSecondHolder() {
+    void aLaterReleaseDoesNotExcuseASecondHolder() {
         assertViolation(
                 Rule.TWO_HOLDERS,
                 new HistoryBuilder().granted("a", 1, 0, 1).granted("a", 2, 2, 3).released("a", 1, 4, 5),
@@ -176,7 +176,7 @@ class HistoryCheckerTest {
     }
 
     @Test
-    void nobodyReleasesWhatWasNeverGranted() {
+    void releasingATokenThatWasNeverGrantedIsAViolation() {
         assertViolation(
                 Rule.RELEASED_UNGRANTED,
                 new HistoryBuilder().granted("a", 1, 0, 1).released("b", 7, 2, 3),
@@ -188,7 +188,7 @@ class HistoryCheckerTest {
     }
 
     @Test
-    void aKeyThatAllHaveReleasedIsNotRefused() {
+    void aTimeoutOnAFreeKeyIsAViolation() {
         assertViolation(
                 Rule.HELD_BY_NOBODY,
                 new HistoryBuilder()
@@ -219,7 +219,7 @@ class HistoryCheckerTest {
     }
 
     @Test
-    void leasesThatCannotAllHaveBeenOverAreSeenThoughNoTwoOfThemShowIt() {
+    void theSearchFindsOverlappingLeasesThatNoPairOfGrantsProves() {
         assertViolation(
                 Rule.NO_ORDER,
                 new HistoryBuilder()
@@ -232,7 +232,7 @@ class HistoryCheckerTest {
     }
 
     @Test
-    void aReleaseOfOtherKeysThanThoseOfTheGrantIsNone() {
+    void releasingOtherKeysThanWereGrantedIsAViolation() {
         assertViolation(
                 Rule.NO_ORDER, new HistoryBuilder().granted("a+b", 1, 0, 1).released("a", 1, 2, 3), 1, 2);
     }
@@ -240,7 +240,7 @@ class HistoryCheckerTest {
     // ---- client histories that cannot be checked completely
 
     @Test
-    void aHistoryThatLacksItsLaterOperationsIsNotCalledPossible() {
+    void aTruncatedHistoryIsNotReportedAsValid() {
         BoundedHistory two = new BoundedHistory(2);
         new HistoryBuilder()
                 .granted("a", 1, 0, 1)
@@ -256,7 +256,7 @@ class HistoryCheckerTest {
     }
 
     @Test
-    void whatIsWrongBeforeTheFirstOperationThatWasNotKeptIsFound() {
+    void aViolationBeforeTheTruncationIsFound() {
         BoundedHistory two = new BoundedHistory(2);
         new HistoryBuilder()
                 .granted("a", 1, 0, 1)
@@ -274,7 +274,7 @@ class HistoryCheckerTest {
      * a second holder.
      */
     @Test
-    void whatReturnsAfterTheFirstOperationThatWasNotKeptShowsNothing() {
+    void outcomesAfterTheTruncationProveNoViolation() {
         AtomicLong clock = new AtomicLong();
         BoundedHistory two = new BoundedHistory(2);
         HistoryRecorder recorder = new HistoryRecorder(clock::incrementAndGet, two);

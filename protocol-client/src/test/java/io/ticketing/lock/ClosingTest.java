@@ -138,7 +138,7 @@ class ClosingTest {
     }
 
     @Test
-    void aQueuedRequestTakesTwoSecondsOfALongGracePeriod() {
+    void closingWaitsOnlyTwoSecondsForAQueuedRequest() {
         var _ = locks.acquireAsync("k", LONG, LONG);
         Future<?> closing = connection.drain(LONG.toNanos());
         time.advanceTime(ofMillis(1_999));

@@ -73,7 +73,7 @@ class GrantAgeTest {
     }
 
     @Test
-    void aPauseLongBeforeTheGrantCostsNothing() {
+    void aPauseLongBeforeTheGrantDoesNotShortenTheLease() {
         var waiting = locks.acquireAsync("k", WAIT, LEASE);
         time.pause(ofSeconds(40));
         time.advanceTime(ofSeconds(100));
@@ -82,7 +82,7 @@ class GrantAgeTest {
     }
 
     @Test
-    void aPauseBeforeTheRequestWasSentAgainCostsNothing() {
+    void aPauseBeforeAResendDoesNotShortenTheLease() {
         var waiting = locks.acquireAsync("k", WAIT, LEASE);
         time.pause(ofSeconds(60));
         client.lastTap.sent(new byte[0]);
@@ -92,7 +92,7 @@ class GrantAgeTest {
     }
 
     @Test
-    void aCallerWhoseWaitIsOverAsksOnceMoreAndIsThenToldToAskForALongerLease() {
+    void aStaleGrantAfterTheWaitIsRetriedOnceAndThenSuggestsALongerLease() {
         var waiting = locks.acquireAsync("k", ofSeconds(10), LEASE);
         for (int i = 0; i < 2; i++) {
             time.pause(ofMinutes(1));
@@ -106,7 +106,7 @@ class GrantAgeTest {
     }
 
     @Test
-    void aSlowReplyWithoutAPauseYieldsWhatIsLeft() {
+    void aSlowReplyWithoutAPauseYieldsTheRemainingLease() {
         var waiting = locks.acquireAsync("k", Duration.ZERO, ofSeconds(1));
         time.advanceTime(ofMillis(700));
         grant();
@@ -114,7 +114,7 @@ class GrantAgeTest {
     }
 
     @Test
-    void aHolderHearsWithinASecondThatItsLeaseEndedWhileTheMachineWasSuspended() {
+    void aHolderIsNotifiedWithinASecondOfALeaseThatEndedDuringASuspension() {
         client.meanwhile = client::grant;
         List<String> told = new ArrayList<>();
         HeldLock lock = locks.tryAcquire("k", LEASE).orElseThrow().onLost(() -> told.add("lost"));

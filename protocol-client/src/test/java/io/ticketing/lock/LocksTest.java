@@ -57,7 +57,7 @@ class LocksTest {
     }
 
     @Test
-    void aHolderIsWarnedBeforeItsLeaseEndsAndToldWhenItHas() {
+    void aHolderIsNotifiedBeforeAndWhenItsLeaseEnds() {
         HeldLock lock = watchedLock();
         time.advanceTime(ofMillis(24_999));
         assertThat(told).isEmpty();
@@ -85,7 +85,7 @@ class LocksTest {
     }
 
     @Test
-    void aForcedReleaseShowsAtTheRelease() {
+    void aForcedReleaseIsDetectedWhenTheHolderReleases() {
         client.releaseOutcome = new ReleaseOutcome.NotCurrent();
         var closing = watchedLock().closeAsync();
         time.advanceTime(LEASE);
@@ -121,7 +121,7 @@ class LocksTest {
     }
 
     @Test
-    void whoAsksWhatAnotherLeftQueuedGetsItsPlaceAndGrant() {
+    void aCallerTakesOverAnAbandonedRequestAndGetsItsGrant() {
         locks.acquireAsync("k", LEASE, LEASE).cancel(false);
         var next = locks.acquireAsync("k", LEASE, LEASE);
         answerAfter(ofSeconds(1), new AcquireOutcome.Granted(7));
@@ -131,7 +131,7 @@ class LocksTest {
     }
 
     @Test
-    void whoTookOverAPlaceWaitsAsLongAsItWanted() {
+    void aCallerThatTookOverARequestWaitsItsFullTime() {
         locks.acquireAsync("k", ofSeconds(10), LEASE).cancel(false);
         time.advanceTime(ofSeconds(6));
         var next = locks.acquireAsync("k", ofSeconds(10), LEASE);
@@ -141,7 +141,7 @@ class LocksTest {
     }
 
     @Test
-    void noPlaceIsTakenOverForAnotherKeyLeaseOrWaitNorWithoutAWait() {
+    void onlyAWaitingRequestWithTheSameKeyLeaseAndWaitIsTakenOver() {
         locks.acquireAsync("k", LEASE, LEASE).cancel(false);
         locks.acquireAsync("other", LEASE, LEASE).cancel(false);
         locks.acquireAsync("k", LEASE, ofSeconds(1)).cancel(false);
@@ -152,7 +152,7 @@ class LocksTest {
     }
 
     @Test
-    void shortWaitsForAHeldKeyShareOnePlaceInItsQueue() {
+    void shortWaitsForAHeldKeyShareOneQueuedRequest() {
         for (int i = 0; i < 50; i++) {
             var waiting = locks.acquireAsync("k", ofMillis(10), LEASE);
             answerAfter(ofMillis(1), new AcquireOutcome.TimedOut());
@@ -262,14 +262,14 @@ class LocksTest {
 
     @ParameterizedTest
     @ValueSource(longs = {-1, 0, 65_536, Long.MAX_VALUE})
-    void aLeaseThatNoWireCarriesIsRejected(long seconds) {
+    void aLeaseOutOfRangeIsRejected(long seconds) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> locks.tryAcquire("k", ofSeconds(seconds)))
                 .withMessageContaining("at most 65535 seconds");
     }
 
     @Test
-    void aThreadEntersItsLockAgainAndAloneUnlocksIt() {
+    void aLockIsReentrantAndOnlyItsThreadCanUnlockIt() {
         client.meanwhile = client::grant;
         TicketingLock lock = locks.asLock("k", LEASE);
         assertThat(lock.tryLock()).isTrue();
@@ -284,7 +284,7 @@ class LocksTest {
     }
 
     @Test
-    void aThreadThatNeverUnlocksHearsOnceOfEachLossAndThenGetsANewGrant() {
+    void aThreadThatNeverUnlocksGetsOneExceptionPerLossAndThenANewGrant() {
         client.meanwhile = client::grant;
         TicketingLock lock = locks.asLock("k", LEASE);
         for (int token = 1; token <= 3; token++) {
@@ -301,7 +301,7 @@ class LocksTest {
     }
 
     @Test
-    void aNestedSectionGetsNoNewTokenForWhatWasReadUnderAnEndedLease() {
+    void aNestedSectionGetsNoNewTokenAfterTheOuterLeaseEnded() {
         client.meanwhile = client::grant;
         TicketingLock lock = locks.asLock("k", LEASE);
         assertThat(lock.tryLock()).isTrue();
@@ -364,7 +364,7 @@ class LocksTest {
     }
 
     @Test
-    void aThreadWhoseLeaseHasEndedDoesNotEnterBesideTheNextHolder() {
+    void aThreadWhoseLeaseEndedCannotReenterWhileAnotherHoldsTheKey() {
         client.meanwhile = client::grant;
         TicketingLock lock = locks.asLock("k", LEASE);
         assertThat(lock.tryLock()).isTrue();
@@ -376,7 +376,7 @@ class LocksTest {
     }
 
     @Test
-    void anOuterSectionHearsOfItsLossThoughAnInnerOneLockedAnew() {
+    void anOuterSectionReportsItsLossAlthoughAnInnerOneLockedAgain() {
         client.meanwhile = client::grant;
         TicketingLock lock = locks.asLock("k", LEASE);
         assertThat(lock.tryLock()).isTrue();

@@ -148,7 +148,7 @@ class OutageTest {
     }
 
     @Test
-    void theThreadOfTheConnectionWritesNoWarningItself() {
+    void theIoThreadDoesNotLogWarnings() {
         var _ = locks.acquireAsync("k", ofMinutes(4), LEASE);
         time.pause(ofMinutes(1));
         client.grant();
@@ -158,7 +158,7 @@ class OutageTest {
     }
 
     @Test
-    void theThreadOfTheTimersWritesNoWarningItself() {
+    void theTimerThreadDoesNotLogWarnings() {
         OutageLog outages = new OutageLog(time, new BackgroundLog(time));
         client.isConnected = false;
         for (int i = 0; i < 2; i++) {

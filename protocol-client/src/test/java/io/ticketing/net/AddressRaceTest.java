@@ -48,7 +48,7 @@ class AddressRaceTest {
 
     @SuppressWarnings(
             "UnusedVariable") // The method must match AddressRace.Connector, so it takes an address that it does not
-                              // use.
+    // use.
     private ChannelFuture connect(SocketAddress address, ChannelHandler handler) {
         EmbeddedChannel channel = new EmbeddedChannel();
         channel.pipeline().addLast(handler);
@@ -94,7 +94,7 @@ class AddressRaceTest {
     }
 
     @Test
-    void aSilentAddressHoldsTheNextUpForAQuarterOfASecondAndIsClosedWhenThatAccepts() {
+    void aSilentAddressDelaysTheNextBy250MillisAndIsClosedWhenTheNextAccepts() {
         race(2, Duration.ofSeconds(10));
         passMillis(249);
         assertThat(attempts).hasSize(1);
@@ -147,7 +147,7 @@ class AddressRaceTest {
     }
 
     @Test
-    void cancellingClosesWhatIsUnderWayAndStartsNoMore() {
+    void cancellingClosesPendingAttemptsAndStartsNoMore() {
         race(3, Duration.ofSeconds(10));
         result.cancel(false);
         passMillis(10_000);

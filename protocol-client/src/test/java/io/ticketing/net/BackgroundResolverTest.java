@@ -15,7 +15,7 @@ class BackgroundResolverTest {
     private final BackgroundResolver resolver = new BackgroundResolver(lookups::add);
 
     @Test
-    void aNameIsNotLookedUpByWhoAsks() {
+    void aNameIsNotResolvedOnTheCallingThread() {
         var found = resolver.resolve("localhost", ImmediateEventExecutor.INSTANCE);
         assertThat(found.isDone()).isFalse();
 

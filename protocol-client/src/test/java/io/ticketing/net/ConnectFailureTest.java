@@ -13,13 +13,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ConnectFailureTest {
     @ParameterizedTest
     @ValueSource(strings = {"Verbindungsaufbau abgelehnt", "Conexión rehusada", "연결이 거부됨"})
-    void aRefusalIsKnownInAnyLanguage(String words) {
+    void aRefusalIsRecognizedInAnyLanguage(String words) {
         assertThat(ConnectFailure.isRefusal(new ConnectException(words), 1_000_000))
                 .isTrue();
     }
 
     @Test
-    void aSilentOrUnreachableHostHasNotRefusedWhateverItsName() {
+    void aTimeoutOrUnreachableHostIsNotARefusalWhateverTheMessage() {
         assertThat(ConnectFailure.isRefusal(new ConnectException("refused.example"), TimeUnit.SECONDS.toNanos(21)))
                 .isFalse();
         assertThat(ConnectFailure.isRefusal(new ConnectTimeoutException("refused.example"), 1))

@@ -35,7 +35,7 @@ class TcpDialerTest {
     }
 
     @Test
-    void aServerThatVanishesIsNoticedWithinAMinuteThoughNothingIsAsked() throws Exception {
+    void anIdleConnectionDetectsAVanishedServerWithinAMinute() throws Exception {
         assumeFalse(
                 PeerProbes.times().isEmpty(), "This system does not let a program say when it asks for the other end.");
         EventLoopGroup threads = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());

@@ -16,7 +16,7 @@ class FirstFewTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 50, 20_000, Integer.MAX_VALUE})
-    void theyAreTheBeginningOfTheSortedTable(int max) {
+    void returnsTheFirstElementsInSortedOrder(int max) {
         assertThat(FirstFew.of(rows.stream(), max, Comparator.naturalOrder()))
                 .isEqualTo(rows.stream().sorted().limit(max).toList());
     }

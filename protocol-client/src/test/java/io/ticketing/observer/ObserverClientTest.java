@@ -41,7 +41,7 @@ class ObserverClientTest {
     }
 
     @Test
-    void aCutConnectionEndsInAFullSnapshotAndTheEventsGoOn() throws Exception {
+    void aReconnectDeliversAFullSnapshotAndResumesTheEvents() throws Exception {
         try (ObserverClient _ = open()) {
             FakeObserverPort.AcceptedObserver first = port.accept();
             first.welcome("life-1");
@@ -61,7 +61,7 @@ class ObserverClientTest {
     }
 
     @Test
-    void theSubscriptionOfTheMomentIsTakenToTheNextConnection() throws Exception {
+    void aReconnectUsesTheCurrentSubscription() throws Exception {
         try (ObserverClient session = open()) {
             FakeObserverPort.AcceptedObserver first = port.accept();
             session.subscribe(new ObserverSubscription(
@@ -87,7 +87,7 @@ class ObserverClientTest {
     }
 
     @Test
-    void aListenerThatThrowsEndsNoSessionButTheConnectionWhoseNewsItMissed() throws Exception {
+    void aThrowingListenerCausesAReconnect() throws Exception {
         try (ObserverClient _ = open(signal -> {
             if (!(signal instanceof Signal.Connected)) {
                 throw new IllegalStateException("of the listener");

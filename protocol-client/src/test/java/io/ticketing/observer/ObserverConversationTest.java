@@ -53,7 +53,7 @@ class ObserverConversationTest {
     }
 
     @Test
-    void aSnapshotIsToldOnceWithItsLastPart() {
+    void aSnapshotIsReportedOnceWhenItsLastPartArrives() {
         ObserverFixture it = ObserverFixture.welcomed();
         it.sendReply(part(1, false, state("a")));
         assertThat(it.all(Signal.Snapshot.class)).isEmpty();
@@ -98,7 +98,7 @@ class ObserverConversationTest {
     }
 
     @Test
-    void aDurationBeyondAllReasonStillLiesAhead() {
+    void aHugeDurationDoesNotOverflow() {
         ObserverFixture it = ObserverFixture.welcomed();
         it.sendReply(delta(1, state("a").setHolder(Holder.newBuilder().setLeaseRemainingMillis(-1))));
 
@@ -137,7 +137,7 @@ class ObserverConversationTest {
     }
 
     @Test
-    void theSameSubscriptionAgainReadsAllOfItAnew() {
+    void repeatingASubscriptionRequestsANewSnapshot() {
         ObserverFixture it = ObserverFixture.welcomed();
         it.conversation.subscribe(ObserverSubscription.EVERYTHING);
 
@@ -147,7 +147,7 @@ class ObserverConversationTest {
     }
 
     @Test
-    void afterThisMachineSleptAllIsReadAnewSinceLeasesWentOnMeanwhile() {
+    void aNewSnapshotIsRequestedAfterThisMachineSlept() {
         ObserverFixture it = ObserverFixture.welcomed();
         long asleepNanos = 0;
         for (int second = 0; second < 5; second++) {
@@ -183,7 +183,7 @@ class ObserverConversationTest {
     }
 
     @Test
-    void aGapThatTheServerReportsIsTold() {
+    void missedEventsThatTheServerReportsArePassedOn() {
         ObserverFixture it = ObserverFixture.welcomed();
         it.sendReply(events(1, 41, 42, 43));
 
@@ -191,7 +191,7 @@ class ObserverConversationTest {
     }
 
     @Test
-    void aGapThatTheServerDoesNotReportIsNoticed() {
+    void missedEventsThatTheServerDoesNotReportAreDetected() {
         ObserverFixture it = ObserverFixture.welcomed();
         it.sendReply(events(1, 0, 1, 3));
         it.sendReply(events(1, 0, 10, 12));
@@ -202,7 +202,7 @@ class ObserverConversationTest {
     }
 
     @Test
-    void theNextConnectionGoesOnWhereTheLastOneWas() {
+    void aReconnectResumesAtTheNextEvent() {
         EventSequence sequence = new EventSequence();
         ObserverFixture first = new ObserverFixture(ObserverSubscription.EVERYTHING, sequence);
         first.sendReply(ObserverFixture.welcome("life-1"));
@@ -218,7 +218,7 @@ class ObserverConversationTest {
     }
 
     @Test
-    void anEmptyFirstBatchIsEnoughToKnowWhatWasMissedLater() {
+    void anEmptyFirstBatchIsEnoughToCountMissedEventsLater() {
         EventSequence sequence = new EventSequence();
         ObserverFixture first = new ObserverFixture(narrow(), sequence);
         first.sendReply(ObserverFixture.welcome("life-1"));
@@ -233,7 +233,7 @@ class ObserverConversationTest {
     }
 
     @Test
-    void aServerThatWasStartedAnewHasAHistoryOfItsOwnAndAllOfItIsWanted() {
+    void eventsOfARestartedServerAreRequestedFromTheFirst() {
         EventSequence sequence = new EventSequence();
         ObserverFixture first = new ObserverFixture(narrow(), sequence);
         first.sendReply(ObserverFixture.welcome("life-1"));
@@ -249,7 +249,7 @@ class ObserverConversationTest {
     }
 
     @Test
-    void anEventHappenedWhenTheServersOwnClockSaysSo() {
+    void anEventsTimeIsDerivedFromTheServersClock() {
         ObserverFixture it = ObserverFixture.welcomed();
         Clock clock = Clock.newBuilder()
                 .setMonotonicNanos(50_000 * MILLI)
@@ -267,7 +267,7 @@ class ObserverConversationTest {
     }
 
     @Test
-    void whatANewerServerSaysIsSkippedAndNeverTakenForSomethingElse() {
+    void unknownDataFromANewerServerIsSkippedAndNotMisread() {
         ObserverFixture it = ObserverFixture.welcomed();
         it.sendReply(ObserverReply.newBuilder()
                 .setUnknownFields(UnknownFieldSet.newBuilder()
@@ -295,7 +295,7 @@ class ObserverConversationTest {
     }
 
     @Test
-    void silenceIsToldAfterTwoHeartbeatsAndItsEndWithTheNextFrame() {
+    void silenceIsReportedAfterTwoHeartbeatsAndEndsWithTheNextFrame() {
         ObserverFixture it = ObserverFixture.welcomed();
         long lastFrame = it.nowNanos();
         it.passMillis(2_000);
@@ -324,7 +324,7 @@ class ObserverConversationTest {
     }
 
     @Test
-    void aPathThatStaysSilentIsGivenUp() {
+    void aConnectionThatStaysSilentIsClosed() {
         ObserverFixture it = ObserverFixture.welcomed();
         it.passMillis(10_500);
 
@@ -334,7 +334,7 @@ class ObserverConversationTest {
     }
 
     @Test
-    void aPeerThatNeverSaysAnythingIsLeftWithAHint() {
+    void aPeerThatNeverSendsAnythingIsDisconnectedWithAHint() {
         ObserverFixture it = new ObserverFixture();
         it.passMillis(10_010);
 
@@ -413,7 +413,7 @@ class ObserverConversationTest {
     }
 
     @Test
-    void theWordsOfARefusalCannotSteerATerminal() {
+    void controlCharactersInARefusalAreEscaped() {
         ObserverFixture it = new ObserverFixture();
         it.sendReply(ObserverReply.newBuilder()
                 .setRefused(Refused.newBuilder().setText("No.\033[2J"))
@@ -453,7 +453,7 @@ class ObserverConversationTest {
         "'SSH-2.0-OpenSSH_9.9\r\n', an SSH server",
         "'220-mail\r\n', another kind of server"
     })
-    void aPeerOfAnotherKindIsNamed(String says, String name) {
+    void anotherKindOfServerIsIdentified(String says, String name) {
         ObserverFixture it = new ObserverFixture();
         it.sendReply(says);
 
@@ -464,7 +464,7 @@ class ObserverConversationTest {
     }
 
     @Test
-    void aTlsServerIsNamedWithTheWayToSpeakToIt() {
+    void aTlsServerIsIdentifiedWithAHintToUseTls() {
         ObserverFixture it = new ObserverFixture();
         it.sendReply("\26\3\3\0\172\2\0\0\166\3\3");
 
@@ -474,7 +474,7 @@ class ObserverConversationTest {
     }
 
     @Test
-    void aPortThatHangsUpBeforeItsWelcomeMayWantTls() {
+    void aDisconnectBeforeTheWelcomeSuggestsTls() {
         ObserverFixture it = new ObserverFixture();
         var _ = it.channel.close();
 
@@ -485,7 +485,7 @@ class ObserverConversationTest {
     }
 
     @Test
-    void aTlsServerThatHangsUpWithSevenBytesIsNamedToo() {
+    void aTlsServerThatClosesAfterSevenBytesIsIdentified() {
         ObserverFixture it = new ObserverFixture();
         it.sendReply("\25\3\1\0\2\2\12");
         var _ = it.channel.close();

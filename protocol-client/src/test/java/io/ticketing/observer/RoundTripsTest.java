@@ -22,7 +22,7 @@ class RoundTripsTest {
     }
 
     @Test
-    void aShortTripOfLongAgoCountsNoMore() {
+    void anOldShortRoundTripIsForgotten() {
         trip(1, 1, 500);
         for (int i = 0; i < 8; i++) {
             trip(5, 5, 900);

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ProblemTest {
     @Test
-    void aProblemInAnotherIsSaidInTheSameLanguage() {
+    void aNestedProblemIsFormattedInTheSameLanguage() {
         Problem lost = Problem.of("lost.reply", Problem.of("closed.server"));
 
         assertThat(lost.in(Locale.GERMANY))
@@ -43,7 +43,7 @@ class ProblemTest {
 
     @ParameterizedTest
     @CsvSource({"0, 0 keys", "1, 1 key", "11, 11 keys", "1.0, 1.0 keys", "{0}$1, {0}$1 keys"})
-    void onlyOneIsSingular(String count, String said) {
+    void onlyTheValueOneSelectsTheSingular(String count, String said) {
         assertThat(Template.fill("{0} {0|key|keys}", List.of(count))).isEqualTo(said);
     }
 }

@@ -54,7 +54,7 @@ class AddressTextTest {
                 "a,,b|needs a host",
                 ",|needs a host"
             })
-    void whatCouldLeadElsewhereIsRefusedWithItsCause(String typed, String cause) {
+    void aMistypedAddressIsRefusedWithTheReason(String typed, String cause) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> AddressText.clients(typed))
                 .withMessageContaining(cause);
@@ -72,13 +72,13 @@ class AddressTextTest {
     @CsvSource(
             delimiter = '|',
             value = {"9000|a:9000, b:9000", "9000,:9001|a:9000, 127.0.0.1:9001", "x,y:7|x:6100, y:7"})
-    void whatAnObserverAddressLeavesOutComesFromItsServer(String typed, String meant) {
+    void anObserverAddressTakesItsDefaultsFromTheClientAddress(String typed, String meant) {
         assertThat(AddressText.observers(typed, AddressText.clients("a:6000,b:6001")))
                 .hasToString("[" + meant + "]");
     }
 
     @Test
-    void upperCaseNamesTheSameAddress() {
+    void addressesAreEqualIgnoringCase() {
         assertThat(HostPort.parse("DB7", 1))
                 .isEqualTo(new HostPort("db7", 1))
                 .hasSameHashCodeAs(new HostPort("db7", 1));

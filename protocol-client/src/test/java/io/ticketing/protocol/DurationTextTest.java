@@ -35,7 +35,7 @@ class DurationTextTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "s", "-5s", "1m30", "5s 5s", "1:30", "1,000 ms", "3 months", "NaN", "999999999999d"})
-    void whatIsUnclearIsNoDuration(String typed) {
+    void ambiguousTextIsNotADuration(String typed) {
         assertThat(DurationText.read(typed, ChronoUnit.SECONDS)).isEmpty();
     }
 

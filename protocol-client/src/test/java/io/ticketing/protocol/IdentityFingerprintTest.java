@@ -20,7 +20,7 @@ class IdentityFingerprintTest {
     }
 
     @Test
-    void aVariableThatIsMissingOrBlankNamesNone() {
+    void aMissingOrBlankVariableGivesNoFingerprint() {
         assertThat(IdentityFingerprint.ofVariable(null)).isEmpty();
         assertThat(IdentityFingerprint.ofVariable(" ")).isEmpty();
         assertThat(IdentityFingerprint.ofVariable(DIGITS + "\n")).contains(IdentityFingerprint.parse(DIGITS));
@@ -28,7 +28,7 @@ class IdentityFingerprintTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"abc", "ABCDEF", "g", "é"})
-    void anythingElseIsRefusedWithWhatIsWanted(String text) {
+    void anInvalidFingerprintIsRefusedWithTheExpectedFormat(String text) {
         String bad = text.length() == 6 ? text + DIGITS.substring(6) : text;
 
         assertThatThrownBy(() -> IdentityFingerprint.parse(bad))

@@ -19,14 +19,14 @@ class KeyTextTest {
                 "a\u200bb",
                 "\udbff\udfff"
             })
-    void whatIsPrintedOrCopiedNamesTheSameKey(String key) {
+    void anEscapedKeyIsReadBackAsTheSameKey(String key) {
         assertThat(KeyText.unescaped(KeyText.escaped(key))).contains(key);
         assertThat(KeyText.ofField(KeyText.forField(Key.of(key)))).isEqualTo(key);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"C:\\data\\temp", "end\\", "\\u{110000}", "\\u{}"})
-    void whatNoKeyIsPrintedAsMeansItselfInAField(String typed) {
+    void textWithAnInvalidEscapeIsTakenLiterallyInAField(String typed) {
         assertThat(KeyText.unescaped(typed)).isEmpty();
         assertThat(KeyText.ofField(typed)).isEqualTo(typed);
     }

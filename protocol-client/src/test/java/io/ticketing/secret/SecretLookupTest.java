@@ -22,7 +22,7 @@ class SecretLookupTest {
     Path folder;
 
     @Test
-    void withoutAnyPlaceThereIsNone() {
+    void withoutAVariableOrAFileThereIsNoSecret() {
         assertThat(found(SecretLookup.of(SecretName.CLIENT_TOKEN, Map.of(), Optional.empty()))
                         .secret()
                         .reveal())
@@ -45,7 +45,7 @@ class SecretLookupTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\uFEFF%s\r\n", "%s \n", "\t%s", "\n%s\n\n", "%s\u00A0", "\u200B%s"})
-    void whatNobodySeesAroundATokenIsNoPartOfIt(String saved) throws IOException {
+    void invisibleCharactersAroundATokenAreRemoved(String saved) throws IOException {
         assertThat(found(lookup(file(saved.formatted("two words")))).secret().reveal())
                 .isEqualTo("two words");
     }
@@ -63,7 +63,7 @@ class SecretLookupTest {
     }
 
     @Test
-    void aSecretThatIsGivenTwiceIsRefusedWithBothPlaces() throws IOException {
+    void aSecretThatIsGivenTwiceIsRefusedWithBothSources() throws IOException {
         SecretLookup lookup = SecretLookup.of(
                 SecretName.CLIENT_TOKEN, Map.of("TICKETING_CLIENT_TOKEN", SECRET), Optional.of(file(SECRET)));
 
@@ -84,7 +84,7 @@ class SecretLookupTest {
     }
 
     @Test
-    void aFileOfSomebodyElseIsNotReadable() throws IOException {
+    void anUnreadableFileIsRefused() throws IOException {
         SecretFile file = file(SECRET);
         Files.setPosixFilePermissions(Path.of(file.path()), PosixFilePermissions.fromString("---------"));
         assumeFalse(Files.isReadable(Path.of(file.path())), "this user may read every file");
@@ -122,7 +122,7 @@ class SecretLookupTest {
     }
 
     @Test
-    void aFileThatEveryUserCanReadIsWarnedAboutAndTaken() throws IOException {
+    void aWorldReadableFileIsAcceptedWithAWarning() throws IOException {
         SecretFile file = file(SECRET);
         assertThat(found(lookup(file)).warning()).isEmpty();
         Files.setPosixFilePermissions(Path.of(file.path()), PosixFilePermissions.fromString("rw-r--r--"));

@@ -13,7 +13,7 @@ import io.ticketing.server.frontend.ServerWire;
 import io.ticketing.server.loop.AbstractLockLoop;
 import io.ticketing.server.loop.Clocks;
 import io.ticketing.server.loop.LoopThread;
-import io.ticketing.server.observer.NodeFacts;
+import io.ticketing.server.observer.RaftStatusSource;
 import io.ticketing.server.raft.RaftNode;
 import io.ticketing.server.warmup.WarmUp;
 import io.ticketing.server.wire03.ServerWire03;
@@ -33,12 +33,12 @@ final class ClusterMode implements ServingMode {
 
     private final ClusterConfig cluster;
     private final LoggedLocks locks;
-    private final NodeFacts facts;
+    private final RaftStatusSource source;
 
     ClusterMode(ClusterConfig cluster, LockLimits limits, LoopThread thread, Clocks clocks) {
         this.cluster = cluster;
         this.locks = new LoggedLocks(cluster, limits, thread, clocks);
-        this.facts = new ClusterNodeFacts(locks.loop(), locks.replica(), locks::log);
+        this.source = new ClusterNodeFacts(locks.loop(), locks.replica(), locks::log);
     }
 
     @Override
@@ -47,8 +47,8 @@ final class ClusterMode implements ServingMode {
     }
 
     @Override
-    public NodeFacts facts() {
-        return facts;
+    public RaftStatusSource facts() {
+        return source;
     }
 
     @Override

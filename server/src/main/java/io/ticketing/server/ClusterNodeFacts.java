@@ -4,7 +4,7 @@ import io.ticketing.observer.proto.FollowerLag;
 import io.ticketing.observer.proto.NodeFigures;
 import io.ticketing.observer.proto.Role;
 import io.ticketing.server.cluster.ClusterLoop;
-import io.ticketing.server.observer.NodeFacts;
+import io.ticketing.server.observer.RaftStatusSource;
 import io.ticketing.server.raft.RaftNode;
 import io.ticketing.server.raft.RaftStatus;
 import io.ticketing.server.replica.Replica;
@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * election is reported as a candidate until it starts to serve requests. A node that may not vote yet reports no
  * leader, because the cluster cannot count on that node.
  */
-final class ClusterNodeFacts implements NodeFacts {
+final class ClusterNodeFacts implements RaftStatusSource {
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
     private final ClusterLoop loop;

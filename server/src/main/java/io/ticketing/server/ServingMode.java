@@ -4,7 +4,7 @@ import io.ticketing.observer.proto.Welcome;
 import io.ticketing.server.config.Listener;
 import io.ticketing.server.frontend.ServerWire;
 import io.ticketing.server.loop.AbstractLockLoop;
-import io.ticketing.server.observer.NodeFacts;
+import io.ticketing.server.observer.RaftStatusSource;
 import io.ticketing.server.raft.RaftNode;
 import java.io.IOException;
 import java.util.List;
@@ -22,7 +22,7 @@ interface ServingMode {
     /**
      * Returns the object that reports this server's Raft role and log progress. Use the result only on the loop thread.
      */
-    NodeFacts facts();
+    RaftStatusSource facts();
 
     /** Returns the Raft log, or empty if the server has none or it is not open. Any thread may call this. */
     Optional<RaftNode> log();

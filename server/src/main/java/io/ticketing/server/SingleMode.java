@@ -6,7 +6,7 @@ import io.ticketing.observer.proto.Welcome;
 import io.ticketing.server.config.Listener;
 import io.ticketing.server.frontend.ServerWire;
 import io.ticketing.server.frontend.SingleServerWire;
-import io.ticketing.server.observer.NodeFacts;
+import io.ticketing.server.observer.RaftStatusSource;
 import io.ticketing.server.wire03.ServerWire03;
 import io.ticketing.server.wire04.Identity;
 import io.ticketing.server.wire04.ServerWire04;
@@ -19,8 +19,8 @@ import java.util.Optional;
  */
 abstract sealed class SingleMode implements ServingMode permits InMemorySingleMode, DurableSingleMode {
     @Override
-    public NodeFacts facts() {
-        return NodeFacts.SINGLE;
+    public RaftStatusSource facts() {
+        return RaftStatusSource.SINGLE;
     }
 
     @Override

@@ -118,7 +118,7 @@ public final class TicketingServer implements AutoCloseable {
      * before the client ports, so that its monitoring clients miss no events.
      */
     private StartOutcome open(Clocks clocks, SecureRandom random) throws IOException {
-        loop().execute(() -> List.of(rows(), new ConnectionLog()).forEach(loop()::watch));
+        loop().execute(() -> List.of(rowCounts(), new ConnectionLog()).forEach(loop()::watch));
         loop().keepReserve();
         loop().execute(() -> failWhenThreadEnds(Thread.currentThread()));
         String serverId = Long.toUnsignedString(random.nextLong(), 36);
@@ -234,7 +234,7 @@ public final class TicketingServer implements AutoCloseable {
      * Returns how often each numbered case (row) of the specification has been applied. Read the counts only on the
      * loop thread.
      */
-    public RowCounts rows() {
+    public RowCounts rowCounts() {
         return figures.rows();
     }
 

@@ -25,7 +25,7 @@ final class ClocksOfTheLogTest {
             .importPackages("org.apache.ratis");
 
     @Test
-    void theLogReadsTheTimeOfDayOnlyToWriteItDownForPeople() {
+    void ratisReadsTheTimeOfDayOnlyForDisplay() {
         assertThat(readers())
                 .containsExactlyInAnyOrder(
                         JavaUtils.class.getName() + ".date", StringUtils.class.getName() + ".currentDateTime");

@@ -13,10 +13,10 @@ import java.util.stream.Stream;
 
 /** Holds the resource strings of one language, so that tests can tell which language a displayed text is in. */
 public final class Bundles {
-    private static final Pattern PLACE = Pattern.compile("\\{\\d+(\\|[^}]*)?}");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\d+(\\|[^}]*)?}");
     private static final Pattern WORDS = Pattern.compile("\\p{L}{3,}");
 
-    private final List<Pattern> ofLanguage = new ArrayList<>();
+    private final List<Pattern> languagePatterns = new ArrayList<>();
 
     private Bundles(String suffix) {
         files("strings" + suffix).forEach(this::read);
@@ -57,15 +57,15 @@ public final class Bundles {
 
     /** Adds a string, unless it has no word outside its placeholders and so would match texts in any language. */
     private void add(String text) {
-        if (WORDS.matcher(PLACE.matcher(text).replaceAll("")).find()) {
-            ofLanguage.add(expression(text));
+        if (WORDS.matcher(PLACEHOLDER.matcher(text).replaceAll("")).find()) {
+            languagePatterns.add(expression(text));
         }
     }
 
     private static Pattern expression(String text) {
         StringBuilder expression = new StringBuilder();
         int at = 0;
-        var places = PLACE.matcher(text);
+        var places = PLACEHOLDER.matcher(text);
         while (places.find()) {
             expression.append(Pattern.quote(text.substring(at, places.start()))).append(".*");
             at = places.end();
@@ -76,6 +76,6 @@ public final class Bundles {
 
     /** Returns whether the displayed text matches a string of this language. */
     public boolean matches(String shown) {
-        return ofLanguage.stream().anyMatch(text -> text.matcher(shown).matches());
+        return languagePatterns.stream().anyMatch(text -> text.matcher(shown).matches());
     }
 }

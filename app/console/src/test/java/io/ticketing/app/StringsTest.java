@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class StringsTest {
 
-    private static final Pattern PLACE = Pattern.compile("\\{\\d+}");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\d+}");
     private static final Pattern WORD = Pattern.compile("\\p{L}{2,}");
     private static final int WORDS_OF_A_SENTENCE = 3;
     private static final Pattern LITERAL = Pattern.compile("\"([a-z][A-Za-z0-9.]*)\"");
@@ -90,7 +90,7 @@ class StringsTest {
 
     @ParameterizedTest
     @MethodSource("withProblems")
-    void germanIsNoCopyOfASentence(Path bundle) throws IOException {
+    void noGermanSentenceIsACopyOfTheEnglishOne(Path bundle) throws IOException {
         Properties translated = strings(german(bundle));
         strings(bundle).forEach((name, english) -> {
             if (WORD.matcher((String) english).results().count() >= WORDS_OF_A_SENTENCE) {
@@ -141,7 +141,7 @@ class StringsTest {
 
     @ParameterizedTest
     @MethodSource("bundles")
-    void noStringIsPutTogetherFromPieces(Path bundle) throws IOException {
+    void noStringIsConcatenatedFromPieces(Path bundle) throws IOException {
         String code = codeBeside(bundle);
         Matcher asked = Pattern.compile("texts(?:\\(\\))?\\.text\\(").matcher(code);
         while (asked.find()) {
@@ -166,7 +166,11 @@ class StringsTest {
     }
 
     private static Set<String> placeholders(String text) {
-        return PLACE.matcher(text).results().map(MatchResult::group).collect(Collectors.toCollection(TreeSet::new));
+        return PLACEHOLDER
+                .matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static Path german(Path bundle) {

@@ -59,7 +59,7 @@ class ShedLockTest {
     }
 
     @Test
-    void aShortTaskKeepsItsLockForTheLeastTimeAndNotForTheMost() throws Exception {
+    void aShortTaskKeepsItsLockOnlyForLockAtLeastFor() throws Exception {
         run(here, task("kept", ofMinutes(3)), () -> {});
         run(here, task("brief", ofMillis(200)), () -> {});
         assertThat(locks.tryAcquire("jobs:brief", LONG, LONG)).isPresent();
@@ -67,7 +67,7 @@ class ShedLockTest {
     }
 
     @Test
-    void theLockOfATaskThatNeverEndsIsFreeAfterTheMostTime() throws Exception {
+    void theLockOfATaskThatNeverEndsIsFreeAfterLockAtMostFor() throws Exception {
         assertThat(here.lock(new LockConfiguration(Instant.now(), "hung", ofSeconds(1), Duration.ZERO)))
                 .isPresent();
         assertThat(locks.tryAcquire("jobs:hung", LONG, LONG)).isPresent();
@@ -125,7 +125,7 @@ class ShedLockTest {
     }
 
     @Test
-    void extendingSaysWhyItCannotWorkAndTheLockIsStillReleased() {
+    void extendingThrowsWithAReasonAndTheLockIsStillReleased() {
         assertThatThrownBy(() -> run(
                         here, task("report", Duration.ZERO), () -> LockExtender.extendActiveLock(LONG, Duration.ZERO)))
                 .isInstanceOf(UnsupportedOperationException.class)

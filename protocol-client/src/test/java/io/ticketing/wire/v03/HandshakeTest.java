@@ -36,13 +36,13 @@ class HandshakeTest {
     }
 
     @Test
-    void theNonceIsAllBehindTheFirstSpace() {
+    void theNonceIsEverythingAfterTheFirstSpace() {
         assertThat(Handshake.nonceOf(bytes("hello a b")).orElseThrow()).isEqualTo(bytes("a b"));
         assertThat(Handshake.nonceOf(bytes("nospace"))).isEmpty();
     }
 
     @Test
-    void theLineComesWholeHoweverItIsCut() {
+    void theLineIsDecodedHoweverItIsSplit() {
         byte[] line = bytes("ticketing abc\n");
         for (int at = 0; at <= line.length; at++) {
             assertThat(Channels.decode(new HandshakeLineDecoder(), Channels.cut(line, at)))

@@ -69,7 +69,7 @@ class HandshakeTest {
     }
 
     @Test
-    void theStepsComeWholeHoweverTheyAreCut() {
+    void theMessagesAreDecodedHoweverTheyAreSplit() {
         byte[] steps = Channels.join(List.of(hex(answers().getFirst(), "server_hello"), new byte[] {1}));
         for (int at = 0; at <= steps.length; at++) {
             assertThat(Channels.decode(HandshakeDecoder.ofClient(), Channels.cut(steps, at)))

@@ -146,7 +146,7 @@ final class ReplyWriter implements ReplySink {
         if (records == null) {
             return sent.undelivered();
         }
-        return records.tookNoneAfter(recordsBefore) ? sent.grants() : List.of();
+        return records.sentNoneAfter(recordsBefore) ? sent.grants() : List.of();
     }
 
     /** Handles the closing of the connection, and gives any unsent grants back to the lock table. */

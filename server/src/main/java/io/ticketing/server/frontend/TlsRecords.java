@@ -21,7 +21,7 @@ final class TlsRecords extends ChannelOutboundHandlerAdapter {
     /**
      * Returns whether no TLS record after the first {@code first} records has been completely written to the socket.
      */
-    boolean tookNoneAfter(long first) {
+    boolean sentNoneAfter(long first) {
         return taken <= first;
     }
 

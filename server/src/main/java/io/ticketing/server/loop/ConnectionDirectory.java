@@ -48,12 +48,12 @@ public final class ConnectionDirectory {
         }
         departed.put(connection.number(), connection);
         if (departed.size() >= pruneAt) {
-            forgetThoseThatHoldNothing();
+            pruneClosedConnections();
         }
         return true;
     }
 
-    private void forgetThoseThatHoldNothing() {
+    private void pruneClosedConnections() {
         LongObjectHashMap<ConnectionInfo> holding = new LongObjectHashMap<>();
         departed.forEach((number, known) -> {
             if (holdsAny.test(number)) {

@@ -75,7 +75,7 @@ final class HistorySampler {
      *     sample: a reader that sees a request being queued, but no such waiter in the sample's keys, would assume that
      *     the wait has ended.
      */
-    void accept(RowBatch batch, NodeFigures figures, long newestEvent) {
+    void accept(KeyChangeBatch batch, NodeFigures figures, long newestEvent) {
         mirror.apply(batch);
         isMirrorRecent =
                 batch.complete() && (!batch.isStale() || !batch.shards().isEmpty());

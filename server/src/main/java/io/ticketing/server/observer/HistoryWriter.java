@@ -108,7 +108,7 @@ final class HistoryWriter {
         if (last == null) {
             beginSegment(sample);
         }
-        history.add(SignalBlock.of(false, clock.getWallMillis(), news(sample)));
+        history.add(SignalBlock.of(false, clock.getWallMillis(), entriesOf(sample)));
         if (lacksChanges || history.isSegmentDue(nowNanos)) {
             beginSegment(sample);
         }
@@ -139,7 +139,7 @@ final class HistoryWriter {
      * statistics show it as the leader. The events are therefore placed before the sample's statistics if the node was
      * already the leader, and after them otherwise.
      */
-    private List<SignalEntry> news(HistorySample sample) {
+    private List<SignalEntry> entriesOf(HistorySample sample) {
         NodeFigures figures = sample.figures();
         long nowNanos = figures.getClock().getMonotonicNanos();
         List<SignalEntry> news = new ArrayList<>();

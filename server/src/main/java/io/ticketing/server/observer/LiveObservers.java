@@ -234,7 +234,7 @@ final class LiveObservers {
         return limits;
     }
 
-    private void serve(RowBatch batch, NodeFigures.Builder read, boolean frozen) {
+    private void serve(KeyChangeBatch batch, NodeFigures.Builder read, boolean frozen) {
         servedNanos = lockLoop.nowNanos();
         mirror.apply(batch);
         budget.subscribersToRefuse(subscribers.values()).forEach(this::refuse);

@@ -35,7 +35,7 @@ final class Mirror {
         this.listener = listener;
     }
 
-    void apply(RowBatch batch) {
+    void apply(KeyChangeBatch batch) {
         for (int shard : batch.shards()) {
             for (Key key : rows.keys(shard)) {
                 if (!batch.rows().containsKey(key)) {

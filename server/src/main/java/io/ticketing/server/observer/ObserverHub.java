@@ -94,7 +94,7 @@ final class ObserverHub implements StateReader {
     }
 
     void tick() {
-        survivingExhaustion(tick);
+        runWithOutOfMemoryRecovery(tick);
     }
 
     private void tickConsumers() {
@@ -129,7 +129,7 @@ final class ObserverHub implements StateReader {
     @Override
     public void read(StateFeed feed, Runnable arrived, Consumer<Reading> answer) {
         lockLoop.execute(() -> {
-            RowBatch batch = feed.take();
+            KeyChangeBatch batch = feed.take();
             NodeFigures.Builder read =
                     figures.read().setChanges(batch.changes()).setClock(clock());
             long published = ring.published();
@@ -137,7 +137,7 @@ final class ObserverHub implements StateReader {
             try {
                 observersLoop.execute(() -> {
                     arrived.run();
-                    survivingExhaustion(answering);
+                    runWithOutOfMemoryRecovery(answering);
                 });
             } catch (RejectedExecutionException _) {
                 // The observer port was closed while the keys were being read, so nobody needs the answer.
@@ -155,7 +155,7 @@ final class ObserverHub implements StateReader {
      * periodic task or go on with a copy of the lock table that lacks some changes, and observers would see a wrong
      * table.
      */
-    private void survivingExhaustion(Runnable task) {
+    private void runWithOutOfMemoryRecovery(Runnable task) {
         try {
             if (isExhausted) {
                 live.refuseObserversOfKeys();

@@ -43,7 +43,7 @@ final class StateFeed implements LockWatcher {
 
     private static final int MAX_DIRTY = 65_536;
     /** Reading one key costs about as much as tracking this many changes. */
-    private static final int NOTES_PER_READ = 4;
+    private static final int TRACKED_CHANGES_PER_READ = 4;
 
     private final AbstractLockLoop loop;
     private final int perSecond;
@@ -60,7 +60,7 @@ final class StateFeed implements LockWatcher {
     private boolean isTooLarge;
 
     private long changes;
-    private long notesLeft;
+    private long trackedChangesLeft;
     private boolean hasLostTrack;
     private int nextShard = KeyMap.SHARDS;
     private int rereadKeys;
@@ -106,7 +106,7 @@ final class StateFeed implements LockWatcher {
     private void note(KeySet keys) {
         changes++;
         if (active && !hasLostTrack) {
-            hasLostTrack = isTooLarge || --notesLeft < 0 || dirty.size() >= MAX_DIRTY;
+            hasLostTrack = isTooLarge || --trackedChangesLeft < 0 || dirty.size() >= MAX_DIRTY;
             if (hasLostTrack) {
                 dirty.clear();
             } else {
@@ -173,7 +173,7 @@ final class StateFeed implements LockWatcher {
      * Reads the next batch: a limited number of changed keys and, while the whole lock table is being reread, the next
      * portion of the table.
      */
-    RowBatch take() {
+    KeyChangeBatch take() {
         long nowNanos = loop.nowNanos();
         int keyCount = loop.state().keyCount();
         plan(keyCount, nowNanos);
@@ -191,7 +191,7 @@ final class StateFeed implements LockWatcher {
         }
         Set<Long> closedSince = closed;
         closed = new HashSet<>();
-        return new RowBatch(
+        return new KeyChangeBatch(
                 rows,
                 gone,
                 shards,
@@ -230,7 +230,7 @@ final class StateFeed implements LockWatcher {
     }
 
     private void plan(int keyCount, long nowNanos) {
-        notesLeft = Math.min(perSecond / 2, KeyMap.SHARDS + (long) NOTES_PER_READ * keyCount);
+        trackedChangesLeft = Math.min(perSecond / 2, KeyMap.SHARDS + (long) TRACKED_CHANGES_PER_READ * keyCount);
         // Use hysteresis, so that a table whose size stays near the limit is not reread at every request.
         boolean isTooLargeNow = keyCount > (isTooLarge ? maxKeys - maxKeys / 10 : maxKeys);
         boolean isRereadDue = hasLostTrack

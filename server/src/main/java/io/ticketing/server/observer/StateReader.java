@@ -13,7 +13,7 @@ interface StateReader {
      * The changed keys, the statistics and the newest event's sequence number, all read at the same instant. The clock
      * in {@code figures} contains that instant.
      */
-    record Reading(RowBatch batch, NodeFigures.Builder figures, long newestEvent) {}
+    record Reading(KeyChangeBatch batch, NodeFigures.Builder figures, long newestEvent) {}
 
     /**
      * Asynchronously reads the next batch of changed keys from {@code feed}, and passes it to {@code answer}.

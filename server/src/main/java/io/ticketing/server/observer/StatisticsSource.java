@@ -11,11 +11,11 @@ import io.ticketing.server.loop.RowCounts;
 
 /** Collects a server's statistics. Read them only on the lock table's thread. */
 public record StatisticsSource(
-        AbstractLockLoop loop, FrontEndCounters frontEnds, RowCounts rows, NodeFacts node, long startedNanos) {
+        AbstractLockLoop loop, FrontEndCounters frontEnds, RowCounts rows, RaftStatusSource node, long startedNanos) {
     private static final long NANOS_PER_MILLI = 1_000_000L;
 
     /** Creates the source for a server that starts now. */
-    public StatisticsSource(AbstractLockLoop loop, FrontEndCounters frontEnds, RowCounts rows, NodeFacts node) {
+    public StatisticsSource(AbstractLockLoop loop, FrontEndCounters frontEnds, RowCounts rows, RaftStatusSource node) {
         this(loop, frontEnds, rows, node, loop.nowNanos());
     }
 

@@ -86,7 +86,8 @@ final class EarlyElection {
                     || survey.nodes().stream().allMatch(node -> node.report().leaderHasEnded());
             if (hasWaitedEnough
                     && safetyRules.activityCount() == heard
-                    && SuccessorSelector.isNextAfterEnd(slot, term, last.getIndex(), members.size(), survey)) {
+                    && SuccessorSelector.shouldStartEarlyElection(
+                            slot, term, last.getIndex(), members.size(), survey)) {
                 startElection(leader, term, last);
                 return;
             }

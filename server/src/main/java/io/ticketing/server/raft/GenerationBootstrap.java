@@ -141,13 +141,13 @@ public final class GenerationBootstrap implements AutoCloseable {
             }
             unresponsiveSlots = IntStream.range(0, cluster.nodes().size())
                     .filter(slot -> slot != cluster.slot() && others.node(slot).isEmpty())
-                    .filter(slot -> takesConnections(cluster.raftAddressToDial(slot)))
+                    .filter(slot -> acceptsConnections(cluster.raftAddressToDial(slot)))
                     .boxed()
                     .toList();
         }
     }
 
-    private static boolean takesConnections(HostPort address) {
+    private static boolean acceptsConnections(HostPort address) {
         try {
             List<InetAddress> addresses = List.of(InetAddress.getAllByName(address.host()));
             return BlockingDialer.connect(addresses, address.port(), CONNECT_TIMEOUT, (one, millis) -> {

@@ -28,7 +28,7 @@ final class RaftSafetyRules implements RpcHooks {
     private volatile boolean leaderHasEnded;
     private volatile boolean isVoter;
     private volatile long lowestTermToFollow;
-    private volatile boolean toldToLeave;
+    private volatile boolean shutdownRequested;
     private volatile OptionalLong caughtUpNanos = OptionalLong.empty();
 
     RaftSafetyRules(NodeFiles files, DiskMonitor disk, Replica replica, LongSupplier nanoTime) throws IOException {
@@ -179,11 +179,11 @@ final class RaftSafetyRules implements RpcHooks {
 
     @Override
     public void onShutdownRequested() {
-        toldToLeave = true;
+        shutdownRequested = true;
     }
 
     boolean wasShutdownRequested() {
-        return toldToLeave;
+        return shutdownRequested;
     }
 
     @Override

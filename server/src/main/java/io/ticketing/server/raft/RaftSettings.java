@@ -36,10 +36,10 @@ final class RaftSettings {
     private static final SizeInBytes SNAPSHOT_CHUNK = SizeInBytes.valueOf("128KB");
 
     private static final TimeDuration NEVER = TimeDuration.valueOf(365, TimeUnit.DAYS);
-    private static final TimeDuration RETRIES_KNOWN_FOR = TimeDuration.valueOf(5, TimeUnit.SECONDS);
+    private static final TimeDuration RETRY_CACHE_EXPIRY = TimeDuration.valueOf(5, TimeUnit.SECONDS);
 
     /** The leader gives up adding a node that has been silent for this long. */
-    private static final TimeDuration NEW_MEMBER_SILENT_FOR = TimeDuration.valueOf(10, TimeUnit.SECONDS);
+    private static final TimeDuration STAGING_TIMEOUT = TimeDuration.valueOf(10, TimeUnit.SECONDS);
 
     private RaftSettings() {}
 
@@ -80,8 +80,8 @@ final class RaftSettings {
         // Ratis must not shut down after a long pause. A machine that slept or a paused process is only late, not
         // broken.
         RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
-        RaftServerConfigKeys.setStagingTimeout(properties, NEW_MEMBER_SILENT_FOR);
-        RaftServerConfigKeys.RetryCache.setExpiryTime(properties, RETRIES_KNOWN_FOR);
+        RaftServerConfigKeys.setStagingTimeout(properties, STAGING_TIMEOUT);
+        RaftServerConfigKeys.RetryCache.setExpiryTime(properties, RETRY_CACHE_EXPIRY);
     }
 
     private static void singleServer(RaftProperties properties) {

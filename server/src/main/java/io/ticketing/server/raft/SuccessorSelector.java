@@ -51,7 +51,7 @@ final class SuccessorSelector {
      * majority must have found the same, and none of those nodes may have a longer log, or an equally long log and a
      * lower slot (node number).
      */
-    static boolean isNextAfterEnd(int slot, long term, long lastIndex, int members, ClusterStatus others) {
+    static boolean shouldStartEarlyElection(int slot, long term, long lastIndex, int members, ClusterStatus others) {
         List<PeerStatus> agreeing = others.nodes().stream()
                 .filter(status -> status.term() == term && status.report().leaderHasEnded())
                 .toList();

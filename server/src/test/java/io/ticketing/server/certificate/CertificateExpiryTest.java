@@ -69,7 +69,7 @@ class CertificateExpiryTest {
     }
 
     @Test
-    void theLogTellsDailyFromTwoWeeksAheadHourlyOnTheLastDayAndDailyAfterIt() {
+    void expiryIsLoggedDailyFromTwoWeeksAheadHourlyOnTheLastDayAndDailyAfterwards() {
         Clocks clocks = new Clocks(() -> Duration.between(end, now).toNanos(), () -> now);
         CertificateMonitor monitor = new CertificateMonitor(() -> List.of(own.getCertificate()), List.of(), clocks);
         try (LogLines log = new LogLines()) {
@@ -87,7 +87,7 @@ class CertificateExpiryTest {
 
     @Test
     @Tag("slow")
-    void aSingleServerWarnsThenIsNotReadyAndIsWellAgainOnceRenewed() throws Exception {
+    void aSingleServerWarnsThenIsNotReadyAndRecoversAfterRenewal() throws Exception {
         now = end.minus(Duration.ofHours(60));
         try (LogLines log = new LogLines();
                 TicketingServer server = start(single())) {
@@ -109,7 +109,7 @@ class CertificateExpiryTest {
     }
 
     @Test
-    void aNodeTellsOfItsAuthorityThoughItsOwnCertificateLastsLong() throws Exception {
+    void aNodeWarnsOfAnExpiringCaAlthoughItsOwnCertificateIsValid() throws Exception {
         pki.write("server", pki.issue(Pki.ofLoopback().notAfter(Pki.daysFromNow(99))));
         now = Pki.daysFromNow(25);
         String words = "The nodes' CA certificate CN=Test authority expires on ";

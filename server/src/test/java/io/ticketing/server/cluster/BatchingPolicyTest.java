@@ -11,7 +11,7 @@ class BatchingPolicyTest {
     private long nowNanos = 5;
 
     @Test
-    void nothingIsWaitedForBeforeAnybodyWasAnswered() {
+    void thereIsNoWaitBeforeTheFirstReplies() {
         assertThat(batching.isDone(nowNanos)).isTrue();
     }
 
@@ -22,7 +22,7 @@ class BatchingPolicyTest {
     }
 
     @Test
-    void itIsDoneWhenAsManyAskAsWereAnswered() {
+    void theWaitEndsWhenRequestsMatchReplies() {
         batching.onReplies(MANY, 0, nowNanos);
         ask(MANY - 1);
         assertThat(batching.isDone(nowNanos)).isFalse();
@@ -31,7 +31,7 @@ class BatchingPolicyTest {
     }
 
     @Test
-    void itIsDoneAfterAMomentHoweverFewCame() {
+    void theWaitEndsAtItsTimeLimitHoweverFewRequestsCame() {
         batching.onReplies(MANY, 0, nowNanos);
         assertThat(batching.isDone(nowNanos + BatchingPolicy.MIN_LINGER_NANOS - 1))
                 .isFalse();
@@ -40,7 +40,7 @@ class BatchingPolicyTest {
     }
 
     @Test
-    void theMomentIsAsLongAsTheLastEntryTookWithinItsBounds() {
+    void theTimeLimitIsTheLastEntrysLatencyWithinBounds() {
         batching.onReplies(MANY, 2_000_000, nowNanos);
         assertThat(batching.untilNanos()).isEqualTo(nowNanos + 2_000_000);
         batching.onReplies(MANY, 300_000_000, nowNanos);
@@ -48,17 +48,17 @@ class BatchingPolicyTest {
     }
 
     @Test
-    void whereClientsDoNotComeBackItSoonWaitsHardlyEver() {
+    void thePolicyBacksOffIfClientsSendNoFurtherRequests() {
         assertThat(waits(1_000, 1)).isBetween(10, 30);
     }
 
     @Test
-    void whereMostComeBackItAlwaysWaits() {
+    void thePolicyAlwaysWaitsIfMostClientsSendAgain() {
         assertThat(waits(1_000, MANY - 1)).isEqualTo(1_000);
     }
 
     @Test
-    void itWaitsAlwaysAgainOnceItPays() {
+    void theBackOffEndsOnceAWaitSucceeds() {
         waits(1_000, 1);
         for (int i = 0; i < 65; i++) {
             batching.onReplies(MANY, 0, nowNanos);

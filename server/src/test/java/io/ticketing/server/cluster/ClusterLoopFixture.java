@@ -51,7 +51,7 @@ final class ClusterLoopFixture implements ReplySink {
             (entry, failed) -> proposed.add(new Proposed(entry, failed)),
             thread,
             thread);
-    final List<String> told = new ArrayList<>();
+    final List<String> receivedReplies = new ArrayList<>();
     final ConnectionInfo client = loop.connect(new HostPort("127.0.0.1", 1), WireVersion.V0_4, this);
 
     private long index;
@@ -86,7 +86,7 @@ final class ClusterLoopFixture implements ReplySink {
     void lead() {
         loop.leaderReady();
         takeOver();
-        told.clear();
+        receivedReplies.clear();
     }
 
     static KeySet key(String name) {
@@ -112,7 +112,7 @@ final class ClusterLoopFixture implements ReplySink {
     /** Commits and applies an entry from any node, and notifies the loop. */
     void commit(LogEntry entry) {
         Applied applied = apply(entry);
-        tell(applied);
+        notifyLoop(applied);
     }
 
     record Applied(LogEntry entry, long index, boolean counted) {}
@@ -123,7 +123,7 @@ final class ClusterLoopFixture implements ReplySink {
         return new Applied(entry, at, replica.apply(entry, at, thread.getAsLong()));
     }
 
-    void tell(Applied applied) {
+    void notifyLoop(Applied applied) {
         loop.applied(applied.entry(), applied.index(), applied.counted());
         loop.flush();
     }
@@ -193,7 +193,7 @@ final class ClusterLoopFixture implements ReplySink {
     @Override
     public void reply(Effect.Reply reply) {
         String kind = reply.getClass().getSimpleName();
-        told.add(reply.requester().correlation() + " "
+        receivedReplies.add(reply.requester().correlation() + " "
                 + (reply instanceof Effect.Granted granted ? kind + " " + granted.fencingToken() : kind));
     }
 
@@ -202,12 +202,12 @@ final class ClusterLoopFixture implements ReplySink {
         String name = why instanceof NotServed.Moved moved
                 ? "Moved " + moved.leaderSlot()
                 : why.getClass().getSimpleName();
-        told.add(requester.correlation() + " " + name + (isAcquire ? "" : " R"));
+        receivedReplies.add(requester.correlation() + " " + name + (isAcquire ? "" : " R"));
     }
 
     @Override
     public void leaderChanged(int slot) {
-        told.add("leader " + slot);
+        receivedReplies.add("leader " + slot);
     }
 
     @Override

@@ -27,24 +27,24 @@ class ClusterLoopTest {
         node.loop.leaderChanged(2);
         node.release("a", 1);
 
-        assertThat(node.told).containsExactly("1 NoLeader", "leader 2", "2 Moved 2 R");
+        assertThat(node.receivedReplies).containsExactly("1 NoLeader", "leader 2", "2 Moved 2 R");
         assertThat(node.proposed).isEmpty();
     }
 
     @Test
-    void aNewConnectionIsToldWhoLeads() {
+    void aNewConnectionIsNotifiedOfTheLeader() {
         ClusterLoopFixture node = new ClusterLoopFixture();
         node.loop.leaderChanged(0);
-        node.told.clear();
+        node.receivedReplies.clear();
         node.loop.connect(new HostPort("127.0.0.1", 2), WireVersion.V0_4, node);
 
-        assertThat(node.told).containsExactly("leader 0");
+        assertThat(node.receivedReplies).containsExactly("leader 0");
     }
 
     // ---- while an entry is in flight
 
     @Test
-    void moreWaitersThanTheLogHasRoomForDecisionsAreAllQueuedAndMayAllGiveUpWithoutHoldingUpARelease() {
+    void waitersBeyondTheBacklogLimitCanQueueAndLeaveWithoutBlockingARelease() {
         int waiters = 3 * LeaderTerm.MAX_WAITING;
         ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 60);
@@ -57,31 +57,33 @@ class ClusterLoopTest {
         node.release("a", 1);
         node.commitAll();
 
-        assertThat(node.told).filteredOn(told -> told.endsWith("TimedOut")).hasSize(waiters);
-        assertThat(node.told.getLast()).endsWith("Released");
+        assertThat(node.receivedReplies)
+                .filteredOn(told -> told.endsWith("TimedOut"))
+                .hasSize(waiters);
+        assertThat(node.receivedReplies.getLast()).endsWith("Released");
     }
 
     @Test
-    void aLogThatTakesNothingMakesAcquiresBusyWhenItsRoomIsTaken() {
+    void aStalledLogMakesAcquiresBusyOnceTheBacklogIsFull() {
         ClusterLoopFixture node = ClusterLoopFixture.leading();
         IntStream.rangeClosed(0, LeaderTerm.MAX_WAITING).forEach(i -> node.acquire("k" + i, 0, 60));
-        assertThat(node.told).isEmpty();
+        assertThat(node.receivedReplies).isEmpty();
 
         node.acquire("one-more", 0, 60);
 
-        assertThat(node.told).singleElement().asString().endsWith("Busy");
+        assertThat(node.receivedReplies).singleElement().asString().endsWith("Busy");
     }
 
     @Test
-    void waitersThatComeAndGoForEverWhileTheLogTakesNothingAreBoundedToo() {
+    void waiterChurnIsBoundedWhileTheLogIsStalled() {
         ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 60);
-        for (int i = 0; i < 200_000 && node.told.isEmpty(); i++) {
+        for (int i = 0; i < 200_000 && node.receivedReplies.isEmpty(); i++) {
             node.acquire("a", 1, 60);
             node.loop.apply(new Command.Disconnect(node.client.number()));
         }
 
-        assertThat(node.told).singleElement().asString().endsWith("Busy");
+        assertThat(node.receivedReplies).singleElement().asString().endsWith("Busy");
     }
 
     @Test
@@ -95,7 +97,7 @@ class ClusterLoopTest {
 
         assertThat(node.proposed).isEmpty();
         assertThat(node.loop.isLeading()).isFalse();
-        assertThat(node.told).containsExactly("1 Stopping");
+        assertThat(node.receivedReplies).containsExactly("1 Stopping");
     }
 
     // ---- becoming leader
@@ -109,21 +111,21 @@ class ClusterLoopTest {
         node.acquire("a", 0, 5);
 
         assertThat(node.loop.isLeading()).isTrue();
-        assertThat(node.told).containsExactly("leader 1");
+        assertThat(node.receivedReplies).containsExactly("leader 1");
         assertThat(node.deciding())
                 .containsExactly(
                         new Decision.Granted(ClusterLoopFixture.key("a"), 1, 7, 5 * ClusterLoopFixture.SECOND));
     }
 
     @Test
-    void whatIsAskedOfANodeThatWasElectedWaitsUntilItLeads() {
+    void requestsToANewlyElectedNodeAreBufferedUntilItServes() {
         ClusterLoopFixture node = new ClusterLoopFixture();
         node.loop.elected();
         node.acquire("a", 0, 5);
         node.loop.leaderReady();
         node.acquire("b", 0, 5);
         node.loop.disconnect(node.client);
-        assertThat(node.told).isEmpty();
+        assertThat(node.receivedReplies).isEmpty();
         node.commit();
 
         assertThat(node.deciding())
@@ -133,7 +135,7 @@ class ClusterLoopTest {
     }
 
     @Test
-    void whatWaitedForANodeThatDoesNotLeadAfterAllIsSentElsewhere() {
+    void bufferedRequestsAreRedirectedIfTheNodeDoesNotBecomeLeader() {
         ClusterLoopFixture overtaken = new ClusterLoopFixture();
         overtaken.loop.elected();
         overtaken.acquire("a", 0, 5);
@@ -143,12 +145,12 @@ class ClusterLoopTest {
         cutOff.acquire("a", 0, 5);
         cutOff.loop.leaderChanged(-1);
 
-        assertThat(overtaken.told).containsExactly("leader 2", "1 Moved 2");
-        assertThat(cutOff.told).containsExactly("1 NoLeader");
+        assertThat(overtaken.receivedReplies).containsExactly("leader 2", "1 Moved 2");
+        assertThat(cutOff.receivedReplies).containsExactly("1 NoLeader");
     }
 
     @Test
-    void aTakeOverIsFollowedAtOnceByAnEntryFromWhichFollowersHearThatItIsCommitted() {
+    void aTakeoverIsFollowedAtOnceByAnEntryThatAnnouncesItsCommit() {
         ClusterLoopFixture node = new ClusterLoopFixture();
         node.loop.leaderReady();
         node.commit();
@@ -183,16 +185,16 @@ class ClusterLoopTest {
     }
 
     @Test
-    void aTermDoesNotBeginOnAReplicaThatIsFurther() {
+    void aLeaderTermDoesNotStartIfTheReplicaHasALaterTakeover() {
         ClusterLoopFixture node = new ClusterLoopFixture();
         node.loop.leaderReady();
         node.loop.leaderReady();
         ClusterLoopFixture.Applied first = node.apply(node.proposed.remove().entry());
         ClusterLoopFixture.Applied second = node.apply(node.proposed.remove().entry());
 
-        node.tell(first);
+        node.notifyLoop(first);
         assertThat(node.loop.isLeading()).isFalse();
-        node.tell(second);
+        node.notifyLoop(second);
         assertThat(node.loop.isLeading()).isTrue();
     }
 
@@ -205,11 +207,11 @@ class ClusterLoopTest {
         node.thread.advanceSeconds(4);
         node.loop.leaderReady();
         node.takeOver();
-        node.told.clear();
+        node.receivedReplies.clear();
 
         node.acquire("a", 0, 5);
         node.commit();
-        assertThat(node.told).containsExactly("1 TimedOut");
+        assertThat(node.receivedReplies).containsExactly("1 TimedOut");
         node.thread.advanceSeconds(0.99);
         assertThat(node.proposed).isEmpty();
         node.thread.advanceSeconds(0.02);
@@ -217,7 +219,7 @@ class ClusterLoopTest {
         node.commit();
         node.acquire("a", 0, 5);
         node.commit();
-        assertThat(node.told).last().isEqualTo("2 Granted 2");
+        assertThat(node.receivedReplies).last().isEqualTo("2 Granted 2");
     }
 
     private static LogEntry granted(long sequence, String key, long token, long leaseSeconds) {
@@ -234,25 +236,25 @@ class ClusterLoopTest {
     void nothingIsAnsweredBeforeItIsApplied() {
         ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 5);
-        assertThat(node.told).isEmpty();
+        assertThat(node.receivedReplies).isEmpty();
         node.commit();
 
-        assertThat(node.told).containsExactly("1 Granted 1");
+        assertThat(node.receivedReplies).containsExactly("1 Granted 1");
     }
 
     @Test
-    void refusalsToo() {
+    void aRefusalIsNotAnsweredBeforeItsEntryIsApplied() {
         ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.release("a", 9);
-        assertThat(node.told).isEmpty();
+        assertThat(node.receivedReplies).isEmpty();
         assertThat(node.deciding()).isEmpty();
         node.commit();
 
-        assertThat(node.told).containsExactly("1 NotCurrent");
+        assertThat(node.receivedReplies).containsExactly("1 NotCurrent");
     }
 
     @Test
-    void whoQueuesNeedsNoEntry() {
+    void queueingAWaiterNeedsNoLogEntry() {
         ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 5);
         node.commit();
@@ -262,7 +264,7 @@ class ClusterLoopTest {
     }
 
     @Test
-    void whatIsDecidedWhileAnEntryIsOnItsWayGoesIntoTheNext() {
+    void decisionsMadeWhileAnEntryIsInFlightGoIntoTheNextEntry() {
         ClusterLoopFixture node = ClusterLoopFixture.leading();
         for (String key : List.of("a", "b", "c", "d", "e")) {
             node.acquire(key, 0, 5);
@@ -272,7 +274,7 @@ class ClusterLoopTest {
 
         assertThat(node.proposed.getLast().decisions()).hasSize(4);
         node.commitAll();
-        assertThat(node.told)
+        assertThat(node.receivedReplies)
                 .containsExactly("1 Granted 1", "2 Granted 2", "3 Granted 3", "4 Granted 4", "5 Granted 5");
     }
 
@@ -300,28 +302,28 @@ class ClusterLoopTest {
     }
 
     @Test
-    void whileTheLogDoesNotKeepUpAcquiresAreToldThatItIsBusyAndReleasesAreTakenForLonger() {
+    void aLaggingLogRefusesAcquiresBeforeReleases() {
         ClusterLoopFixture node = ClusterLoopFixture.leading();
         for (int i = 0; i < 20_000; i++) {
             node.acquire("k" + i, 0, 5);
         }
-        assertThat(node.told).hasSizeBetween(3_000, 4_000).allMatch(line -> line.endsWith("Busy"));
-        node.told.clear();
+        assertThat(node.receivedReplies).hasSizeBetween(3_000, 4_000).allMatch(line -> line.endsWith("Busy"));
+        node.receivedReplies.clear();
         for (int token = 1; token <= 20_000; token++) {
             node.release("k" + (token - 1), token);
         }
 
-        assertThat(node.told).hasSizeBetween(3_000, 4_000).allMatch(line -> line.endsWith("NoLeader R"));
+        assertThat(node.receivedReplies).hasSizeBetween(3_000, 4_000).allMatch(line -> line.endsWith("NoLeader R"));
     }
 
     @Test
-    void aLeaseBeginsWhenItsGrantIsCertain() {
+    void aLeaseStartsWhenItsGrantIsCommitted() {
         ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 5);
         node.acquire("a", 60, 5);
         node.thread.advanceSeconds(6);
         node.commit();
-        assertThat(node.told).containsExactly("1 Granted 1");
+        assertThat(node.receivedReplies).containsExactly("1 Granted 1");
         node.thread.advanceSeconds(4.9);
         assertThat(node.proposed).isEmpty();
         node.thread.advanceSeconds(0.2);
@@ -333,13 +335,13 @@ class ClusterLoopTest {
     }
 
     @Test
-    void leasesThatEndTogetherGoInEntriesThatTheLogTakesAndKeepNobodyWaiting() {
+    void massExpiryIsSplitIntoEntriesAndDoesNotBlockRequests() {
         ClusterLoopFixture node = ClusterLoopFixture.leading();
         for (int i = 0; i < 50_000; i++) {
             node.acquire("k" + i, 0, 5);
             node.commitAll();
         }
-        node.told.clear();
+        node.receivedReplies.clear();
         node.thread.advanceSeconds(5);
         node.acquire("other", 0, 5);
         int largest = 0;
@@ -350,7 +352,7 @@ class ClusterLoopTest {
         }
 
         assertThat(largest).isBetween(4_000, 9_000);
-        assertThat(node.told).containsExactly("50001 Granted 50001");
+        assertThat(node.receivedReplies).containsExactly("50001 Granted 50001");
         assertThat(node.replica.keyCount()).isOne();
     }
 
@@ -375,98 +377,98 @@ class ClusterLoopTest {
             node.loop.flush();
         }
 
-        assertThat(node.told).hasSizeBetween(3_000, 4_000).allMatch(line -> line.endsWith("Busy"));
-        node.told.clear();
+        assertThat(node.receivedReplies).hasSizeBetween(3_000, 4_000).allMatch(line -> line.endsWith("Busy"));
+        node.receivedReplies.clear();
         node.commitAll();
-        assertThat(node.told).isNotEmpty().allMatch(line -> line.endsWith("Busy"));
+        assertThat(node.receivedReplies).isNotEmpty().allMatch(line -> line.endsWith("Busy"));
     }
 
     // ---- losing leadership
 
     @Test
-    void whoWaitsAndWhatWasNotProposedIsToldToAskElsewhere() {
+    void waitersAndUnproposedRequestsAreRedirectedWhenLeadershipIsLost() {
         ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 5);
         node.commitAll();
         node.acquire("a", 5, 5);
         node.acquire("b", 0, 5);
         node.acquire("c", 0, 5);
-        node.told.clear();
+        node.receivedReplies.clear();
         node.loop.notLeader();
 
-        assertThat(node.told).containsExactlyInAnyOrder("2 NoLeader", "4 NoLeader");
+        assertThat(node.receivedReplies).containsExactlyInAnyOrder("2 NoLeader", "4 NoLeader");
     }
 
     @Test
-    void whatWasProposedIsAnsweredWhenItTurnsOutToHaveHappened() {
+    void anInDoubtRequestIsAnsweredWhenItsEntryIsApplied() {
         ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 5);
         node.loop.notLeader();
-        assertThat(node.told).isEmpty();
+        assertThat(node.receivedReplies).isEmpty();
         node.commitAll();
 
-        assertThat(node.told).containsExactly("1 Granted 1");
+        assertThat(node.receivedReplies).containsExactly("1 Granted 1");
     }
 
     @Test
-    void whatWasProposedIsToldToAskElsewhereOnceAnotherLeaderHasTakenOver() {
+    void anInDoubtRequestIsRedirectedAfterAnotherLeadersTakeover() {
         ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 5);
         node.commit();
         node.release("a", 1);
         node.loop.notLeader();
         node.loop.leaderChanged(2);
-        assertThat(node.told).doesNotContain("2 Moved 2 R");
+        assertThat(node.receivedReplies).doesNotContain("2 Moved 2 R");
         node.commit(new LogEntry.Takeover(2));
 
-        assertThat(node.told).endsWith("2 Moved 2 R");
+        assertThat(node.receivedReplies).endsWith("2 Moved 2 R");
     }
 
     @Test
-    void aTakeOverSettlesWhatIsOnItsWayThoughNobodyToldTheLeaderBefore() {
+    void aTakeoverResolvesInFlightRequestsOfALeaderThatWasNotNotified() {
         ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 5);
         node.commit(new LogEntry.Takeover(2));
 
         assertThat(node.loop.isLeading()).isFalse();
-        assertThat(node.told).containsExactly("1 NoLeader");
+        assertThat(node.receivedReplies).containsExactly("1 NoLeader");
     }
 
     @Test
-    void aSecondTakeOverOfItsOwnDoesToo() {
+    void aSecondTakeoverByTheSameNodeResolvesInFlightRequests() {
         ClusterLoopFixture node = new ClusterLoopFixture();
         node.loop.leaderReady();
         node.loop.leaderReady();
         node.commit();
-        node.told.clear();
+        node.receivedReplies.clear();
         node.acquire("a", 0, 5);
         node.commit();
 
         assertThat(node.loop.isLeading()).isTrue();
-        assertThat(node.told).containsExactly("1 NoLeader");
+        assertThat(node.receivedReplies).containsExactly("1 NoLeader");
     }
 
     @Test
-    void whenNobodyTellsForTenSecondsTheOutcomeIsUnknown() {
+    void anInDoubtRequestIsIndeterminateAfterTenSeconds() {
         ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 5);
         node.loop.notLeader();
         node.thread.advanceSeconds(9.9);
-        assertThat(node.told).isEmpty();
+        assertThat(node.receivedReplies).isEmpty();
         node.thread.advanceSeconds(0.2);
         node.commit();
 
-        assertThat(node.told).containsExactly("1 Indeterminate");
+        assertThat(node.receivedReplies).containsExactly("1 Indeterminate");
     }
 
     @Test
-    void aSnapshotLeavesWhatIsInDoubtUnknown() {
+    void aSnapshotMakesInDoubtRequestsIndeterminate() {
         ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 5);
         node.loop.notLeader();
         node.loop.snapshotInstalled();
 
-        assertThat(node.told).containsExactly("1 Indeterminate");
+        assertThat(node.receivedReplies).containsExactly("1 Indeterminate");
     }
 
     @Test
@@ -480,17 +482,17 @@ class ClusterLoopTest {
         assertThat(node.loop.isLeading()).isTrue();
         node.commit(missing);
 
-        assertThat(node.told).containsExactly("1 NoLeader");
+        assertThat(node.receivedReplies).containsExactly("1 NoLeader");
         assertThat(node.replica.keyCount()).isZero();
     }
 
     @Test
-    void whatTheLogRefusedIsAnsweredAtOnce() {
+    void requestsInARefusedEntryAreAnsweredAtOnce() {
         ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 5);
         node.fail(DecisionLog.Failure.REFUSED);
 
-        assertThat(node.told).containsExactly("1 NoLeader");
+        assertThat(node.receivedReplies).containsExactly("1 NoLeader");
     }
 
     @Test
@@ -522,9 +524,9 @@ class ClusterLoopTest {
                 .containsExactly(
                         new Decision.Ended(ClusterLoopFixture.key("a"), 1, Cause.RETURNED),
                         new Decision.Granted(ClusterLoopFixture.key("a"), 2, 7, 5 * ClusterLoopFixture.SECOND));
-        assertThat(node.told).isEmpty();
+        assertThat(node.receivedReplies).isEmpty();
         node.commit();
-        assertThat(node.told).containsExactly("1 Granted 2");
+        assertThat(node.receivedReplies).containsExactly("1 Granted 2");
         assertThat(tokensInTheLog(node)).containsExactly(2L);
     }
 
@@ -536,7 +538,7 @@ class ClusterLoopTest {
         node.loop.leaderReady();
         node.commitAll();
 
-        assertThat(node.told).containsExactly("leader 1", "1 Granted 2");
+        assertThat(node.receivedReplies).containsExactly("leader 1", "1 Granted 2");
     }
 
     @Test
@@ -553,7 +555,7 @@ class ClusterLoopTest {
         node.loop.flush();
         node.commit();
 
-        assertThat(node.told).containsExactly("2 Granted 3");
+        assertThat(node.receivedReplies).containsExactly("2 Granted 3");
     }
 
     @Test
@@ -571,7 +573,7 @@ class ClusterLoopTest {
         node.loop.flush();
         node.commit();
 
-        assertThat(node.told).containsExactly("2 Granted 2");
+        assertThat(node.receivedReplies).containsExactly("2 Granted 2");
     }
 
     @Test
@@ -583,20 +585,20 @@ class ClusterLoopTest {
         node.retry(abandoned, "a");
         node.loop.disconnect(abandoned);
         node.loop.flush();
-        node.told.clear();
+        node.receivedReplies.clear();
         node.commitAll();
 
         node.thread.advanceSeconds(4);
         node.commitAll();
-        assertThat(node.told).isEmpty();
+        assertThat(node.receivedReplies).isEmpty();
 
         node.thread.advanceSeconds(1);
         node.commitAll();
-        assertThat(node.told).containsExactly("1 Granted 3");
+        assertThat(node.receivedReplies).containsExactly("1 Granted 3");
     }
 
     @Test
-    void norDoesItWhenItsNodeLearnsOnlyInItsNextTermThatTheReplyWasNotDelivered() {
+    void anUndeliveredReclaimFromThePreviousTermDoesNotFreeTheKey() {
         ClusterLoopFixture node = ClusterLoopFixture.followingAGrant();
         node.lead();
         ConnectionInfo abandoned = node.loop.connect(new HostPort("127.0.0.1", 2), WireVersion.V0_3, node);
@@ -643,20 +645,20 @@ class ClusterLoopTest {
         node.thread.advanceSeconds(10);
 
         assertThat(node.proposed).isEmpty();
-        assertThat(node.told).containsExactly("1 Granted 1", "2 Stopping R");
+        assertThat(node.receivedReplies).containsExactly("1 Granted 1", "2 Stopping R");
     }
 
     @Test
-    void aLeaderThatStopsTellsWhoWaitsThatNothingWasDone() {
+    void aStoppingLeaderDeclinesItsWaiters() {
         ClusterLoopFixture node = ClusterLoopFixture.leading();
         node.acquire("a", 0, 5);
         node.acquire("a", 60, 5);
         node.acquire("b", 0, 5);
         node.loop.stop();
-        assertThat(node.told).containsExactlyInAnyOrder("2 Stopping", "3 Stopping");
+        assertThat(node.receivedReplies).containsExactlyInAnyOrder("2 Stopping", "3 Stopping");
         node.commitAll();
 
-        assertThat(node.told).last().isEqualTo("1 Granted 1");
+        assertThat(node.receivedReplies).last().isEqualTo("1 Granted 1");
     }
 
     @Test
@@ -671,11 +673,11 @@ class ClusterLoopTest {
     }
 
     @Test
-    void theReturnOfAGrantThatNoLeaderGaveIsNothing() {
+    void aFollowerIgnoresAReturnedGrant() {
         ClusterLoopFixture node = new ClusterLoopFixture();
         node.loop.apply(new Command.ReturnGrant(ClusterLoopFixture.key("a"), 1));
         node.loop.flush();
 
-        assertThat(node.told).isEmpty();
+        assertThat(node.receivedReplies).isEmpty();
     }
 }

@@ -36,19 +36,19 @@ class DeposedLeaderOnWire03Test {
     }
 
     @Test
-    void aClientWhoseRequestsDidNothingIsToldSo() {
-        assertThat(heardWhenDeposed()).contains("no_leader");
+    void aClientIsNotifiedThatItsRequestsHadNoEffect() {
+        assertThat(receivedWhenDeposed()).contains("no_leader");
     }
 
     @Test
-    void aClientWhoseReleaseIsInDoubtIsNotToldThatNothingWasDone() {
+    void anInDoubtReleaseIsNotReportedAsHavingNoEffect() {
         channel.writeInbound(new Release(5, Key.of("b")));
 
-        assertThat(heardWhenDeposed()).isEmpty();
+        assertThat(receivedWhenDeposed()).isEmpty();
         assertThat(channel.isOpen()).isFalse();
     }
 
-    private String heardWhenDeposed() {
+    private String receivedWhenDeposed() {
         node.loop.execute(node.loop::notLeader);
         node.thread.runTasks();
         return channel.outboundMessages().stream()

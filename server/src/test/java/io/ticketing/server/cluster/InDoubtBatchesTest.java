@@ -30,7 +30,7 @@ class InDoubtBatchesTest {
     }
 
     @Test
-    void whatIsAppliedHasHappenedAndATakeOverSettlesTheRest() {
+    void appliedBatchesTakeEffectAndATakeoverDiscardsTheRest() {
         inDoubt.add(9, 3, List.of(third, fourth));
         inDoubt.applied(decisions(9, 3), verdict);
         inDoubt.applied(new LogEntry.Takeover(0), verdict);
@@ -41,7 +41,7 @@ class InDoubtBatchesTest {
     }
 
     @Test
-    void entriesOfOtherTermsAndPlacesTellNothing() {
+    void entriesWithAnotherTermOrSequenceResolveNothing() {
         inDoubt.add(9, 3, List.of(third));
         inDoubt.applied(decisions(8, 3), verdict);
         inDoubt.applied(decisions(9, 4), verdict);
@@ -54,7 +54,7 @@ class InDoubtBatchesTest {
     }
 
     @Test
-    void entriesBehindTheLastInDoubtTellNothing() {
+    void entriesAfterTheLastInDoubtBatchResolveNothing() {
         inDoubt.add(9, 3, List.of(third));
         inDoubt.applied(decisions(9, 3), verdict);
         inDoubt.applied(decisions(9, 4), verdict);

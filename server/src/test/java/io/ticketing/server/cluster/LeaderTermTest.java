@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class LeaderTermTest {
     private final List<LogEntry> proposed = new ArrayList<>();
-    private final List<Batch> publishBatch = new ArrayList<>();
+    private final List<Batch> publishedBatches = new ArrayList<>();
     private final LeaderTerm term = begun();
 
     private LeaderTerm begun() {
@@ -29,7 +29,7 @@ class LeaderTermTest {
                 ExpiryRule.AT_ONCE,
                 (entry, _) -> proposed.add(entry),
                 _ -> {},
-                publishBatch::add);
+                publishedBatches::add);
     }
 
     private void acquire(String key, long wait) {
@@ -50,7 +50,7 @@ class LeaderTermTest {
     }
 
     @Test
-    void theEntryThatSpreadsTheTakeOverIsTheFirstAndDecidesNothing() {
+    void theEntryThatAnnouncesTheTakeoverIsFirstAndEmpty() {
         term.announceTakeover(0);
         acquire("a", 0);
         assertThat(proposed).containsExactly(new LogEntry.Decisions(6, 1, List.of()));
@@ -58,12 +58,12 @@ class LeaderTermTest {
         term.flush(0);
 
         assertThat(((LogEntry.Decisions) proposed.getLast()).sequence()).isEqualTo(2);
-        assertThat(publishBatch).singleElement().satisfies(batch -> assertThat(batch.isEmpty())
+        assertThat(publishedBatches).singleElement().satisfies(batch -> assertThat(batch.isEmpty())
                 .isTrue());
     }
 
     @Test
-    void whatIsDecidedWhileAnEntryIsOnItsWayGoesIntoTheNextOne() {
+    void decisionsMadeWhileAnEntryIsInFlightGoIntoTheNextEntry() {
         acquire("a", 0);
         acquire("b", 0);
         acquire("c", 0);
@@ -76,18 +76,18 @@ class LeaderTermTest {
     }
 
     @Test
-    void theBatchOnItsWayIsInDoubtUntilItIsApplied() {
+    void anInFlightBatchIsInDoubtUntilItIsApplied() {
         acquire("a", 0);
         List<Batch> onItsWay = term.inDoubt();
         term.applied(1, 0);
 
-        assertThat(publishBatch).isEqualTo(onItsWay).hasSize(1);
+        assertThat(publishedBatches).isEqualTo(onItsWay).hasSize(1);
         assertThat(term.inDoubt()).isEmpty();
         assertThat(term.nextSequence()).isEqualTo(2);
     }
 
     @Test
-    void theNextEntryWaitsForThoseThatWereAnswered() {
+    void theNextEntryWaitsForRequestsFromClientsJustAnswered() {
         answerEight();
         acquire("again", 0);
         assertThat(proposed).hasSize(2);
@@ -108,14 +108,14 @@ class LeaderTermTest {
     }
 
     @Test
-    void whatAnswersNobodyWaitsForWhatWasDecidedBeforeIt() {
+    void effectsWithoutAReplyArePublishedAfterEarlierDecisions() {
         acquire("a", 0);
         acquire("a", 9);
-        assertThat(publishBatch).isEmpty();
+        assertThat(publishedBatches).isEmpty();
         term.applied(1, 0);
         term.flush(0);
 
-        assertThat(publishBatch).hasSize(2);
+        assertThat(publishedBatches).hasSize(2);
         assertThat(proposed).hasSize(1);
     }
 

@@ -127,7 +127,7 @@ final class DamagedDataTest {
      * A node that is killed just after receiving a snapshot leaves a Raft log that ends before the snapshot's index.
      */
     @Test
-    void aLogThatEndsBeforeItsSnapshotIsGoneOnFrom() throws IOException {
+    void aNodeStartsFromALogThatEndsBeforeItsSnapshot() throws IOException {
         Path early = logFile();
         byte[] earlyEntries = written();
         cluster.start(victim);
@@ -145,7 +145,7 @@ final class DamagedDataTest {
     }
 
     @Test
-    void aNodeWithoutTheFileOfItsVotesDoesNotStartAnew() throws IOException {
+    void aNodeWithoutItsVoteFileDoesNotStartAsANewNode() throws IOException {
         Files.delete(logFile().resolveSibling("raft-meta"));
 
         assertThat(TicketingServer.start(cluster.configOf(victim)))

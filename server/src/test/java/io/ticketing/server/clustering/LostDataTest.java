@@ -41,7 +41,7 @@ final class LostDataTest {
     }
 
     @Test
-    void oneEmptiedNodeOfAQuietClusterLearnsAllAndVotesAgain() throws IOException {
+    void aWipedNodeOfAnIdleClusterCatchesUpAndVotesAgain() throws IOException {
         int emptied = (cluster.awaitLeader() + 1) % TestCluster.SIZE;
         cluster.empty(emptied);
         cluster.awaitPage(
@@ -105,7 +105,7 @@ final class LostDataTest {
     }
 
     @Test
-    void emptyNodesFoundNothingWhileOneIsAwayUnlessTheyAreToldTo() throws IOException {
+    void emptyNodesFormNoClusterWhileOneIsDownUnlessForced() throws IOException {
         cluster.stopAll();
         cluster.empty(0);
         cluster.empty(1);
@@ -140,7 +140,7 @@ final class LostDataTest {
     }
 
     @Test
-    void nodesWhoseVotesAndMembersAFullDiskHasEmptiedGoOnInALaterTerm() throws IOException {
+    void nodesWhoseRaftMetadataAFullDiskEmptiedResumeInALaterTerm() throws IOException {
         long term = cluster.figures(cluster.awaitLeader()).getTerm();
         cluster.stopAll();
         try (Stream<Path> files = Files.walk(directory)) {

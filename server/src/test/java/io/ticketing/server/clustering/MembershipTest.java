@@ -60,7 +60,7 @@ final class MembershipTest {
     }
 
     @Test
-    void aNodeIsReplacedByOneThatKnowsNothingAndLearnsAll() {
+    void aNodeIsReplacedByAnEmptyNodeThatCatchesUp() {
         int replaced = follower();
         cluster.acquire("before");
 
@@ -85,7 +85,7 @@ final class MembershipTest {
     }
 
     @Test
-    void aClusterThatIsNotThereIsSaidToBeSo() {
+    void anUnreachableClusterIsReported() {
         cluster.stopAll();
 
         assertThat(admin.list()).isEmpty();
@@ -93,7 +93,7 @@ final class MembershipTest {
     }
 
     @Test
-    void aLeaderThatIsTakenOutEndsSaysSoAndDoesNotStartAgain() {
+    void aRemovedLeaderStopsWithAMessageAndDoesNotRestart() {
         int leader = cluster.awaitLeader();
 
         assertThat(admin.remove(leader)).isEqualTo(DONE);
@@ -114,7 +114,7 @@ final class MembershipTest {
         assertRefused(admin.remove(alive), "the cluster would stop");
         assertRefused(admin.transferTo(dead), "does not answer");
         assertThat(admin.remove(dead)).isEqualTo(DONE);
-        cluster.moveLog(dead);
+        cluster.changeRaftAddress(dead);
         cluster.startSuccessor(dead);
 
         assertRefused(admin.add(dead, TestPorts.next()), "No node of this cluster answers at");
@@ -137,10 +137,10 @@ final class MembershipTest {
     }
 
     @Test
-    void portsThatWereChangedOnAllNodesCount() {
+    void portsThatWereChangedOnAllNodesTakeEffect() {
         long before = cluster.acquire("before");
         cluster.stopAll();
-        IntStream.range(0, TestCluster.SIZE).forEach(cluster::moveLog);
+        IntStream.range(0, TestCluster.SIZE).forEach(cluster::changeRaftAddress);
         cluster.startAll();
 
         assertThat(cluster.acquire("after")).isGreaterThan(before);

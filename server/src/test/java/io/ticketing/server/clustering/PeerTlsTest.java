@@ -68,7 +68,7 @@ final class PeerTlsTest {
     }
 
     @Test
-    void whoLooksAfterThemNeedsACertificateToo() throws Exception {
+    void anAdminClientNeedsACertificateToo() throws Exception {
         try (TestCluster cluster = TestCluster.start(directory, List.of(good, good, good))) {
             cluster.awaitLeader();
 
@@ -106,7 +106,7 @@ final class PeerTlsTest {
     }
 
     @Test
-    void aNodeThatTrustsTheOthersButIsNotVouchedForTakesNoPart() throws Exception {
+    void aNodeWithAnUntrustedCertificateIsExcluded() throws Exception {
         withUntrustedNode(
                 Optional.of(new PeerTls(pki.caFile(), ofAnotherAuthority().own())),
                 "from 127.0.0.1 was refused: it has a certificate from an untrusted authority");
@@ -128,7 +128,7 @@ final class PeerTlsTest {
     }
 
     @Test
-    void whoConnectsChecksTheHostOfTheOther() throws Exception {
+    void theConnectingSideVerifiesTheHostName() throws Exception {
         PeerTls elsewhere = of(pki, "elsewhere", Pki.forHost("elsewhere.example"));
         try (TestCluster cluster = TestCluster.start(directory, List.of(good, good, good))) {
             cluster.restartWith(2, Optional.of(elsewhere));

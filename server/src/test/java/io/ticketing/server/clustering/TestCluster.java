@@ -132,7 +132,7 @@ final class TestCluster implements AutoCloseable {
 
     ClusterConfig placeOf(int slot) {
         ClusterConfig plain = ClusterConfigs.plain(slot, nodes, dataOf(slot), FINGERPRINT);
-        return ClusterConfigs.withLogsVia(ClusterConfigs.withPeerTls(plain, tls.get(slot)), logsVia);
+        return ClusterConfigs.withRaftVia(ClusterConfigs.withPeerTls(plain, tls.get(slot)), logsVia);
     }
 
     Path dataOf(int slot) {
@@ -184,7 +184,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** Gives this node another raft address in the configuration of all nodes that start from now on. */
-    void moveLog(int slot) {
+    void changeRaftAddress(int slot) {
         ClusterNode node = nodes.get(slot);
         nodes.set(slot, new ClusterNode(node.clients(), TestPorts.next(), node.observer()));
     }

@@ -76,7 +76,7 @@ final class ThreeNodesTest {
 
     @Test
     @Tag("clusters")
-    void allNodesHaveTheSameStateAtTheSamePlaceInTheLog() {
+    void allNodesHaveTheSameStateAtTheSameLogIndex() {
         try (TicketingClient client = cluster.client(WireVersion.V0_4)) {
             List<CompletableFuture<AcquireOutcome>> all = new ArrayList<>();
             for (int i = 0; i < 500; i++) {
@@ -115,7 +115,7 @@ final class ThreeNodesTest {
 
     @Test
     @Tag("clusters")
-    void aWaiterWaitsOnAtTheNextLeader() {
+    void aWaiterKeepsWaitingAtTheNextLeader() {
         try (TicketingClient client = cluster.client(WireVersion.V0_4)) {
             long token = granted(acquire(client, "stock", WAIT_SECONDS));
             CompletableFuture<AcquireOutcome> waiter = client.acquire(request("stock", WAIT_SECONDS, LEASE_SECONDS));

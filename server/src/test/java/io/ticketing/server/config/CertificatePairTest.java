@@ -127,14 +127,14 @@ class CertificatePairTest {
     }
 
     @Test
-    void whatAFileHoldsInsteadIsNamed() {
+    void wrongFileContentsAreNamedInTheError() {
         assertIsRefused(text("sk").replace("CERTIFICATE", "CERTIFICATE REQUEST"), "but a BEGIN CERTIFICATE REQUEST");
         assertIsRefused(text("sk").replace("PRIVATE", "ENCRYPTED PRIVATE"), "has a password");
         assertIsRefused(text("sk").replace("PRIVATE", "EC PRIVATE"), "openssl pkcs8");
     }
 
     @Test
-    void whatRustClientsRefuseIsSaid() throws Exception {
+    void certificatesThatRustClientsRejectCauseAWarning() throws Exception {
         assertThat(incompatibilityOf(Pki.ofLoopback())).isEmpty();
         assertThat(incompatibilityOf(Pki.ofLoopback().setIsCertificateAuthority(true)))
                 .contains("CA:TRUE");

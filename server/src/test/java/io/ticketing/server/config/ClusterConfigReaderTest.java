@@ -44,7 +44,7 @@ class ClusterConfigReaderTest {
     }
 
     @Test
-    void aNodeIsToldWhereItReachesTheOthersLogsInPlaceOfWhereTheyListen() {
+    void raftViaOverridesTheAddressesThatANodeDials() {
         ClusterConfig cluster = valid(read(detoured("127.0.0.1:1,127.0.0.1:2,127.0.0.1:3"), ServerFlags.NONE))
                 .cluster()
                 .orElseThrow();
@@ -56,7 +56,7 @@ class ClusterConfigReaderTest {
     }
 
     @Test
-    void detoursThatDoNotFitThePeersAreReported() {
+    void raftViaAddressesThatDoNotMatchThePeersAreReported() {
         assertThat(onlyProblem(read(detoured("127.0.0.1:1"), ServerFlags.NONE)))
                 .startsWith("TICKETING_RAFT_VIA: ")
                 .contains("1 addresses for 3 nodes");
@@ -273,7 +273,7 @@ class ClusterConfigReaderTest {
     }
 
     @Test
-    void theAddressesTellClustersWithoutFingerprintApart() {
+    void clustersWithoutAFingerprintAreIdentifiedByTheirAddresses() {
         String others = "127.0.0.1:5225,127.0.0.1:5226,127.0.0.1:5228";
         ClusterConfig one = cluster(read(Map.of(), node("127.0.0.1:5225", PEERS)));
         ClusterConfig sameClustersNode = cluster(read(Map.of(), node("127.0.0.1:5227", PEERS)));
@@ -284,7 +284,7 @@ class ClusterConfigReaderTest {
     }
 
     @Test
-    void clientsOfWire04NeedAFingerprintAndTheMessageTellsHowToMakeOne() {
+    void wire04NeedsAFingerprintAndTheErrorExplainsHowToCreateOne() {
         assertThat(onlyProblem(read(Map.of(), node("127.0.0.1:5235", PEERS_04))))
                 .startsWith("TICKETING_IDENTITY_FINGERPRINT: ")
                 .contains("openssl rand -hex 32");
@@ -363,7 +363,7 @@ class ClusterConfigReaderTest {
     }
 
     @Test
-    void portsThatWouldLieOver65535AreReportedWithTheHighestThatDoes() {
+    void portsAbove65535AreReportedWithTheHighestUsablePort() {
         String high = "127.0.0.1:65400,127.0.0.1:65401,127.0.0.1:65402";
         String higher = "127.0.0.1:65500,127.0.0.1:65501,127.0.0.1:65502";
 
@@ -377,7 +377,7 @@ class ClusterConfigReaderTest {
     }
 
     @Test
-    void explicitAddressesOfTheLogMakeRoomForHighClientPorts() {
+    void explicitRaftAddressesAllowHighClientPorts() {
         String high = "127.0.0.1:65400,127.0.0.1:65401,127.0.0.1:65402";
 
         assertThat(cluster(read(Map.of(), withRaft("127.0.0.1:65400", high, "127.0.0.1:1,127.0.0.1:2,127.0.0.1:3")))
@@ -388,13 +388,13 @@ class ClusterConfigReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1:1,127.0.0.1:2", "127.0.0.1:1,127.0.0.1:2,x:y", "127.0.0.1:1,127.0.0.1:2,c:x"})
-    void addressesOfTheLogThatDoNotFitThePeersAreReported(String raft) {
+    void raftAddressesThatDoNotMatchThePeersAreReported(String raft) {
         assertThat(onlyProblem(read(Map.of(), withRaft("127.0.0.1:5225", PEERS, raft))))
                 .startsWith("--raft: ");
     }
 
     @Test
-    void portsThatMeetByConventionAreReportedWithBothUses() {
+    void collidingDefaultPortsAreReportedWithBothUses() {
         List<String> problems =
                 problems(read(Map.of(), node("127.0.0.1:5225", "127.0.0.1:5225,127.0.0.1:5325,127.0.0.1:6000")));
 
@@ -408,7 +408,7 @@ class ClusterConfigReaderTest {
 
     @ParameterizedTest
     @CsvSource({", 1000, 100, 1000, 2000", ", 90, 30, 90, 180", "500, , 500, 1500, 3000", "50, , 50, 300, 600"})
-    void theTimeThatIsNotSaidKeepsItsDistance(
+    void theUnsetHeartbeatOrElectionTimeoutAdjustsToTheOther(
             String heartbeat, String election, int heartbeatMillis, int minMillis, int maxMillis) {
         assertThat(cluster(read(Map.of(), withTimes(heartbeat, election))).timing())
                 .isEqualTo(new ClusterTiming(heartbeatMillis, minMillis, maxMillis));
@@ -463,7 +463,7 @@ class ClusterConfigReaderTest {
     }
 
     @Test
-    void whatOnlyANodeHasIsReportedForASingleServerUnlessTheEnvironmentSharesIt() {
+    void clusterSettingsOfASingleServerAreReportedUnlessFromTheEnvironment() {
         ServerFlags flags =
                 ServerFlags.NONE.with(ServerSettings.RAFT_LISTEN, "0.0.0.0").with(HEARTBEAT, "100");
 

@@ -37,7 +37,7 @@ public final class ClusterConfigs {
     }
 
     /** Returns a copy that dials the other nodes at these addresses. */
-    public static ClusterConfig withLogsVia(ClusterConfig node, List<HostPort> via) {
+    public static ClusterConfig withRaftVia(ClusterConfig node, List<HostPort> via) {
         return copy(node, node.timing(), node.peerTls(), via, node.joins());
     }
 

@@ -19,7 +19,7 @@ class ListenerTest {
     }
 
     @Test
-    void bothOptionsMayStandInAnyOrderAndStayWhenThePortIsBound() {
+    void optionsMayBeInAnyOrderAndSurviveBinding() {
         Listener listener = Listener.parse("0.3=127.0.0.1:0, retry=reclaim, wait-zero=forever");
 
         assertThat(listener.boundTo(6000)).hasToString("0.3=127.0.0.1:6000,wait-zero=forever,retry=reclaim");

@@ -52,7 +52,7 @@ class MetricsSettingTest {
         "127.0.0.1:5225, is already used by another port",
         "5325, is already used by another port"
     })
-    void whatCannotBeIsNamedWithItsSource(String text, String sentence) {
+    void anInvalidAddressIsReportedWithItsSource(String text, String sentence) {
         List<ConfigProblem> problems = ((ConfigOutcome.Invalid) read(text, Map.of())).problems();
         assertThat(problems).singleElement().satisfies(problem -> assertThat(problem.toString())
                 .startsWith("--metrics: ")

@@ -33,7 +33,7 @@ class RaftListenerReaderTest {
             0.0.0.0       |                         | 10.0.0.1      | 10.0.0.1:5425   | false
                           |                         | 0.0.0.0:6000  | 0.0.0.0:6000    | false
             """)
-    void theRaftPortFollowsSocketBindUnlessItHasAPlaceOfItsOwn(
+    void theRaftPortFollowsSocketBindUnlessItHasItsOwnAddress(
             @Nullable String bind, @Nullable String raft, @Nullable String listen, String expected, boolean isWarned) {
         environment.put("socket_bind", bind == null ? "" : bind);
         ServerFlags flags = ServerFlags.NONE.with(ServerSettings.RAFT, raft).with(ServerSettings.RAFT_LISTEN, listen);

@@ -88,7 +88,7 @@ class ServerConfigReaderTest {
     }
 
     @Test
-    void anEmptyVariableSaysNothing() {
+    void anEmptyVariableIsIgnored() {
         assertThat(valid(read(
                                 "listen: 0.3=127.0.0.1:6000",
                                 Map.of("socket_bind", "", "server_port", " "),
@@ -139,7 +139,7 @@ class ServerConfigReaderTest {
     }
 
     @Test
-    void anUnlikeNameIsReportedWithAllThatAreKnown() {
+    void anUnknownNameWithoutACloseMatchListsAllKnownNames() {
         assertThat(problems(read("colour: true")))
                 .singleElement()
                 .asString()
@@ -178,7 +178,7 @@ class ServerConfigReaderTest {
     }
 
     @Test
-    void anEmptyFileSaysNothing() {
+    void anEmptyFileSetsNothing() {
         assertThat(valid(read("# nothing\n", Map.of(), ServerFlags.NONE)).listeners())
                 .containsExactly(v03("127.0.0.1", 5225));
     }
@@ -271,7 +271,7 @@ class ServerConfigReaderTest {
     }
 
     @Test
-    void theTokensOfTheFileStandInFilesBesideIt() throws IOException {
+    void tokenFilesAreResolvedRelativeToTheConfigurationFile() throws IOException {
         Files.writeString(folder.resolve("client"), "the-secret-of-clients\n");
         Files.writeString(folder.resolve("observer"), "the-secret-of-observers\n");
 
@@ -368,7 +368,7 @@ class ServerConfigReaderTest {
     }
 
     @Test
-    void listenersOfBothWiresStandSideBySide() {
+    void listenersOfBothWiresCanBeCombined() {
         ServerFlags flags = ServerFlags.NONE.with(LISTEN, List.of("0.3=127.0.0.1:6000", "0.4=127.0.0.1:6001"));
 
         assertThat(valid(read("", Map.of(), flags)).listeners())

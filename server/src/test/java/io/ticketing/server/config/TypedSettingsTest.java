@@ -54,7 +54,7 @@ class TypedSettingsTest {
     }
 
     @Test
-    void aCommaBehindAListenerMeansNothing() throws IOException {
+    void aTrailingCommaAfterAListenerIsIgnored() throws IOException {
         assertThat(read("listen:\n  - 0.3=6811,\n  - 0.4=6812", Map.of()).listeners())
                 .extracting(listener -> listener.address().port())
                 .containsExactly(6811, 6812);
@@ -62,7 +62,7 @@ class TypedSettingsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"OFF", "Off", "false", "no", "' off '"})
-    void aPortIsTurnedOffInAnyCase(String off) throws IOException {
+    void offIsCaseInsensitiveForAPort(String off) throws IOException {
         ServerConfig config = read("observer: " + off + "\nmetrics: " + off, Map.of());
         assertThat(config.observer()).isEmpty();
         assertThat(config.metrics()).isEmpty();
@@ -116,7 +116,7 @@ class TypedSettingsTest {
     }
 
     @Test
-    void whatTheAddressOfALogLeavesOutComesFromItsNode() throws IOException {
+    void aPartialRaftAddressIsCompletedFromItsNode() throws IOException {
         assertThat(cluster("cluster: {self: 6831, peers: [6831, b:6832, c:6833], raft: [7000, 7000, inner]}", Map.of())
                         .nodes())
                 .extracting(node -> node.raft().toString())
@@ -129,7 +129,7 @@ class TypedSettingsTest {
     }
 
     @Test
-    void eachWireAndTheLogMayHaveAList() throws IOException {
+    void eachWireAndTheRaftAddressesMayBeAList() throws IOException {
         ClusterNode self = cluster(
                         "cluster: {self: 6832, peers: {0.3: [6831, 6832, 6833], 0.4: [6851, 6852, 6853]}, raft: [6841, 6842, 6843]}",
                         Map.of("TICKETING_IDENTITY_FINGERPRINT", "0".repeat(64)))

@@ -183,7 +183,7 @@ class BadInput04Test {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("framesThatAreNone")
-    void aFrameThatIsNoneEndsTheConnectionBehindTheEarlierReplies(String what, byte[] bytes) throws IOException {
+    void anInvalidFrameClosesTheConnectionAfterTheEarlierReplies(String what, byte[] bytes) throws IOException {
         try (RawSocket peer = client()) {
             peer.send(all(acquire(5, 0, 30, "before"), bytes, acquire(7, 0, 30, "behind")));
             peer.expect(granted(5, 3));
@@ -254,7 +254,7 @@ class BadInput04Test {
     }
 
     @Test
-    void whateverBytesComeTheConnectionEndsAndNoLockOfOthersGoes() throws IOException {
+    void arbitraryBytesCloseTheConnectionAndFreeNoOtherLock() throws IOException {
         Random random = new Random(5226);
         for (int round = 0; round < 200; round++) {
             byte[] garbage = new byte[1 + random.nextInt(400)];
@@ -304,7 +304,7 @@ class BadInput04Test {
     }
 
     @Test
-    void aPeerThatGoesInTheMiddleOfItsAnswerLeavesNothing() throws IOException {
+    void aDisconnectDuringTheHandshakeLeavesNoState() throws IOException {
         for (int length = 0; length < 32; length++) {
             try (RawSocket peer = server.beforeHandshake(WireVersion.V0_4)) {
                 peer.send(Arrays.copyOf(RawSocket.answerTo(peer.read(28)), length));

@@ -225,7 +225,7 @@ class BadInputTest {
     // ---- peers that stop
 
     @Test
-    void aHundredThousandRequestsWhoseRepliesNobodyReadsAreAllAnsweredWhenSomebodyDoes() throws IOException {
+    void aHundredThousandRequestsAreAllAnsweredOnceTheClientReads() throws IOException {
         byte[] request = release(7, "nobody");
         byte[] thousand = repeat(request, 1_000);
         try (RawSocket peer = server.client()) {
@@ -262,7 +262,7 @@ class BadInputTest {
     }
 
     @Test
-    void aPeerThatGoesWhileItWaitsLeavesItsPlaceToTheNext() throws IOException {
+    void aWaiterThatDisconnectsIsSkipped() throws IOException {
         RawSocket leaving = server.client();
         leaving.send(acquire(600, 600, 8, "other"));
         server.awaitWaiters(2);
@@ -301,7 +301,7 @@ class BadInputTest {
             server.awaitWaiters(2);
             next.send(acquire(600, 600, 9, "k"));
             server.awaitWaiters(3);
-            CompletableFuture<Void> pouring = pourUntilNothingGoesOutAnyMore(deaf);
+            CompletableFuture<Void> pouring = sendUntilBlocked(deaf);
             holder.exchange(release(3, "k"), released(3, "k"));
             assertThat(server.ownerOf("k")).contains(8L);
 
@@ -314,7 +314,7 @@ class BadInputTest {
     }
 
     /** Sends requests without reading the replies, until both socket buffers are full and the server stops reading. */
-    private CompletableFuture<Void> pourUntilNothingGoesOutAnyMore(RawSocket deaf) {
+    private CompletableFuture<Void> sendUntilBlocked(RawSocket deaf) {
         byte[] thousand = repeat(release(7, "nobody"), 1_000);
         AtomicLong said = new AtomicLong();
         CompletableFuture<Void> pouring = CompletableFuture.runAsync(() -> {

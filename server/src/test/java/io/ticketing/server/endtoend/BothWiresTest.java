@@ -17,7 +17,7 @@ class BothWiresTest {
     private final TestServer server = TestServer.start();
 
     @Test
-    void onWire04TheHelloSaysSingleModeAndANonceOfItsOwn() throws IOException {
+    void theWire04HelloContainsSingleModeAndAFreshNonce() throws IOException {
         byte[] start = Frames.all("TCKCLI3\0".getBytes(US_ASCII), new byte[] {0, 3, 0, (byte) 0xFF});
         try (RawSocket one = server.beforeHandshake(WireVersion.V0_4);
                 RawSocket other = server.beforeHandshake(WireVersion.V0_4)) {
@@ -28,7 +28,7 @@ class BothWiresTest {
     }
 
     @Test
-    void onWire03ItIsALineWithANonceOfItsOwn() throws IOException {
+    void theWire03HelloIsALineWithAFreshNonce() throws IOException {
         try (RawSocket one = server.beforeHandshake(WireVersion.V0_3);
                 RawSocket other = server.beforeHandshake(WireVersion.V0_3)) {
             assertThat(one.readLine()).matches("TICKETING [!-~]{32}").isNotEqualTo(other.readLine());

@@ -21,7 +21,7 @@ class ClientTokenContractTest extends WireContract {
 
     @ParameterizedTest
     @MethodSource("tokens")
-    void whoeverKnowsItIsLetInHoweverLongItIs(String token) {
+    void theRightTokenIsAcceptedAtAnyLength(String token) {
         serveWith(token);
 
         take(connected(options().withClientToken(ClientToken.of(token))), "k");
@@ -33,7 +33,7 @@ class ClientTokenContractTest extends WireContract {
 
     @ParameterizedTest
     @MethodSource("wrongTokens")
-    void whoeverDoesNotIsRefusedForGoodAndSoIsWhateverItAsks(String token) {
+    void aWrongTokenIsRefusedPermanentlyAndAllRequestsFail(String token) {
         serveWith(TOKEN);
         TicketingClient client = open(options().withClientToken(ClientToken.of(token)));
         Refusal refusal = awaitState(client, ConnectionState.Rejected.class).refusal();
@@ -67,7 +67,7 @@ class ClientTokenContractTest extends WireContract {
         serveWith(TOKEN);
         TicketingClient client = open(options().withClientToken(ClientToken.of(TOKEN + "\0")));
 
-        if (wire.tellsTokensApartByNulsAtTheEnd()) {
+        if (wire.distinguishesTrailingNulsInTokens()) {
             awaitState(client, ConnectionState.Rejected.class);
         } else {
             awaitConnected(client);

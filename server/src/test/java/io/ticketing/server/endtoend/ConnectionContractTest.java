@@ -96,7 +96,7 @@ class ConnectionContractTest extends WireContract {
     }
 
     @Test
-    void whoeverLeavesWhileWaitingLosesHisPlace() {
+    void aWaiterThatDisconnectsLeavesTheQueue() {
         TicketingClient holder = client();
         TicketingClient leaving = client();
         long token = take(holder, "k");
@@ -111,7 +111,7 @@ class ConnectionContractTest extends WireContract {
     }
 
     @Test
-    void whoeverLeavesWhileHoldingStillHolds() {
+    void aHolderThatDisconnectsKeepsItsLock() {
         TicketingClient leaving = client();
         TicketingClient other = client();
         long token = take(leaving, "k");
@@ -154,7 +154,7 @@ class ConnectionContractTest extends WireContract {
     }
 
     @Test
-    void whatAServerGrantsToAClientThatGaveItUpForDeadIsGivenBack() {
+    void aGrantOnAConnectionThatTheClientAbandonedIsReturned() {
         List<ConnectionState> states = new CopyOnWriteArrayList<>();
         TicketingClient impatient = connected(
                 options().withoutRetry().withReplyGrace(Duration.ofMillis(50)).withOnConnection(states::add));
@@ -176,7 +176,7 @@ class ConnectionContractTest extends WireContract {
     }
 
     @Test
-    void whoeverWaitsQueuesAgainOverANewConnectionInsideItsWait() throws IOException {
+    void aWaiterQueuesAgainAfterReconnectingWithinItsWait() throws IOException {
         try (CuttableRelay relay = new CuttableRelay(address())) {
             TicketingClient holder = client();
             TicketingClient waiter = connected(ClientOptions.to(relay.address()));
@@ -207,7 +207,7 @@ class ConnectionContractTest extends WireContract {
     }
 
     @Test
-    void whatWasUnderWayWhenTheServerWentIsAskedAgainOfTheNextOne() {
+    void requestsInFlightAreRetriedAfterAServerRestart() {
         TicketingClient client = client();
         take(client, "k");
         CompletableFuture<AcquireOutcome> waiting = queue(client, "k");

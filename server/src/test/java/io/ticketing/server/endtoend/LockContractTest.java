@@ -85,7 +85,7 @@ class LockContractTest extends WireContract {
     }
 
     @Test
-    void whoeverKnowsTheTokenMayRelease() {
+    void anyClientWithTheTokenMayRelease() {
         long token = take(client(), "k");
 
         releases(client(), "k", token);

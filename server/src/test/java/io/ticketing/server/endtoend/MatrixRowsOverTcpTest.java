@@ -76,7 +76,7 @@ class MatrixRowsOverTcpTest {
     }
 
     @Test
-    void a4AWaitingRequestIsGrantedByExpiryThoughNobodySaysAnything() throws IOException {
+    void a4AWaitingRequestIsGrantedByExpiryWithoutAnyFurtherRequest() throws IOException {
         try (RawSocket client = server.client()) {
             // Send both requests in one write, so that the second is queued before the lease can expire.
             client.exchange(

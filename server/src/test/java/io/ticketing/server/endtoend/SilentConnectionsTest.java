@@ -58,7 +58,7 @@ class SilentConnectionsTest {
 
     @ParameterizedTest
     @EnumSource
-    void noOtherClientNoticesThemAndAfterTenSecondsTheyAreGone(WireVersion wire) throws IOException {
+    void silentConnectionsAffectNoClientAndAreClosedAfterTenSeconds(WireVersion wire) throws IOException {
         try (Worker worker = new Worker(server.client(wire), wire)) {
             for (int i = 0; i < SILENT; i++) {
                 silent.add(server.beforeHandshake(wire));
@@ -80,7 +80,7 @@ class SilentConnectionsTest {
 
     @ParameterizedTest
     @EnumSource
-    void oneOverTheLimitIsClosedAtOnceAndToldOnceInTheLog(WireVersion wire) throws IOException {
+    void aConnectionOverTheLimitIsClosedAtOnceAndLoggedOnce(WireVersion wire) throws IOException {
         try (Worker worker = new Worker(server.client(wire), wire)) {
             for (int i = 0; i < SILENT; i++) {
                 silent.add(server.beforeHandshake(wire));

@@ -161,7 +161,7 @@ class SingleServerRestartTest {
     }
 
     @Test
-    void itsMetricsTellOfItsDiskAndOfNoMembers() {
+    void metricsIncludeTheDiskButNoClusterMembers() {
         try (TicketingServer server = start(durable())) {
             await().ignoreExceptions().untilAsserted(() -> assertThat(page(server, "/metrics"))
                     .contains(
@@ -191,7 +191,7 @@ class SingleServerRestartTest {
 
     @Test
     @Tag("clusters")
-    void itDoesNotStartEmptyJustAboveOrBelowItsData() {
+    void aParentOrChildOfTheDataDirectoryIsRefused() {
         Path single = directory.resolve("single");
         Path below = single.resolve("single");
         start(IN_MEMORY.with(DATA_DIRECTORY, single.toString())).close();

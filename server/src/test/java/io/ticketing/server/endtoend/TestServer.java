@@ -161,7 +161,7 @@ final class TestServer implements AutoCloseable {
 
     /** Returns how often this case of the lock specification, such as A1, has occurred. */
     long count(MatrixRow row) {
-        return read(it -> it.rows().of(row));
+        return read(it -> it.rowCounts().of(row));
     }
 
     /**

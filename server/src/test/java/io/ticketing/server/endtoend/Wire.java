@@ -75,7 +75,7 @@ enum Wire {
      * The handshake digest of wire 0.4 pads the shared secret with NULs to 64 bytes, so trailing NULs make no
      * difference there.
      */
-    boolean tellsTokensApartByNulsAtTheEnd() {
+    boolean distinguishesTrailingNulsInTokens() {
         return this == V0_3;
     }
 

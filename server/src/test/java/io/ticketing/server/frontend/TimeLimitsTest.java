@@ -74,26 +74,26 @@ class TimeLimitsTest {
 
     @ParameterizedTest
     @EnumSource
-    void aPeerThatSaysNothingIsClosedWithoutARefusalAfterTenSeconds(WireVersion wire) {
+    void aSilentPeerIsClosedWithoutARefusalAfterTenSeconds(WireVersion wire) {
         EmbeddedChannel peer = connect(wire);
-        byte[] hello = heard(peer);
+        byte[] hello = received(peer);
         assertThat(hello).isNotEmpty();
 
         pass(peer, 9_999);
         assertThat(peer.isOpen()).isTrue();
-        assertThat(heard(peer)).isEmpty();
+        assertThat(received(peer)).isEmpty();
         pass(peer, 1);
         assertCutOff(peer);
     }
 
     @ParameterizedTest
     @EnumSource
-    void aByteEachSecondBuysNoTime(WireVersion wire) {
+    void sendingAByteEachSecondDoesNotExtendTheHandshakeTimeout(WireVersion wire) {
         EmbeddedChannel peer = connect(wire);
-        heard(peer);
+        received(peer);
         for (int second = 1; second < 10; second++) {
             pass(peer, 1_000);
-            say(peer, "x".getBytes(StandardCharsets.US_ASCII));
+            send(peer, "x".getBytes(StandardCharsets.US_ASCII));
             assertThat(peer.isOpen()).as("after %d s", second).isTrue();
         }
         pass(peer, 1_000);
@@ -103,13 +103,14 @@ class TimeLimitsTest {
     @Test
     void anAnswerThatIsWholeJustInTimeIsLetIn() {
         EmbeddedChannel peer = connect(WireVersion.V0_4);
-        byte[] answer = Handshake.answer(new byte[0], Handshake.singleModeFingerprint(), ServerHello.read(heard(peer)));
-        say(peer, Arrays.copyOf(answer, 31));
+        byte[] answer =
+                Handshake.answer(new byte[0], Handshake.singleModeFingerprint(), ServerHello.read(received(peer)));
+        send(peer, Arrays.copyOf(answer, 31));
         pass(peer, 9_999);
-        say(peer, Arrays.copyOfRange(answer, 31, 32));
+        send(peer, Arrays.copyOfRange(answer, 31, 32));
         pass(peer, 60_000);
 
-        assertThat(heard(peer)).containsExactly(1);
+        assertThat(received(peer)).containsExactly(1);
         assertThat(peer.isOpen()).isTrue();
         assertThat(counters.refusedCount()).isZero();
     }
@@ -125,7 +126,7 @@ class TimeLimitsTest {
             EmbeddedChannel atAStop = connect(WireVersion.V0_4, Optional.of(tls));
             LingeringClose.after(atAStop, Unpooled.EMPTY_BUFFER);
             pass(atAStop, 1_000);
-            assertThat(heard(atAStop)).isEmpty();
+            assertThat(received(atAStop)).isEmpty();
             assertThat(atAStop.isOpen()).isFalse();
         }
     }
@@ -135,7 +136,7 @@ class TimeLimitsTest {
     void aWaitOnWire04EndsAQuarterOfASecondEarly(int waitSeconds) {
         EmbeddedChannel peer = waiting04(waitSeconds);
         thread.advanceSeconds(waitSeconds - 0.251);
-        assertThat(heard(peer)).isEmpty();
+        assertThat(received(peer)).isEmpty();
 
         thread.advanceSeconds(0.001);
         assertThat(replies04(peer)).containsExactly(new TimedOut(2));
@@ -164,9 +165,9 @@ class TimeLimitsTest {
      */
     private EmbeddedChannel waiting04(int waitSeconds) {
         EmbeddedChannel peer = connect(WireVersion.V0_4);
-        say(peer, Handshake.answer(new byte[0], Handshake.singleModeFingerprint(), ServerHello.read(heard(peer))));
+        send(peer, Handshake.answer(new byte[0], Handshake.singleModeFingerprint(), ServerHello.read(received(peer))));
         ask(peer, new Acquire(1, 0, 250, KEY));
-        heard(peer);
+        received(peer);
         ask(peer, new Acquire(2, waitSeconds, 250, KEY));
         return peer;
     }
@@ -178,12 +179,12 @@ class TimeLimitsTest {
 
     private static List<Object> replies04(EmbeddedChannel peer) {
         EmbeddedChannel decoding = new EmbeddedChannel(new ReplyDecoder());
-        say(decoding, heard(peer));
+        send(decoding, received(peer));
         return List.copyOf(decoding.inboundMessages());
     }
 
     private void assertCutOff(EmbeddedChannel peer) {
-        assertThat(heard(peer)).as("what a client would take for a refusal").isEmpty();
+        assertThat(received(peer)).as("what a client would take for a refusal").isEmpty();
         assertThat(peer.isOpen()).isFalse();
         assertThat(counters.refusedCount()).isOne();
     }
@@ -211,11 +212,11 @@ class TimeLimitsTest {
         peer.runPendingTasks();
     }
 
-    private static void say(EmbeddedChannel peer, byte[] bytes) {
+    private static void send(EmbeddedChannel peer, byte[] bytes) {
         peer.writeInbound(Unpooled.copiedBuffer(bytes));
     }
 
-    private static byte[] heard(EmbeddedChannel peer) {
+    private static byte[] received(EmbeddedChannel peer) {
         ByteBuf all = Unpooled.buffer();
         for (ByteBuf one = peer.readOutbound(); one != null; one = peer.readOutbound()) {
             all.writeBytes(one);

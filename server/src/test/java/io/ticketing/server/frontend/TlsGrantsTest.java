@@ -78,7 +78,7 @@ class TlsGrantsTest {
                 .build()
                 .newHandler(Unpooled.buffer().alloc()));
         carry();
-        client.writeOutbound(Unpooled.copiedBuffer(answer(heard()), StandardCharsets.US_ASCII));
+        client.writeOutbound(Unpooled.copiedBuffer(answer(received()), StandardCharsets.US_ASCII));
         carry();
     }
 
@@ -91,7 +91,7 @@ class TlsGrantsTest {
     }
 
     @Test
-    void aGrantThatDoesNotLeaveIsGivenBack() {
+    void anUnsentGrantIsReturned() {
         socket.takes(0);
         acquire(1);
 
@@ -100,12 +100,12 @@ class TlsGrantsTest {
     }
 
     @Test
-    void aGrantThatLeftIsHeldThoughTheNextOneIsGivenBack() {
+    void aSentGrantStaysHeldAlthoughTheNextOneIsReturned() {
         socket.takes(1);
         acquire(1);
         acquire(2);
 
-        assertThat(heard()).startsWith("A").endsWith("k1\n");
+        assertThat(received()).startsWith("A").endsWith("k1\n");
         assertThat(loop.state().view(key(1))).isPresent();
         assertThat(loop.state().view(key(2))).isEmpty();
     }
@@ -120,7 +120,7 @@ class TlsGrantsTest {
         client.writeOutbound(requests);
         carry();
 
-        assertThat(heard()).contains("k1\n").doesNotContain("k" + MANY);
+        assertThat(received()).contains("k1\n").doesNotContain("k" + MANY);
         assertThat(loop.state().keyCount()).isEqualTo(MANY);
     }
 
@@ -142,7 +142,7 @@ class TlsGrantsTest {
     }
 
     /** Returns what the client has received since the last call. */
-    private String heard() {
+    private String received() {
         StringBuilder all = new StringBuilder();
         for (ByteBuf next = client.readInbound(); next != null; next = client.readInbound()) {
             all.append(next.toString(StandardCharsets.ISO_8859_1));

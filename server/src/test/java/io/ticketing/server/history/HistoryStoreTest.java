@@ -130,7 +130,7 @@ class HistoryStoreTest {
     }
 
     @Test
-    void filesOfAClockThatWasAheadGiveWayFirst() throws IOException {
+    void filesDatedInTheFutureAreDeletedFirst() throws IOException {
         run(history(8_000, 16_000, 60), 500).close();
         wallMillis -= Duration.ofDays(365).toMillis();
 
@@ -171,7 +171,7 @@ class HistoryStoreTest {
     }
 
     @Test
-    void aRequestGetsTheSegmentOfItsMomentAndTheNeighboursThatReachAndRoomAllow() throws IOException {
+    void aRequestGetsItsSegmentAndNeighboursWithinTheTimeAndSizeLimits() throws IOException {
         HistoryStore history = run(history(80_000, 80_000, 8), 400);
         ReadHistory.Builder at150 = ALL.toBuilder().setAgeMillis(250_000).setReachMillis(60_000);
 

@@ -231,7 +231,7 @@ class AcquireRowsTest {
     }
 
     @Test
-    void a5APlaceThatAnEndedWaitHeldIsFree() {
+    void a5ATimedOutWaiterNoLongerCountsTowardTheLimit() {
         TableDriver full = new TableDriver(new LockLimits(1, 1, 1, 1, 1));
         full.hold(1, 30, "k");
         full.queue(2, 5, "k");

@@ -48,7 +48,7 @@ class DeadlineHeapTest {
     record Move(Act act, int figure) {}
 
     @Test
-    void itDoesWhatASortedListDoes() {
+    void theHeapBehavesLikeASortedList() {
         Seeds.each(1_000, random -> {
             DeadlineHeap<Item> heap = new DeadlineHeap<>();
             List<Item> model = new ArrayList<>();

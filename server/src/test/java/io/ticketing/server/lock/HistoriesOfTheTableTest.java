@@ -26,7 +26,7 @@ class HistoriesOfTheTableTest {
     private static final LockLimits LIMITS = new LockLimits(3, 6, 3, 100, 100);
 
     @Test
-    void whatTheTableDoesIsPossible() {
+    void theCheckerAcceptsEveryHistoryOfTheTable() {
         Seeds.each(1_500, random -> {
             List<Operation> operations = ClientHistoryBuilder.by(run(random), random);
 
@@ -68,7 +68,7 @@ class HistoriesOfTheTableTest {
     }
 
     @Test
-    void aHolderThatIsToldThatItIsNoneIsFound() {
+    void aRefusedReleaseOfACurrentHolderIsFound() {
         Seeds.each(500, random -> {
             List<Operation> operations = longLeases(ClientHistoryBuilder.by(run(random), random));
             if (!(check(operations) instanceof Verdict.Possible)) {

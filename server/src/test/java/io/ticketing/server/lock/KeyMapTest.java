@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class KeyMapTest {
     @Test
-    void itAnswersAsAMapDoes() {
+    void behavesLikeAMap() {
         Seeds.each(5, random -> {
             KeyMap<Integer> map = new KeyMap<>();
             Map<Key, Integer> model = new HashMap<>();

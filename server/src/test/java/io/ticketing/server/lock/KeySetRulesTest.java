@@ -192,7 +192,7 @@ class KeySetRulesTest {
     }
 
     @Test
-    void aSetThatWouldReserveMoreKeysThanThereArePlacesIsBusy() {
+    void aSetThatWouldExceedTheKeyLimitIsBusy() {
         TableDriver full = new TableDriver(new LockLimits(9, 9, 2, 1, 1));
         full.hold(1, 30, "a");
         assertThat(the(Effect.Busy.class, full.acquire(2, 9, 5, "a", "b", "c")).limit())

@@ -41,7 +41,7 @@ class LeaderTableTest {
     }
 
     @Test
-    void aNewLeaseRunsFromWhenItsOwnTokenIsCertain() {
+    void aNewLeaseStartsWhenItsOwnGrantIsCommitted() {
         acquire("c");
         table.beginLease(keys("c"), 7, 30);
         assertThat(table.nextDeadlineNanos()).isEqualTo(1_010);

@@ -104,7 +104,7 @@ class LockInvariantsTest {
     }
 
     @Test
-    void whoeverIsGrantedFromTheQueueHadNobodyBeforeIt() {
+    void onlyTheFirstWaiterOfAQueueIsGranted() {
         Seeds.each(3_000, random -> {
             List<Effect.Queued> waiting = new ArrayList<>();
             for (Effect effect : effectsOf(finished(random))) {
@@ -134,7 +134,7 @@ class LockInvariantsTest {
     }
 
     @Test
-    void nobodyWaitsForFreeKeysUnlessSomebodyBeforeItDoes() {
+    void aWaiterWaitsForFreeKeysOnlyBehindAnEarlierWaiter() {
         Seeds.each(3_000, random -> {
             Run run = new Run(TIGHT);
             for (Step step : Step.sequence(random, 60)) {
@@ -159,7 +159,7 @@ class LockInvariantsTest {
     }
 
     @Test
-    void whoeverWaitsLongEnoughIsGrantedWhenTheTableIsAdvancedOnTime() {
+    void everyWaiterWithALongEnoughWaitIsGranted() {
         Seeds.each(3_000, random -> {
             Run run = new Run(new LockLimits(1_000, 1_000, 100, 1, 1));
             Step.sequence(random, 40).forEach(step -> run.takePunctually(patient(step)));

@@ -81,7 +81,7 @@ class ReclaimRulesTest {
     }
 
     @Test
-    void aReleaseWithAnotherTokenSaysNothingAboutTheHolder() {
+    void aReleaseWithAnotherTokenDoesNotPreventAReclaim() {
         leader.release(49, "a");
 
         assertThat(granted(leader.retry(OWNER, 10, 30, "a")).isReclaim()).isTrue();

@@ -35,7 +35,7 @@ class ReferenceModelTest {
 
     @Test
     @Tag("slow")
-    void theyAgreeInTenThousandRuns() {
+    void tableAndModelAgreeInTenThousandRuns() {
         Seeds.each(10_000, ReferenceModelTest::compare);
     }
 
@@ -48,13 +48,13 @@ class ReferenceModelTest {
             Run.Applied applied = run.take(step);
             assertThat(applied.effects()).isEqualTo(model.apply(applied.command(), applied.nowNanos()));
             applied.effects().forEach(effect -> note(effect, applied.nowNanos(), changes));
-            assertSameFigures(run.table, model);
+            assertSameCounts(run.table, model);
             Step.KEYS.forEach(key -> assertSameKey(key, run.table, model, changes));
         }
         assertIndexesAgree(run.table);
     }
 
-    private static void assertSameFigures(LockTable table, ReferenceTable model) {
+    private static void assertSameCounts(LockTable table, ReferenceTable model) {
         assertThat(table.keyCount()).isEqualTo(model.registered().size());
         assertThat(table.waiterCount()).isEqualTo(model.waiting().size());
         assertThat(table.highestToken()).isEqualTo(model.highestToken());

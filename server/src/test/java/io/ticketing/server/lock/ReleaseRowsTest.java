@@ -59,7 +59,7 @@ class ReleaseRowsTest {
     }
 
     @Test
-    void r3AReleaseWithAnotherTokenChangesNothingAndTellsWhoHoldsTheKey() {
+    void r3AReleaseWithAnotherTokenChangesNothingAndReportsTheHolder() {
         long held = driver.hold(1, 30, "k");
         driver.queue(2, 60, "k");
 

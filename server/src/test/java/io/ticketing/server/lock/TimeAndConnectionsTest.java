@@ -132,7 +132,7 @@ class TimeAndConnectionsTest {
     }
 
     @Test
-    void theKeyViewTellsHolderQueueAndLastChange() {
+    void theKeyViewContainsHolderQueueAndLastChange() {
         driver.hold(1, 30, "k");
         driver.pass(1);
         driver.queue(2, 60, "k");

@@ -9,7 +9,7 @@ class HeapEstimatorTest {
     private static final long HISTORY = 64 << 20;
 
     @Test
-    void aHeapThatCannotHoldTheLimitOfKeysIsNamedWithTheNextMove() {
+    void aHeapTooSmallForTheKeyLimitIsReportedWithAdvice() {
         assertThat(new HeapEstimator(128 << 20, HISTORY, false)
                         .shortageToHold(MILLION)
                         .orElseThrow())
@@ -17,7 +17,7 @@ class HeapEstimatorTest {
     }
 
     @Test
-    void oneThatCanIsNotSpokenOf() {
+    void aLargeEnoughHeapGivesNoWarning() {
         assertThat(new HeapEstimator(256 << 20, HISTORY, false).shortageToHold(MILLION))
                 .isEmpty();
     }
@@ -39,7 +39,7 @@ class HeapEstimatorTest {
     }
 
     @Test
-    void itMayShowAPartOfThem() {
+    void aHeapMayBeEnoughToShowSomeOfTheKeys() {
         HeapEstimator heap = new HeapEstimator(330 << 20, HISTORY, false);
 
         assertThat(heap.shortageToShow(MILLION, 10_000, 10_000)).isEmpty();
@@ -53,7 +53,7 @@ class HeapEstimatorTest {
     }
 
     @Test
-    void aHeapThatIsSmallerThanTheHistoryMayGrowStillShowsASmallTable() {
+    void aHeapBelowTheHistoryLimitStillShowsASmallTable() {
         assertThat(new HeapEstimator(32 << 20, HISTORY, false).shortageToShow(10_000, 10_000, 10_000))
                 .isEmpty();
     }

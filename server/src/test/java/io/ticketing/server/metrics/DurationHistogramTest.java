@@ -22,7 +22,7 @@ class DurationHistogramTest {
     }
 
     @Test
-    void theSumOfCenturiesGoesOnRising() {
+    void theSumDoesNotOverflowAfterCenturies() {
         DurationHistogram histogram = new DurationHistogram(1);
         histogram.add(Long.MAX_VALUE);
         histogram.add(Long.MAX_VALUE);

@@ -158,7 +158,7 @@ class MetricsPortTest {
 
     @ParameterizedTest
     @CsvSource({"/nothing, GET, 404", "/metrics, POST, 405", "/, GET, 200", "/metrics, HEAD, 200"})
-    void otherQuestionsAreAnsweredToo(String path, String method, int status) throws Exception {
+    void otherHttpRequestsGetAResponse(String path, String method, int status) throws Exception {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + metrics() + path))
                 .method(method, HttpRequest.BodyPublishers.noBody())
                 .build();
@@ -174,14 +174,14 @@ class MetricsPortTest {
     }
 
     @Test
-    void whatIsNoRequestIsToldSoAndOneThatIsTooLongIsNotRead() throws Exception {
+    void malformedAndOversizedRequestsAreRejected() throws Exception {
         assertThat(raw("\0\1\2\3 nonsense\r\n\r\n")).startsWith("HTTP/1.1 400");
         assertThat(raw("GET /" + "x".repeat(5_000) + " HTTP/1.1\r\n\r\n")).startsWith("HTTP/1.1 4");
         assertThat(get("/metrics").statusCode()).isEqualTo(200);
     }
 
     @Test
-    void aThousandAtOnceAreAnsweredOrHungUpOnAndTheServerServesOn() throws Exception {
+    void aThousandConcurrentRequestsAreAnsweredOrClosedAndTheServerKeepsServing() throws Exception {
         AtomicInteger answered = new AtomicInteger();
         CountDownLatch ended = new CountDownLatch(1_000);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -248,7 +248,7 @@ class MetricsPortTest {
     }
 
     @Test
-    void whoeverAsksWhileTheServerStopsIsToldSoOrHungUpOnAndNeverLeftWaiting() throws Exception {
+    void aRequestDuringShutdownIsAnsweredOrClosedAndNeverHangs() throws Exception {
         List<Socket> asking = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
             Socket socket = new Socket(metrics().host(), metrics().port());
@@ -278,7 +278,7 @@ class MetricsPortTest {
     }
 
     @Test
-    void withoutBeingAskedForThereIsNoSuchPort() {
+    void theMetricsPortIsOffByDefault() {
         TicketingServer plain = ((StartOutcome.Started) TicketingServer.start(ServerConfig.sandbox())).server();
         try (plain) {
             assertThat(plain.metricsAddress()).isEmpty();

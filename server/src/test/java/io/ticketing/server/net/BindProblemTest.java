@@ -18,8 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class BindProblemTest {
     @ParameterizedTest
     @MethodSource("failures")
-    void aFailureNamesThePortTheReasonAndTheNextMove(
-            String host, Throwable failure, String reason, boolean isTransient) {
+    void aFailureNamesThePortTheReasonAndTheFix(String host, Throwable failure, String reason, boolean isTransient) {
         IOException problem =
                 BindProblem.of("the 0.3 listener", new HostPort(host, 80), "--listen 0.3=HOST:PORT", failure);
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class FileHandlesTest {
     @Test
-    void clientsGetWhatIsLeftAfterTheReserveAndTheOperatorIsTold() {
+    void clientsGetTheDescriptorsBeyondTheReserveWithAWarning() {
         assertThat(new FileHandles(1_024, 100).fit(LockLimits.DEFAULT).connections())
                 .isEqualTo(540);
         assertThat(new FileHandles(300, 100).shortageFor(LockLimits.DEFAULT).orElseThrow())

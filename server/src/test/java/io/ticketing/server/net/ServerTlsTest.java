@@ -51,7 +51,7 @@ class ServerTlsTest {
     }
 
     @Test
-    void aLookThatFailsIsToldAndNotTheLast() {
+    void aFailedCheckIsLoggedAndChecksContinue() {
         AtomicInteger looks = new AtomicInteger();
         tls.watch(() -> {
             if (looks.incrementAndGet() == 1) {
@@ -64,7 +64,7 @@ class ServerTlsTest {
     }
 
     @Test
-    void aRenewedPairIsTakenUpOnceWhenItRests() throws Exception {
+    void aRenewedPairIsLoadedOnceAfterItStopsChanging() throws Exception {
         pki.write("server", pki.issue(Pki.ofLoopback()));
         look(1);
         assertThat(log.lines()).isEmpty();
@@ -73,7 +73,7 @@ class ServerTlsTest {
     }
 
     @Test
-    void aPairThatIsHalfWrittenIsNotLookedAt() throws Exception {
+    void aHalfWrittenPairIsNotLoaded() throws Exception {
         TlsFiles next = pki.write("next", pki.issue(Pki.ofLoopback()));
         Files.move(next.certificate(), files.certificate(), StandardCopyOption.REPLACE_EXISTING);
         look(1);
@@ -83,7 +83,7 @@ class ServerTlsTest {
     }
 
     @Test
-    void aFileThatIsGoneIsToldOnceAndTheCertificateStays() throws Exception {
+    void aMissingFileIsLoggedOnceAndTheCertificateStays() throws Exception {
         Files.delete(files.key());
         look(MANY);
         assertThat(log.lines())
@@ -94,7 +94,7 @@ class ServerTlsTest {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The test needs POSIX file permissions.")
-    void aPairThatOnlyGetsOtherPermissionsIsLookedAtAgain() throws Exception {
+    void aPermissionChangeTriggersAReload() throws Exception {
         Files.setPosixFilePermissions(files.key(), PosixFilePermissions.fromString("r--------"));
         look(MANY);
         assertThat(log.lines()).singleElement().asString().contains("renewed certificate", "in use");

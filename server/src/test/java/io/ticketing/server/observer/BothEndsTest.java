@@ -102,7 +102,7 @@ class BothEndsTest {
     }
 
     @Test
-    void aRunThatTheRingCannotHoldLeavesAGapOfExactlyTheRest() {
+    void overwrittenEventsAreCountedExactlyAsMissed() {
         try (ObservedState state = new ObservedState(observerAddress(), TOKEN)) {
             await().until(state::isConnected);
             // Run everything in one task, so that the ring buffer of events is overwritten before it can be sent. The
@@ -124,7 +124,7 @@ class BothEndsTest {
     }
 
     @Test
-    void aServerThatStopsSaysSo() {
+    void aStoppingServerNotifiesItsObservers() {
         try (ObservedState state = new ObservedState(observerAddress(), TOKEN)) {
             await().until(state::isConnected);
             server.close();

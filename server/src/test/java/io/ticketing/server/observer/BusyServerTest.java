@@ -32,7 +32,7 @@ class BusyServerTest {
     }
 
     @Test
-    void oneWhoMissesEventsAnywayIsServedAtEveryFourthTick() {
+    void anObserverThatMissesEventsAnywayIsServedAtEveryFourthTick() {
         assertThat(IntStream.range(0, 6).mapToObj(_ -> isServedAfter(FLOOD)))
                 .containsExactly(true, false, false, false, true, false);
     }
@@ -55,7 +55,7 @@ class BusyServerTest {
     }
 
     @Test
-    void noTickIsLeftOutWhileSomebodyWaitsForTheFirstTable() {
+    void noTickIsSkippedWhileAnObserverAwaitsItsSnapshot() {
         Observer slow = fixture.observer();
         slow.reads(false);
         slow.subscribe(StateFilter.newBuilder());

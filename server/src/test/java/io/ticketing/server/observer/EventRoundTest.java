@@ -38,7 +38,7 @@ class EventRoundTest {
     }
 
     @Test
-    void theAllowanceIsSharedAndCutOnlyForThoseWhoCannotCatchUp() {
+    void theBatchBudgetIsSharedAndCutOnlyForSubscribersThatCannotCatchUp() {
         assertThat(round(1, 0).batchesFrom(904)).isEqualTo(16);
         assertThat(round(10, 0).batchesFrom(905)).isEqualTo(2);
         assertThat(round(10, 3_000).batchesFrom(904)).isEqualTo(2);

@@ -26,7 +26,7 @@ class EventStreamTest {
     private final Observer observer = fixture.observer();
 
     @Test
-    void aWaitThatEndsInAGrantIsToldFromRequestToGrant() {
+    void aWaitThatEndsInAGrantIsReportedFromRequestToGrant() {
         subscribe(0);
         long token = fixture.hold(7, 30, "a");
         fixture.acquire(2, 8, 20, 10, "a");
@@ -55,7 +55,7 @@ class EventStreamTest {
     }
 
     @Test
-    void aWaitThatWire04ShortenedIsToldAsItWasAskedFor() {
+    void aWaitThatWire04ShortenedIsReportedAsRequested() {
         fixture.hold(7, 30, "a");
         subscribe(0);
         fixture.acquire(2, 8, 0.75, 10, "a");
@@ -66,7 +66,7 @@ class EventStreamTest {
     }
 
     @Test
-    void theFirstBatchTellsFromWhereNothingIsMissedThoughNothingHappenedYet() {
+    void theFirstBatchReportsTheStartSequenceEvenWithoutEvents() {
         fixture.hold(7, 30, "a");
         subscribe(0);
 
@@ -76,7 +76,7 @@ class EventStreamTest {
 
     @Test
     void theOldestEventsAreThoseThatTheRingStillHas() {
-        happen(100);
+        produceEvents(100);
         subscribe(1);
 
         assertThat(observer.events).hasSize(RING);
@@ -100,7 +100,7 @@ class EventStreamTest {
     @Test
     void eventsThatComeFastDoNotWaitForTheTable() {
         subscribeToALargeTableAndTheOldestEvents();
-        happen(RING / 4);
+        produceEvents(RING / 4);
         read();
 
         assertThat(observer.replies)
@@ -120,11 +120,11 @@ class EventStreamTest {
 
     @Test
     void anObserverThatComesBackGoesOnWhereItWasAndLearnsWhatItMissedExactly() {
-        happen(10);
+        produceEvents(10);
         subscribe(1);
         long next = observer.nextSequence;
         var _ = observer.channel.close();
-        happen(50);
+        produceEvents(50);
 
         Observer back = fixture.observer();
         back.subscribeToEvents(EventFilter.newBuilder().setFromSequence(next));
@@ -140,11 +140,11 @@ class EventStreamTest {
     void aSlowReaderMissesExactlyWhatTheRingLost() {
         subscribe(0);
         observer.reads(false);
-        happen(100);
+        produceEvents(100);
         fixture.tick();
         observer.reads(true);
         read();
-        happen(3);
+        produceEvents(3);
         read();
 
         assertThat(observer.missed).isEqualTo(200 - RING);
@@ -153,14 +153,14 @@ class EventStreamTest {
     }
 
     @Test
-    void aNumberThatIsStillToComeMeansFromNowOn() {
+    void aFutureSequenceNumberMeansFromNowOn() {
         subscribe(1_000_000);
-        happen(1);
+        produceEvents(1);
         read();
         assertThat(observer.events).hasSize(2);
 
         subscribe(-1);
-        happen(1);
+        produceEvents(1);
         read();
         assertThat(observer.events).hasSize(4);
         assertThat(observer.missed).isZero();
@@ -200,7 +200,7 @@ class EventStreamTest {
     }
 
     /** Sends this many requests that are refused. Each request produces two events. */
-    private void happen(int requests) {
+    private void produceEvents(int requests) {
         for (int i = 0; i < requests; i++) {
             fixture.release(999, "nobody-has-it");
         }

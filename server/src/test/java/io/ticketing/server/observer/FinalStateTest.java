@@ -51,7 +51,7 @@ final class FinalStateTest {
     }
 
     @Test
-    void anObserverThatIsBehindIsToldOnlyWhenItHasCaughtUp() {
+    void aLaggingObserverGetsTheConfirmationOnlyAfterCatchingUp() {
         observer.reads(false);
         fixture.hold(1, 60, "late");
         stop();

@@ -221,7 +221,7 @@ class HistorySamplerTest {
     }
 
     @Test
-    void aServerWithoutHistorySaysSoAndRefusesToReadOne() {
+    void aServerWithoutHistoryAnnouncesThatAndRefusesHistoryRequests() {
         Observer observer = fixture.observer();
         observer.send(READ);
 
@@ -254,7 +254,7 @@ class HistorySamplerTest {
     }
 
     @Test
-    void ofATableTooLargeForItsMemoryItKeepsFiguresAndContendedKeys() throws IOException {
+    void anOversizedTableLeavesOnlyStatisticsAndContendedKeysInTheHistory() throws IOException {
         keep(Runnable::run);
         hold(LIMITS.maxKeys() + 1);
         fixture.pass(1);

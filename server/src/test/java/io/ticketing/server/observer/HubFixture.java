@@ -66,7 +66,7 @@ final class HubFixture implements AutoCloseable {
                 this::onObserversLoop,
                 loop,
                 clocks,
-                new StatisticsSource(loop, new FrontEndCounters(), rows, NodeFacts.SINGLE),
+                new StatisticsSource(loop, new FrontEndCounters(), rows, RaftStatusSource.SINGLE),
                 new HeapEstimator(heapBytes, 0, false),
                 ringEvents);
         loop.execute(() -> loop.watch(rows));

@@ -70,7 +70,7 @@ class MirrorEqualsTableTest {
     }
 
     @Test
-    void soTheyAreForEachWhileAnotherObserverChangesWhatIsReadForBoth() {
+    void shownKeysMatchTheTableWhileAnotherObserverChangesItsSubscription() {
         Seeds.each(600, random -> {
             StateFilter filter = filter(random);
             StateFilter others = filter(random);

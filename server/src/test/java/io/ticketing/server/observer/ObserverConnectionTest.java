@@ -48,7 +48,7 @@ class ObserverConnectionTest {
     }
 
     @Test
-    void oneConnectionHasOneGuess() {
+    void aConnectionMayTryOnlyOneToken() {
         Observer observer = fixture.beforeHandshake();
         ByteArrayOutputStream both = new ByteArrayOutputStream();
         both.writeBytes(Observer.frame(Observer.hello(1, ObserverToken.of("guess"))));
@@ -251,7 +251,7 @@ class ObserverConnectionTest {
     }
 
     @Test
-    void whatOneObserverDoesIsNothingToAnother() {
+    void observersDoNotAffectEachOther() {
         Observer one = fixture.observer();
         Observer two = fixture.observer();
         fixture.hold(1, 30, "a");

@@ -43,7 +43,7 @@ final class OwnerSeriesTest {
 
     @ParameterizedTest
     @CsvSource({"V0_3, 7", "V0_4, 0"})
-    void onlyOwnersThatTheClientChoseTellWhoItIs(WireVersion wire, long found) {
+    void onlyClientChosenOwnersIdentifyAClient(WireVersion wire, long found) {
         ConnectionNames names = new ConnectionNames();
         LockTable table = new LockTable(LockLimits.DEFAULT, 0, List.of(), _ -> {});
         names.onStateReplaced(table, 0);

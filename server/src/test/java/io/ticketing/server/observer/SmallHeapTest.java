@@ -45,7 +45,7 @@ class SmallHeapTest {
     }
 
     @Test
-    void whoCameFirstStaysAndWhoWantsFewKeysStillGetsIn() {
+    void earlierObserversStayAndObserversOfFewKeysAreAccepted() {
         hold(0, 100);
         Observer first = observing(StateFilter.newBuilder());
 
@@ -88,7 +88,7 @@ class SmallHeapTest {
     }
 
     @Test
-    void aPrefixOfTooManyKeysIsRefusedAndWhoCameAfterItForAFewIsNot() {
+    void aPrefixOfTooManyKeysIsRefusedButALaterSmallOneIsNot() {
         hold(0, 1_000);
         Observer ofMany = fixture.observer();
         ofMany.subscribe(beginningWith("key-"));

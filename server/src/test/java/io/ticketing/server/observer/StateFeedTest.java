@@ -31,7 +31,7 @@ class StateFeedTest {
     /** Reads batches of keys until no changes are pending, and returns the number of keys in the largest batch. */
     private int catchUp(StateFeed feed) {
         int max = 0;
-        RowBatch batch;
+        KeyChangeBatch batch;
         do {
             batch = feed.take();
             mirror.apply(batch);
@@ -41,7 +41,7 @@ class StateFeedTest {
     }
 
     @Test
-    void aReplacedStateIsReadInSlicesAndOnlyItsDifferencesAreTold() {
+    void aReplacedStateIsReadInSlicesAndOnlyItsDifferencesAreReported() {
         hold(0, 20_000);
         StateFeed feed = new StateFeed(fixture.loop);
         feed.activate(KeyScope.ALL);
@@ -80,7 +80,7 @@ class StateFeedTest {
         StateFeed feed = watching(new StateFeed(fixture.loop));
         feed.activate(KeyScope.beginningWith(ByteString.copyFromUtf8("k4999")));
 
-        RowBatch first = feed.take();
+        KeyChangeBatch first = feed.take();
         mirror.apply(first);
         fixture.hold(1, 60, "other");
         fixture.hold(1, 60, "k4999-new");
@@ -108,7 +108,7 @@ class StateFeedTest {
     }
 
     @Test
-    void aConnectionThatClosesTellsJustTheKeysThatItHoldsByThen() {
+    void closingAConnectionReportsOnlyTheKeysThatItStillHolds() {
         StateFeed feed = watching(new StateFeed(fixture.loop));
         long passedOn = fixture.hold(1, 60, "passed-on");
         fixture.acquire(2, 2, 60, 60, "passed-on");
@@ -151,7 +151,7 @@ class StateFeedTest {
     }
 
     @Test
-    void aBoundedFeedLetsGoOfATableThatOutgrowsItAndTakesItUpAgain() {
+    void aBoundedFeedStopsCopyingAnOversizedTableAndResumesWhenItShrinks() {
         StateFeed feed = watching(new StateFeed(fixture.loop, Integer.MAX_VALUE, 10));
         hold(0, 10);
         catchUp(feed);

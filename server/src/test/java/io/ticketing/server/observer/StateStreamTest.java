@@ -396,7 +396,7 @@ class StateStreamTest {
     }
 
     @Test
-    void aWindowOfALargeTableIsChosenMoreRarelyAndItsRowsAreToldAsSoonAsEver() {
+    void aWindowOfALargeTableIsRecomputedLessOftenButItsChangesAreNotDelayed() {
         long first = fixture.hold(1, 60, "a");
         fixture.hold(2, 60, "b");
         for (int i = 0; i < 200_000; i++) {
@@ -453,7 +453,7 @@ class StateStreamTest {
     }
 
     @Test
-    void aWatchedQueueComesWithItsKeyWhateverTheFilterSays() {
+    void aWatchedQueueComesWithItsKeyRegardlessOfTheFilter() {
         fixture.hold(1, 30, "a");
         fixture.hold(1, 30, "z");
         for (int i = 0; i < 5; i++) {
@@ -476,7 +476,7 @@ class StateStreamTest {
     }
 
     @Test
-    void aQueueLimitBeyondAllReasonIsCut() {
+    void anExcessiveQueueLimitIsCapped() {
         fixture.hold(1, 30, "a");
         fixture.acquire(2, 2, 20, 30, "a");
         subscribeToAll();
@@ -555,7 +555,7 @@ class StateStreamTest {
     }
 
     @Test
-    void whatWasReadForThoseWhoLeftIsNotShownToTheNextOne() {
+    void keysReadForDepartedObserversAreNotSentToTheNextOne() {
         fixture.hold(1, 30, "stays");
         long token = fixture.hold(1, 30, "goes");
         fixture.holdAnswers();

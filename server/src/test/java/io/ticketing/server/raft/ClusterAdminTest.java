@@ -56,7 +56,7 @@ class ClusterAdminTest {
     }
 
     @Test
-    void aNodeThatNamesAMemberAtNoAddressCountsAsSilent() throws IOException {
+    void aReplyWithAnInvalidMemberAddressCountsAsNoReply() throws IOException {
         RaftPeerProto nowhere = RaftPeerProto.newBuilder()
                 .setId(RaftPeers.idOf(1).toByteString())
                 .setAddress("host:port")

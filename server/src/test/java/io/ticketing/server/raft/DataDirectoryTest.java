@@ -32,7 +32,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void itBelongsToTheNodeThatFirstOpenedIt() throws IOException {
+    void theDirectoryBelongsToTheNodeThatFirstOpenedIt() throws IOException {
         DataDirectory.open(node(0)).close();
         DataDirectory.open(node(0)).close();
 
@@ -43,7 +43,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aDirectoryThatCannotBeMadeMayStillBeMountedAndIsNotGivenUp() throws IOException {
+    void aDirectoryThatCannotBeCreatedIsATransientFailure() throws IOException {
         directory = Files.createFile(directory.resolve("no-mount-yet")).resolve("data");
 
         assertThatThrownBy(() -> DataDirectory.open(node(0)))
@@ -52,7 +52,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aNameThatWasLostWithThePowerIsWrittenAgain() throws IOException {
+    void anOwnerFileEmptiedByAPowerFailureIsRewritten() throws IOException {
         DataDirectory.open(node(0)).close();
         Path name = directory.resolve("node.txt");
         String written = Files.readString(name);
@@ -64,7 +64,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aNameThatAnEditorHasSavedIsTheSame() throws IOException {
+    void anOwnerFileSavedByAnEditorStillMatches() throws IOException {
         DataDirectory.open(node(0)).close();
         Path name = directory.resolve("node.txt");
         Files.writeString(name, "\uFEFF" + Files.readString(name).replace("\n", "\r\n"));
@@ -73,7 +73,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aDamagedNameIsToldWithItsFile() throws IOException {
+    void aDamagedOwnerFileIsReportedWithItsPath() throws IOException {
         Path name = Files.write(directory.resolve("node.txt"), new byte[] {'s', (byte) 0xFF});
 
         assertThat(DataDirectory.problemOf(node(0))).get().asString().contains(name.toString(), "delete that file");
@@ -98,7 +98,7 @@ class DataDirectoryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"db7-5225.old", "db7-5225-2", "db7-5225.2026-03-02", "db7-5225_bak-2026", "old-db7-5225"})
-    void dataThatWerePutAsideAreNotInTheWay(String name) throws IOException {
+    void aBackupDirectoryDoesNotPreventTheStart(String name) throws IOException {
         run(namedAfter(5225));
         Files.move(directory.resolve("db7-5225"), directory.resolve(name));
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DiskMonitorTest {
     @Test
-    void theReserveIsGivenUpForAVoteOnAFullDiskAndLaidOutAgainWhenThereIsRoom(@TempDir Path directory)
+    void theReserveFileIsDeletedForAVoteOnAFullDiskAndRecreatedWhenSpaceIsFree(@TempDir Path directory)
             throws IOException {
         NodeFiles files = new NodeFiles(directory);
         AtomicLong free = new AtomicLong(1L << 30);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FatalErrorHandlerTest {
     @Test
-    void aThreadOfTheLogThatDiesEndsTheNodeWithItsNameAndCause(@TempDir Path directory) throws InterruptedException {
+    void aDyingRaftThreadStopsTheNodeAndReportsItsNameAndCause(@TempDir Path directory) throws InterruptedException {
         List<String> said = new ArrayList<>();
         ThreadGroup ofRatis =
                 new ThreadGroup(new FatalErrorHandler(new NodeFiles(directory), said::add).threads(), "division");
@@ -30,7 +30,7 @@ class FatalErrorHandlerTest {
     }
 
     @Test
-    void whatIsLeftOfTheWordsOfARemovalIsTold(@TempDir Path directory) throws IOException {
+    void aDamagedRemovalMessageIsStillReported(@TempDir Path directory) throws IOException {
         NodeFiles files = new NodeFiles(directory);
         Files.write(files.removed(), new byte[] {'O', 'u', 't', (byte) 0xFF});
 

@@ -30,13 +30,13 @@ class GrantAgesFileTest {
     }
 
     @Test
-    void theTimeWithoutAProcessCountsUnlessTheMachineWasStartedAgain() {
+    void downtimeCountsUnlessTheMachineWasRebooted() {
         assertThat(ByteBuffer.wrap(agesAt("one")).getLong(Long.BYTES)).isBetween(69 * SECOND, 70 * SECOND);
         assertThat(ByteBuffer.wrap(agesAt("two")).getLong(Long.BYTES)).isEqualTo(10 * SECOND);
     }
 
     @Test
-    void aFileWithAnyByteChangedTellsNothing() throws IOException {
+    void aFileWithAnyByteChangedIsIgnored() throws IOException {
         byte[] whole = Files.readAllBytes(file);
         for (int at = 0; at < whole.length; at++) {
             byte[] changed = whole.clone();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class HealthProblemLogTest {
     @Test
-    void aSlowDiskAndAFollowerThatIsBehindAreToldOnceWhenTheyLast() {
+    void aSlowDiskAndALaggingFollowerAreLoggedOnceIfTheyPersist() {
         RaftStatus status = new RaftStatus(Role.LEADER, 1, 50_000, List.of(new Follower(1, 0, 10)));
         List<HealthProblem> findings = new NodeHealth(
                         status,

@@ -33,7 +33,7 @@ class LogOpenErrorsTest {
 
     @ParameterizedTest
     @CsvSource({"node-0.invalid, cannot be resolved", "192.0.2.1, no such address"})
-    void anAddressThatMayStillComeIsNoReasonToGiveUpOrToDiscardData(String host, String reason) {
+    void anUnavailableAddressIsTransientAndDoesNotAdviseDiscardingData(String host, String reason) {
         ServerFlags flags = ServerFlags.NONE.with(ServerSettings.LISTEN, "0.3=127.0.0.1:0");
 
         assertThat(TicketingServer.start(nodeAt(host, flags)))
@@ -46,7 +46,7 @@ class LogOpenErrorsTest {
     }
 
     @Test
-    void aNodeBehindNatStartsAndListensWhereItIsTold() throws IOException {
+    void aNodeBehindNatListensOnItsConfiguredBindAddress() throws IOException {
         ServerFlags flags = ServerFlags.NONE
                 .with(ServerSettings.LISTEN, "0.3=127.0.0.1:0")
                 .with(ServerSettings.RAFT_LISTEN, "127.0.0.1");
@@ -58,7 +58,7 @@ class LogOpenErrorsTest {
     }
 
     @Test
-    void aFailureOfAnUnknownKindTellsTheOperatorToKeepTheData() {
+    void anUnknownFailureAdvisesKeepingTheData() {
         IOException failure = LogOpenErrors.of(
                 nodeAt("127.0.0.1", ServerFlags.NONE).cluster().orElseThrow(),
                 new IllegalStateException(new FileSystemException("log_0-7", null, "Too many open files")));

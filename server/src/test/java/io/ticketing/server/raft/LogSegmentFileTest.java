@@ -73,7 +73,7 @@ class LogSegmentFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {OPEN, CLOSED})
-    void aWholeFileEndsAtItsLastEntryAndIsNotTouched(String name) throws IOException {
+    void anIntactFileEndsAtItsLastEntryAndIsNotModified(String name) throws IOException {
         for (byte[] bytes : new byte[][] {whole, joined(whole, new byte[5_000])}) {
             LogSegmentFile file = write(name, bytes);
             assertThat(file.check()).isEqualTo(9);
@@ -91,7 +91,7 @@ class LogSegmentFileTest {
     }
 
     @Test
-    void aLastEntryThatWasNeverWrittenToItsEndIsCutWhereverItEnds() throws IOException {
+    void aPartlyWrittenLastEntryIsTruncatedAtAnyLength() throws IOException {
         byte[] kept = joined(header, first, second);
         for (int written = 1; written < third.length; written++) {
             byte[] torn = joined(kept, Arrays.copyOf(third, written));
@@ -106,7 +106,7 @@ class LogSegmentFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {OPEN, CLOSED})
-    void aByteThatChangedInTheMiddleIsNeverPassedOver(String name) throws IOException {
+    void aCorruptByteInTheMiddleIsAlwaysDetected(String name) throws IOException {
         for (int at = 0; at < header.length + first.length + second.length; at++) {
             for (byte[] bytes : new byte[][] {whole.clone(), joined(whole, new byte[3_000])}) {
                 bytes[at] ^= 0x55;
@@ -116,7 +116,7 @@ class LogSegmentFileTest {
     }
 
     @Test
-    void aByteThatChangedInTheLastEntryIsNoTear() throws IOException {
+    void aCorruptByteInTheLastEntryIsNotTakenForATornWrite() throws IOException {
         for (int at = whole.length - third.length + 1; at < whole.length; at++) {
             byte[] bytes = whole.clone();
             bytes[at] ^= 0x10;
@@ -126,7 +126,7 @@ class LogSegmentFileTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
-    void aLastEntryOfWhichTheDiskWroteOnlyLaterSectorsIsCut(int lostSector) throws IOException {
+    void aLastEntryWithOnlyItsLaterSectorsWrittenIsTruncated(int lostSector) throws IOException {
         byte[] kept = joined(header, first, second);
         byte[] bytes = joined(kept, frame(1_500), new byte[3_000]);
         Arrays.fill(bytes, Math.max(kept.length, 512 * lostSector), 512 * (lostSector + 1), (byte) 0);
@@ -138,19 +138,19 @@ class LogSegmentFileTest {
     }
 
     @Test
-    void whatFollowsAPageThatWasLostIsNotCutAway() throws IOException {
+    void entriesAfterALostPageAreNotTruncated() throws IOException {
         isRefused(write(OPEN, joined(header, first, new byte[second.length], third)));
     }
 
     @Test
-    void aClosedFileIsNeverCut() throws IOException {
+    void aClosedSegmentIsNeverTruncated() throws IOException {
         isRefused(write(CLOSED, Arrays.copyOf(whole, whole.length - 3)));
         isRefused(write(CLOSED, joined(header, first, second)));
         isRefused(write(CLOSED, new byte[0]));
     }
 
     @Test
-    void otherFilesAreNone() {
+    void otherFileNamesAreNotSegments() {
         assertThat(LogSegmentFile.of(Path.of("raft-meta"))).isEmpty();
         assertThat(LogSegmentFile.of(Path.of("log_7-9.corrupt"))).isEmpty();
     }

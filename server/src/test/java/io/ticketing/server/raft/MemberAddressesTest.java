@@ -22,7 +22,7 @@ class MemberAddressesTest {
     private Path directory;
 
     @Test
-    void aMachineThatWasReplacedIsNotAskedInItsSuccessorsPlaceAfterARestart() throws IOException {
+    void aReplacedMachineIsNotContactedAfterARestart() throws IOException {
         assertThat(afterAFailure(List.of(CONFIGURED, LOGGED))).contains(LOGGED);
     }
 
@@ -32,7 +32,7 @@ class MemberAddressesTest {
     }
 
     @Test
-    void aDamagedLineCostsNoOther() throws IOException {
+    void aDamagedLineDoesNotAffectOtherLines() throws IOException {
         Path file = Files.writeString(
                 directory.resolve("addresses"), "\u00FF\nslot-2 " + LOGGED, StandardCharsets.ISO_8859_1);
 

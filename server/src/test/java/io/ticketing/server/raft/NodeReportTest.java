@@ -11,12 +11,12 @@ class NodeReportTest {
             new NodeReport(7, true, 5, GrantTimes.upTo(3, -9), true).toBytes(0);
 
     @Test
-    void itTellsThatTheLeaderHasEnded() {
+    void theReportCarriesThatTheLeaderHasExited() {
         assertThat(NodeReport.of(OF_ENDED_LEADER, 0).leaderHasEnded()).isTrue();
     }
 
     @Test
-    void oneOfAReleaseWithoutEarlyElectionsIsReadAndAgreesToNone() {
+    void anOlderReleasesReportIsReadAndDoesNotSupportAnEarlyElection() {
         NodeReport older = NodeReport.of(OF_ENDED_LEADER.substring(0, OF_ENDED_LEADER.size() - 1), 0);
 
         assertThat(older.term()).isEqualTo(7);

@@ -65,7 +65,7 @@ class PeerMessagesTest {
     }
 
     @Test
-    void anEntryDoesNotLandAfterAVoteForACandidateThatLacksIt() throws IOException {
+    void anEntryIsNotAppendedAfterAVoteForACandidateThatLacksIt() throws IOException {
         Sent delayed = delayWhileTheNodeStepsDown(append(2, LAST, entry(2, 2)));
 
         boolean hasVoted = isGranted(node.ask(messages.vote(3, 3, LAST)));

@@ -36,13 +36,13 @@ class RaftInvariantsTest {
     private static final int MAX_DELAYED = 8;
 
     @Test
-    void aNodeKeepsRaftsPromisesHoweverItsMessagesArrive(@TempDir Path directory) {
+    void raftInvariantsHoldForAnyMessageOrder(@TempDir Path directory) {
         Seeds.each(1, random -> play(directory, random, 1, 100));
     }
 
     @Test
     @Tag("slow")
-    void itKeepsThemInLongHistoriesAndOverRestarts(@TempDir Path directory) {
+    void raftInvariantsHoldInLongHistoriesAndAcrossRestarts(@TempDir Path directory) {
         Seeds.each(4, random -> play(directory, random, 3, 400));
     }
 

@@ -59,20 +59,20 @@ class RatisAssumptionsTest {
     }
 
     @Test
-    void aHandOverSkipsThePreVoteAndIsRefusedOnceTheTermHasMovedOn() throws IOException {
-        assertThat(standsAfterAHandOver()).isTrue();
+    void aLeadershipTransferSkipsThePreVoteAndIsRefusedInALaterTerm() throws IOException {
+        assertThat(startsElectionAfterATransfer()).isTrue();
         await().until(() ->
                 !node.peers.receivedRequests().isEmpty() && node.status().role() == RaftStatus.Role.FOLLOWER);
 
         assertThat(node.peers.receivedRequests())
                 .noneMatch(request -> request.getRequestVoteRequest().getPreVote());
-        assertThat(standsAfterAHandOver()).isFalse();
+        assertThat(startsElectionAfterATransfer()).isFalse();
     }
 
     @Test
-    void anEntryThatALeaderRefusesDuringAHandOverIsNotInItsLog() throws IOException {
-        node.peers.answer(request -> completedFuture(agreeWithoutStanding(request)));
-        assertThat(standsAfterAHandOver()).isTrue();
+    void anEntryRefusedDuringALeadershipTransferIsNotInTheLog() throws IOException {
+        node.peers.answer(request -> completedFuture(agreeWithoutStartingAnElection(request)));
+        assertThat(startsElectionAfterATransfer()).isTrue();
         await().pollInSameThread()
                 .until(() -> node.info().getLogInfo().getApplied().getTerm() == 2);
         var _ = node.send(messages.transferTo(1));
@@ -108,14 +108,14 @@ class RatisAssumptionsTest {
         }
     }
 
-    private boolean standsAfterAHandOver() throws IOException {
+    private boolean startsElectionAfterATransfer() throws IOException {
         return node.ask(messages.handOver(1, LAST))
                 .getStartLeaderElectionReply()
                 .getServerReply()
                 .getSuccess();
     }
 
-    private static RaftNettyServerReplyProto agreeWithoutStanding(RaftNettyServerRequestProto request) {
+    private static RaftNettyServerReplyProto agreeWithoutStartingAnElection(RaftNettyServerRequestProto request) {
         if (request.hasRequestVoteRequest()) {
             return FakePeers.vote(request, true);
         }

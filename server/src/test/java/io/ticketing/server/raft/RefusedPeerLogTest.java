@@ -12,7 +12,7 @@ class RefusedPeerLogTest {
     private final RefusedPeerLog refusals = new RefusedPeerLog(nanos::get);
 
     @Test
-    void whatIsSaidIsSaidAgainAfterTenMinutesOnly() {
+    void aMessageIsRepeatedOnlyAfterTenMinutes() {
         try (LogLines log = new LogLines()) {
             refusals.add("a");
             refusals.add("a");

@@ -39,7 +39,7 @@ class RefusedPeerMessageTest {
     }
 
     @Test
-    void aPeerWithACertificateOfTheAuthorityIsTaken() throws Exception {
+    void aPeerWithACertificateFromTheAuthorityIsAccepted() throws Exception {
         assertThat(answerTo(tls(new ReloadingKeyManager(own)))).isEqualTo("taken");
     }
 

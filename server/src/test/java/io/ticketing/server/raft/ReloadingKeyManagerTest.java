@@ -30,7 +30,7 @@ class ReloadingKeyManagerTest {
     }
 
     @Test
-    void aRenewedOneIsShownFromTheNextHandshakeOn() throws Exception {
+    void aRenewedCertificateIsPresentedFromTheNextHandshake() throws Exception {
         ReloadingKeyManager own = new ReloadingKeyManager(files);
         String begun = chosen(own);
         X509Bundle second = pki.issue(Pki.ofLoopback());
@@ -44,7 +44,7 @@ class ReloadingKeyManagerTest {
     }
 
     @Test
-    void oneThatCannotBeUsedIsToldOnceAndTheOneOfBeforeStays() throws Exception {
+    void anUnusableCertificateIsLoggedOnceAndTheOldOneIsKept() throws Exception {
         ReloadingKeyManager own = new ReloadingKeyManager(files);
         Files.writeString(files.certificate(), "no certificate");
         try (LogLines log = new LogLines()) {
@@ -55,13 +55,13 @@ class ReloadingKeyManagerTest {
     }
 
     @Test
-    void keysOfAnotherKindAreNotPromised() throws Exception {
+    void noAliasIsOfferedForAnotherKeyType() throws Exception {
         assertThat(new ReloadingKeyManager(files).chooseServerAlias("RSA", null, null))
                 .isNull();
     }
 
     @Test
-    void withoutFilesThereIsNone() {
+    void missingCertificateFilesAreRejected() {
         assertThatThrownBy(() -> new ReloadingKeyManager(new TlsFiles(directory.resolve("none.pem"), files.key())))
                 .hasMessageContaining("none.pem does not exist");
     }

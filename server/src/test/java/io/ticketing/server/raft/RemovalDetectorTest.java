@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class RemovalDetectorTest {
     @Test
-    void onlyALeaderThatIsNoOlderThanTheNodeTellsThatItWasTakenOut() {
+    void onlyALeaderOfTheSameOrALaterTermProvesARemoval() {
         assertThat(RemovalDetector.of(3, 5, FakePeerStatuses.of(leader(0, 5, 3))))
                 .contains(RemovalDetector.REMOVED);
         assertThat(RemovalDetector.of(3, 6, FakePeerStatuses.of(leader(0, 5, 3))))
@@ -21,7 +21,7 @@ class RemovalDetectorTest {
     }
 
     @Test
-    void aGenerationThatIsFoundedLaterEndsTheOneBeforeThoughItKnowsNothingOfIt() {
+    void aLaterGenerationStopsNodesOfAnEarlierOneThatItDoesNotKnow() {
         long before = Generations.firstTermAfter(0, Duration.ofDays(1)) + 9;
         long later = Generations.firstTermAfter(0, Duration.ofDays(2));
 

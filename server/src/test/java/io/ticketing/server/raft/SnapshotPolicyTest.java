@@ -8,7 +8,7 @@ class SnapshotPolicyTest {
     private final SnapshotPolicy policy = new SnapshotPolicy();
 
     @Test
-    void itIsDueOnceTheLogHasGrownAndUntilOneIsBegun() {
+    void aSnapshotIsDueAfterEnoughLogGrowthUntilOneIsStarted() {
         policy.applied(SnapshotPolicy.LOG_BYTES - 1);
         assertThat(policy.isDue(0)).isFalse();
         policy.applied(1);
@@ -30,7 +30,7 @@ class SnapshotPolicyTest {
     }
 
     @Test
-    void aSmallTableLeavesFewerThanFiveThousandEntriesToApplyAtAStartHoweverSmallTheyAre() {
+    void aSmallTableLeavesFewerThanFiveThousandEntriesToReplay() {
         int entries = 0;
         while (!policy.isDue(300)) {
             policy.applied(60);

@@ -112,7 +112,7 @@ class SnapshotStoreTest {
 
     /** A node without peers cannot learn that any entry is committed, so its state must come from the snapshot. */
     @Test
-    void aNodeAloneHasWhatIsInItsSnapshotAndADigestThatIsMissingIsMadeAnew() throws IOException {
+    void aLoneNodeLoadsItsSnapshotAndRecreatesAMissingDigest() throws IOException {
         Path digest = MD5FileUtil.getDigestFileForFile(snapshot.toFile()).toPath();
         String before = Files.readString(digest);
         Files.delete(digest);
@@ -126,7 +126,7 @@ class SnapshotStoreTest {
     }
 
     @Test
-    void whatATransferLeftThatBrokeOffIsDeleted() throws IOException {
+    void filesOfAnAbortedTransferAreDeleted() throws IOException {
         Path left =
                 Files.createDirectories(NodeFiles.of(configOf(0)).directory().resolve("tmp/snapshot-1"));
         Files.copy(snapshot, left.resolve("half"));
@@ -137,7 +137,7 @@ class SnapshotStoreTest {
     }
 
     @Test
-    void aDamagedSnapshotIsNamedWithTheNextMoveAndStaysAsItIs() throws IOException {
+    void aDamagedSnapshotIsReportedWithAdviceAndLeftUnchanged() throws IOException {
         byte[] bytes = Files.readAllBytes(snapshot);
         bytes[bytes.length / 2] ^= 1;
         Files.write(snapshot, bytes);

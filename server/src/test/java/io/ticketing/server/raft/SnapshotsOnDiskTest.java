@@ -87,7 +87,7 @@ class SnapshotsOnDiskTest {
     }
 
     @Test
-    void entriesAreAppliedWhileOneIsWrittenAndNoneOfThemGetsIntoIt() throws IOException {
+    void entriesAppliedDuringAWriteAreNotInTheSnapshot() throws IOException {
         apply(1, grant("a", 1), grant("b", 2));
         long checksum = replica.checksum();
         CompletableFuture<?> written = begin(1);
@@ -107,7 +107,7 @@ class SnapshotsOnDiskTest {
     }
 
     @Test
-    void oneThatIsWrittenBecomesTheNewestWhenTheNextBeginsAtTheLatest() {
+    void aWrittenSnapshotIsTheNewestByTheTimeTheNextStarts() {
         var _ = begin(7);
         write();
         assertThat(store.isWriting()).isFalse();
@@ -119,7 +119,7 @@ class SnapshotsOnDiskTest {
     }
 
     @Test
-    void oneThatIsOvertakenByTheLeadersIsGivenUp() throws IOException {
+    void aSnapshotInProgressIsDiscardedForTheLeadersSnapshot() throws IOException {
         var _ = begin(7);
         write();
         Files.copy(snapshotAt(7), snapshotAt(90));
@@ -130,7 +130,7 @@ class SnapshotsOnDiskTest {
     }
 
     @Test
-    void oneThatFindsNoRoomLeavesNothingAndIsTriedAgainAfterAMinute() throws IOException {
+    void aSnapshotOnAFullDiskLeavesNoFileAndIsRetriedAfterAMinute() throws IOException {
         assumeTrue(Files.exists(FULL), "there is no /dev/full to stand for a full disk");
         Files.createSymbolicLink(Path.of(snapshotAt(7) + ".partial"), FULL);
         assertThat(save(7)).isFalse();
@@ -146,7 +146,7 @@ class SnapshotsOnDiskTest {
     }
 
     @Test
-    void oneThatWasCutOffByTheEndOfTheProcessIsDeletedAtTheNextStart() throws IOException {
+    void aPartlyWrittenSnapshotIsDeletedAtTheNextStart() throws IOException {
         Path cut = Files.writeString(Path.of(snapshotAt(7) + ".partial"), "half");
         open();
 

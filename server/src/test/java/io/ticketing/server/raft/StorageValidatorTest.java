@@ -31,14 +31,14 @@ class StorageValidatorTest {
     }
 
     @Test
-    void nothingIsAFirstStart() throws IOException {
+    void anEmptyDirectoryIsAFirstStart() throws IOException {
         stored.check();
         assertThat(stored.wasStartedBefore()).isFalse();
         new StorageValidator(new NodeFiles(directory.resolve("nowhere"))).check();
     }
 
     @Test
-    void logsWithoutTheFileThatTellsTheVotesAreNoFirstStart() throws IOException {
+    void aLogWithoutATermFileIsNotAFirstStart() throws IOException {
         emptyLog(0);
 
         isRefused("raft-meta is missing");
@@ -58,7 +58,7 @@ class StorageValidatorTest {
     }
 
     @Test
-    void aSnapshotThatIsWholeGetsItsDigestAgain() throws IOException {
+    void anIntactSnapshotGetsItsDigestRewritten() throws IOException {
         metadata();
         Path snapshot = snapshot();
         stored.check();
@@ -87,7 +87,7 @@ class StorageValidatorTest {
     }
 
     @Test
-    void entriesThatAreNeitherInTheLogNorInASnapshotAreMissed() throws IOException {
+    void entriesMissingFromBothLogAndSnapshotAreDetected() throws IOException {
         metadata();
         emptyLog(11);
         isRefused("log_inprogress_11 begins at entry 11, but the entries directly after entry -1 are missing");
@@ -100,7 +100,7 @@ class StorageValidatorTest {
     }
 
     @Test
-    void snapshotsThatWereMovedAsideForOneThatNeverCameAreBack() throws IOException {
+    void snapshotsMovedAsideByAnAbortedInstallAreRestored() throws IOException {
         metadata();
         emptyLog(11);
         Path snapshot = snapshot();
@@ -112,7 +112,7 @@ class StorageValidatorTest {
     }
 
     @Test
-    void aLogThatEndsBeforeItsSnapshotGoesAndOneThatFollowsItStays() throws IOException {
+    void aLogThatEndsBeforeTheSnapshotIsDeletedAndALaterLogIsKept() throws IOException {
         metadata();
         snapshot();
         emptyLog(4);

@@ -37,49 +37,52 @@ class SuccessorSelectorTest {
     }
 
     @Test
-    void ofFollowersWhoseLeaderHasEndedTheOneWithTheLongestLogStands() {
-        assertThat(SuccessorSelector.isNextAfterEnd(2, 7, 41, 3, FakePeerStatuses.of(leaderless(1, 7, 40))))
+    void afterTheLeaderExitsTheFollowerWithTheLongestLogStartsTheElection() {
+        assertThat(SuccessorSelector.shouldStartEarlyElection(2, 7, 41, 3, FakePeerStatuses.of(leaderless(1, 7, 40))))
                 .isTrue();
-        assertThat(SuccessorSelector.isNextAfterEnd(1, 7, 40, 3, FakePeerStatuses.of(leaderless(2, 7, 41))))
+        assertThat(SuccessorSelector.shouldStartEarlyElection(1, 7, 40, 3, FakePeerStatuses.of(leaderless(2, 7, 41))))
                 .isFalse();
     }
 
     @Test
-    void withEqualLogsOnlyTheLowestSlotStands() {
-        assertThat(SuccessorSelector.isNextAfterEnd(1, 7, 40, 3, FakePeerStatuses.of(leaderless(2, 7, 40))))
+    void withEqualLogsOnlyTheLowestSlotStartsTheElection() {
+        assertThat(SuccessorSelector.shouldStartEarlyElection(1, 7, 40, 3, FakePeerStatuses.of(leaderless(2, 7, 40))))
                 .isTrue();
-        assertThat(SuccessorSelector.isNextAfterEnd(2, 7, 40, 3, FakePeerStatuses.of(leaderless(1, 7, 40))))
+        assertThat(SuccessorSelector.shouldStartEarlyElection(2, 7, 40, 3, FakePeerStatuses.of(leaderless(1, 7, 40))))
                 .isFalse();
     }
 
     @Test
-    void nobodyStandsBeforeAMajorityHaveFoundTheLeaderEnded() {
+    void noElectionStartsBeforeAMajorityHasDetectedTheLeadersExit() {
         ClusterStatus oneOfThree = FakePeerStatuses.of(leaderless(2, 7, 40), follower(3, 7), follower(4, 7));
         ClusterStatus twoOfThree = FakePeerStatuses.of(leaderless(2, 7, 40), leaderless(3, 7, 40), follower(4, 7));
 
-        assertThat(SuccessorSelector.isNextAfterEnd(1, 7, 40, 3, FakePeerStatuses.of(follower(2, 7))))
+        assertThat(SuccessorSelector.shouldStartEarlyElection(1, 7, 40, 3, FakePeerStatuses.of(follower(2, 7))))
                 .isFalse();
-        assertThat(SuccessorSelector.isNextAfterEnd(1, 7, 40, 3, ClusterStatus.EMPTY))
+        assertThat(SuccessorSelector.shouldStartEarlyElection(1, 7, 40, 3, ClusterStatus.EMPTY))
                 .isFalse();
-        assertThat(SuccessorSelector.isNextAfterEnd(1, 7, 40, 5, oneOfThree)).isFalse();
-        assertThat(SuccessorSelector.isNextAfterEnd(1, 7, 40, 5, twoOfThree)).isTrue();
+        assertThat(SuccessorSelector.shouldStartEarlyElection(1, 7, 40, 5, oneOfThree))
+                .isFalse();
+        assertThat(SuccessorSelector.shouldStartEarlyElection(1, 7, 40, 5, twoOfThree))
+                .isTrue();
     }
 
     @Test
-    void whatANodeFoundOfAnEarlierLeaderDoesNotCount() {
-        assertThat(SuccessorSelector.isNextAfterEnd(1, 7, 40, 3, FakePeerStatuses.of(leaderless(2, 6, 39))))
+    void theExitOfAnEarlierLeaderDoesNotCount() {
+        assertThat(SuccessorSelector.shouldStartEarlyElection(1, 7, 40, 3, FakePeerStatuses.of(leaderless(2, 6, 39))))
                 .isFalse();
     }
 
     @Test
-    void nobodyStandsOnceAnotherNodeIsInALaterTerm() {
+    void noElectionStartsOnceAnotherNodeIsInALaterTerm() {
         ClusterStatus others = FakePeerStatuses.of(leaderless(2, 7, 40), leaderless(3, 7, 40), follower(4, 8));
 
-        assertThat(SuccessorSelector.isNextAfterEnd(1, 7, 40, 5, others)).isFalse();
+        assertThat(SuccessorSelector.shouldStartEarlyElection(1, 7, 40, 5, others))
+                .isFalse();
     }
 
     @Test
-    void oneSlowFlushMovesNothingAndSeveralDo() {
+    void leadershipMovesAfterSeveralSlowFlushesButNotAfterOne() {
         FlushTimes second = FlushTimes.NONE.begun(0).ended(SECOND).begun(2 * SECOND);
 
         assertThat(after(second.ended(2 * SECOND + 1_000), 3 * SECOND, follower(1, 1)))

@@ -22,7 +22,7 @@ class VoterAdmissionPolicyTest {
     }
 
     @Test
-    void aNodeThatWasToldToJoinFoundsNothing() {
+    void aJoiningNodeDoesNotBootstrapACluster() {
         VoterAdmissionPolicy joining = new VoterAdmissionPolicy(0, Set.of(0, 1, 2), false);
         joining.update(FakePeerStatuses.of(empty(1), empty(2)));
         assertThat(joining.mayVote(-1)).isFalse();

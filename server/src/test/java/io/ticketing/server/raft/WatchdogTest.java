@@ -8,14 +8,14 @@ class WatchdogTest {
     private final Watchdog watchdog = new Watchdog(2);
 
     @Test
-    void aNodeThatNeitherHearsALeaderNorAsksForVotesEnds() {
+    void aNodeWithoutLeaderMessagesOrVoteRequestsIsStopped() {
         assertThat(watchdog.check(true, 0, true)).isEmpty();
         assertThat(watchdog.check(true, 0, true)).isEmpty();
         assertThat(watchdog.check(true, 0, true).orElseThrow()).contains("has stopped starting elections");
     }
 
     @Test
-    void aLeaderAndANodeThatKeepsAskingGoOn() {
+    void aLeaderAndANodeThatRequestsVotesKeepRunning() {
         for (int look = 0; look < 9; look++) {
             assertThat(watchdog.check(false, 0, true)).isEmpty();
         }
@@ -25,7 +25,7 @@ class WatchdogTest {
     }
 
     @Test
-    void aTermThatNeverReachesTheDiskEndsTheNode() {
+    void aTermThatNeverReachesTheDiskStopsTheNode() {
         assertThat(watchdog.check(true, 1, false)).isEmpty();
         assertThat(watchdog.check(true, 2, false)).isEmpty();
         assertThat(watchdog.check(true, 3, false).orElseThrow()).contains("could not write its term");

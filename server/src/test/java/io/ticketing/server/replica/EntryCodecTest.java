@@ -39,13 +39,13 @@ class EntryCodecTest {
 
     @ParameterizedTest
     @MethodSource("entries")
-    void whatIsWrittenIsReadBack(LogEntry entry) throws IOException {
+    void anEntryRoundTrips(LogEntry entry) throws IOException {
         assertThat(EntryCodec.decode(EntryCodec.encode(entry))).isEqualTo(entry);
     }
 
     @ParameterizedTest
     @MethodSource("entries")
-    void anEntryThatIsCutAnywhereIsNone(LogEntry entry) {
+    void aTruncatedEntryIsRejected(LogEntry entry) {
         byte[] whole = EntryCodec.encode(entry);
         for (int length = 0; length < whole.length; length++) {
             byte[] cut = Arrays.copyOf(whole, length);
@@ -55,7 +55,7 @@ class EntryCodecTest {
 
     @ParameterizedTest
     @MethodSource("entries")
-    void anEntryWithMoreBehindItIsNone(LogEntry entry) {
+    void anEntryWithTrailingBytesIsRejected(LogEntry entry) {
         byte[] whole = EntryCodec.encode(entry);
 
         assertThatThrownBy(() -> EntryCodec.decode(Arrays.copyOf(whole, whole.length + 1)))
@@ -86,7 +86,7 @@ class EntryCodecTest {
     }
 
     @Test
-    void anEntryOfALaterReleaseSaysSo() {
+    void anEntryOfALaterReleaseIsReportedAsANewerFormat() {
         byte[] later = EntryCodec.encode(new LogEntry.Takeover(1));
         later[0] = 2;
 
@@ -114,7 +114,7 @@ class EntryCodecTest {
     }
 
     @Test
-    void anEndOfAnUnknownCauseIsNone() {
+    void anUnknownEndCauseIsRejected() {
         byte[] bytes =
                 HexFormat.of().parseHex("01020000000000000003000000000000000400000001" + "02030000000000000008010162");
         assertThatThrownBy(() -> EntryCodec.decode(bytes))

@@ -21,7 +21,7 @@ class GrantTimesTest {
     }
 
     @Test
-    void afterAnHourOfGrantsNoneSeemsOlderThanItIsOrMuchYoungerAndFewMarksTellIt() {
+    void fewMarksBoundAnHourOfGrantsSafelyAndClosely() {
         long step = SECOND / 4;
         int tokens = 4 * 3_600;
         GrantTimes times = GrantTimes.NONE;
@@ -59,7 +59,7 @@ class GrantTimesTest {
     }
 
     @Test
-    void whatIsLearntOfOlderGrantsTakesNothingFromNewerOnes() {
+    void mergingTimesOfOlderGrantsDoesNotShortenNewerLeases() {
         GrantTimes times = GrantTimes.upTo(7, 5 * SECOND).with(GrantTimes.upTo(3, SECOND), 9 * SECOND);
 
         assertThat(grantedNanos(times, 3, 9 * SECOND)).isEqualTo(SECOND);
@@ -67,7 +67,7 @@ class GrantTimesTest {
     }
 
     @Test
-    void aMarkThatTellsNothingNewIsNotKept() {
+    void aRedundantMarkIsDropped() {
         GrantTimes times = GrantTimes.upTo(7, SECOND);
 
         assertThat(times.with(times, SECOND).toAges(SECOND)).isEqualTo(times.toAges(SECOND));

@@ -37,7 +37,7 @@ class ReplicaTest {
     }
 
     @Test
-    void aNewReplicaKnowsNobody() {
+    void aNewReplicaIsEmpty() {
         assertThat(new Replica().progress()).isEqualTo(new Replica.Progress(0, 0, 0, -1, 0));
     }
 
@@ -97,7 +97,7 @@ class ReplicaTest {
     }
 
     @Test
-    void aSnapshotThatDoesNotAddUpIsNotTaken() {
+    void aSnapshotWithAWrongChecksumIsRejected() {
         replica.apply(decisions(1, 1, granted(A, 5)), 2, 0);
         Replica.Copy copy = replica.copy();
         Replica.Copy wrong = new Replica.Copy(copy.progress(), copy.checksum(), List.of());
@@ -135,7 +135,7 @@ class ReplicaTest {
     }
 
     @Test
-    void checksumsTellEveryDifference() {
+    void checksumsDetectEveryDifference() {
         assertThat(List.of(
                         checksum(),
                         checksum(granted(A, 5)),
@@ -179,7 +179,7 @@ class ReplicaTest {
     }
 
     @Test
-    void whatItLearnsOfAGrantsAgeCountsAndIsPassedOn() {
+    void mergedGrantTimesAreAppliedAndPassedOn() {
         GrantTimes known = GrantTimes.upTo(5, 10);
         replica.mergeGrantTimes(known, 30);
         replica.apply(decisions(1, 1, granted(A, 5)), 2, 40);

@@ -46,7 +46,7 @@ class SnapshotCodecTest {
     }
 
     @Test
-    void aReplicaComesBackWithLeasesThatStartAnew() throws IOException {
+    void aReplicaRoundTripsWithRestartedLeases() throws IOException {
         Replica before = some();
         Replica after = new Replica();
         after.load(read(written(before)));
@@ -60,26 +60,26 @@ class SnapshotCodecTest {
     }
 
     @Test
-    void onlyAWholeSnapshotWithoutADamagedByteIsSound() throws IOException {
+    void onlyACompleteUndamagedSnapshotIsValid() throws IOException {
         byte[] whole = written(some());
-        assertThat(isSound(whole)).isTrue();
+        assertThat(passesValidation(whole)).isTrue();
         for (int at = 0; at < whole.length; at++) {
             byte[] damaged = whole.clone();
             damaged[at] ^= 1;
-            assertThat(isSound(damaged)).isFalse();
-            assertThat(isSound(Arrays.copyOf(whole, at))).isFalse();
+            assertThat(passesValidation(damaged)).isFalse();
+            assertThat(passesValidation(Arrays.copyOf(whole, at))).isFalse();
         }
     }
 
     @Test
-    void aSnapshotOfManyBuffersIsSoundAndComesBack() throws IOException {
+    void aSnapshotOfManyBuffersIsValidAndRoundTrips() throws IOException {
         List<InitialHolder> holders = LongStream.rangeClosed(1, 30_000)
                 .mapToObj(token -> new InitialHolder(KeySet.of(Key.of("key-" + token)), 1, token, NOW, 60))
                 .toList();
         Replica replica = new Replica();
         replica.load(Replica.Copy.of(1, 30_000, holders));
 
-        assertThat(isSound(written(replica))).isTrue();
+        assertThat(passesValidation(written(replica))).isTrue();
         assertThat(read(written(replica))).isEqualTo(replica.copy());
     }
 
@@ -87,8 +87,8 @@ class SnapshotCodecTest {
     void theChecksumIsFoundOnEitherSideOfTheEndOfABuffer() throws IOException {
         for (int length = (1 << 18) - 9; length <= (1 << 18) + 9; length++) {
             byte[] bytes = Arrays.copyOf("TCKSNAP1".getBytes(UTF_8), length);
-            assertThat(isSound(bytes)).isFalse();
-            assertThat(isSound(withChecksum(bytes))).isTrue();
+            assertThat(passesValidation(bytes)).isFalse();
+            assertThat(passesValidation(withChecksum(bytes))).isTrue();
         }
     }
 
@@ -100,12 +100,12 @@ class SnapshotCodecTest {
                 .array();
     }
 
-    private static boolean isSound(byte[] bytes) throws IOException {
+    private static boolean passesValidation(byte[] bytes) throws IOException {
         return SnapshotCodec.isValid(new ByteArrayInputStream(bytes));
     }
 
     @Test
-    void anEmptyReplicaComesBackEmpty() throws IOException {
+    void anEmptyReplicaRoundTrips() throws IOException {
         assertThat(read(written(new Replica()))).isEqualTo(new Replica().copy());
     }
 
@@ -118,7 +118,7 @@ class SnapshotCodecTest {
     }
 
     @Test
-    void aSnapshotThatIsCutAnywhereIsNone() throws IOException {
+    void aTruncatedSnapshotIsRejected() throws IOException {
         byte[] whole = written(some());
         for (int length = 0; length < whole.length; length++) {
             byte[] cut = Arrays.copyOf(whole, length);
@@ -137,14 +137,14 @@ class SnapshotCodecTest {
     }
 
     @Test
-    void anotherFileIsNone() {
+    void aFileThatIsNoSnapshotIsRejected() {
         assertThatThrownBy(() -> read("something else".getBytes(UTF_8)))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("not a snapshot");
     }
 
     @Test
-    void aNewerFormatIsToldFromADamagedVersion() throws IOException {
+    void aNewerFormatIsDistinguishedFromADamagedVersion() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         SnapshotCodec.write(new Replica().copy(), out);
         byte[] bytes = out.toByteArray();

@@ -50,7 +50,7 @@ class InMemoryLockLoopTest {
     }
 
     @Test
-    void aHeapThatRunsOutInATaskBreaksTheServer() {
+    void runningOutOfMemoryInATaskFailsTheServer() {
         loop.execute(() -> {
             throw new OutOfMemoryError("Java heap space");
         });
@@ -64,7 +64,7 @@ class InMemoryLockLoopTest {
     }
 
     @Test
-    void soDoesOneThatRunsOutAtTheEndOfALease() {
+    void runningOutOfMemoryAtLeaseExpiryFailsTheServer() {
         acquire(firstConnection, 1, 0, 2);
         loop.flush();
         loop.watch(new LockWatcher() {
@@ -125,7 +125,7 @@ class InMemoryLockLoopTest {
     }
 
     @Test
-    void aTimerThatIsEarlyBecauseItsReasonWentAwayIsSetAgainForTheNext() {
+    void aTimerForARemovedDeadlineIsRearmedForTheNextDeadline() {
         acquire(firstConnection, 1, 0, 30);
         acquire(secondConnection, 2, 3, 30);
         acquire(secondConnection, 3, 9, 30);
@@ -269,7 +269,7 @@ class InMemoryLockLoopTest {
     }
 
     @Test
-    void whoWaitsAtTheStopOrAsksAfterItIsToldThatNothingWasDone() {
+    void waitersAndLaterRequestsAreDeclinedAfterTheStop() {
         acquire(firstConnection, 1, 0, 2);
         acquire(secondConnection, 2, 60, 30);
         loop.stop();

@@ -69,7 +69,7 @@ final class PeerTlsSettingsTest {
     }
 
     @Test
-    void anOwnCertificateThatTheOthersWouldRefuseIsSaidBeforeAnyPortOpens() throws Exception {
+    void aCertificateThatPeersWouldRejectIsReportedBeforeAnyPortOpens() throws Exception {
         Pki other = new Pki(Files.createDirectory(directory.resolve("other")));
         TlsFiles expired = pki.write(
                 "expired",
@@ -84,7 +84,7 @@ final class PeerTlsSettingsTest {
     }
 
     @Test
-    void aCaFileThatIsNoneIsAProblem() {
+    void anInvalidCaFileIsReported() {
         Path missing = directory.resolve("missing.pem");
 
         assertThat(problem(read(Optional.empty(), environment(), flags(missing, ServerFlags.NONE))))
@@ -95,7 +95,7 @@ final class PeerTlsSettingsTest {
     }
 
     @Test
-    void aServerThatIsNoNodeHasNoUseForIt() {
+    void peerTlsIsRefusedForASingleServer() {
         ServerFlags flags = flags(pki.caFile(), flagsOf(files));
 
         assertThat(problem(read(Optional.empty(), Map.of(), flags)))
@@ -104,7 +104,7 @@ final class PeerTlsSettingsTest {
     }
 
     @Test
-    void whoLooksAfterTheNodesIsToldTheSame() throws IOException {
+    void adminCommandsReadTheSameTlsSettings() throws IOException {
         ServerFlags flags = ServerFlags.NONE
                 .with(ServerSettings.PEERS, List.of(PEERS))
                 .with(RAFT_TLS_CA, pki.caFile().toString());

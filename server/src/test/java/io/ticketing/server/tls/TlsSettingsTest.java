@@ -58,7 +58,7 @@ final class TlsSettingsTest {
     }
 
     @Test
-    void oneWithoutTheOtherIsAProblem() {
+    void certificateAndKeyAreBothRequired() {
         ServerFlags half =
                 ServerFlags.NONE.with(TLS_CERTIFICATE, files.certificate().toString());
 
@@ -68,7 +68,7 @@ final class TlsSettingsTest {
     }
 
     @Test
-    void whatCannotBeUsedIsSaidBeforeAnyPortOpens() throws Exception {
+    void unusableFilesAreReportedBeforeAnyPortOpens() throws Exception {
         TlsFiles other = pki.write("other", pki.issue(Pki.ofLoopback()));
         Path missing = directory.resolve("missing.pem");
 

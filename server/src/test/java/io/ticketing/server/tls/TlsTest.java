@@ -138,7 +138,7 @@ final class TlsTest {
     }
 
     @Test
-    void anObserverThatTrustsTheAuthoritySees() throws Exception {
+    void anObserverThatTrustsTheAuthorityConnects() throws Exception {
         serve(pki.issue(Pki.ofLoopback()));
 
         assertThat(observe(new ClientTls.CaFile(pki.caFile()))).isInstanceOf(Signal.Connected.class);
@@ -149,7 +149,7 @@ final class TlsTest {
     }
 
     @Test
-    void anAuthorityThatIsNotTrustedIsRefusedAndSaidToBe() throws Exception {
+    void anUntrustedAuthorityIsRefusedWithTheReason() throws Exception {
         serve(pki.issue(Pki.ofLoopback()));
         assertRefused(
                 new ClientTls.SystemRoots(),
@@ -158,7 +158,7 @@ final class TlsTest {
     }
 
     @Test
-    void anotherAuthorityOfTheSameNameIsRefusedAndSaidToBe() throws Exception {
+    void anotherAuthorityOfTheSameNameIsRefusedWithTheReason() throws Exception {
         serve(pki.issue(Pki.ofLoopback()));
         Path elsewhere = Files.createDirectory(directory.resolve("elsewhere"));
         assertRefused(new ClientTls.CaFile(new Pki(elsewhere).caFile()), "an untrusted authority");
@@ -188,7 +188,7 @@ final class TlsTest {
     }
 
     @Test
-    void anExpiredCertificateIsRefusedAndSaidToBe() throws Exception {
+    void anExpiredCertificateIsRefusedWithTheReason() throws Exception {
         serve(pki.issue(Pki.ofLoopback().notBefore(Pki.daysFromNow(-9)).notAfter(Pki.daysFromNow(-2))));
         assertRefused(
                 new ClientTls.CaFile(pki.caFile()),
@@ -197,7 +197,7 @@ final class TlsTest {
     }
 
     @Test
-    void aCertificateThatIsNotValidYetIsRefusedAndSaidToBe() throws Exception {
+    void aCertificateThatIsNotValidYetIsRefusedWithTheReason() throws Exception {
         serve(pki.issue(Pki.ofLoopback().notBefore(Pki.daysFromNow(2))));
         assertRefused(
                 new ClientTls.CaFile(pki.caFile()),
@@ -206,7 +206,7 @@ final class TlsTest {
     }
 
     @Test
-    void aCertificateForAnotherHostIsRefusedAndSaidToBe() throws Exception {
+    void aCertificateForAnotherHostIsRefusedWithTheReason() throws Exception {
         serve(pki.issue(Pki.forHost("elsewhere.example")));
         assertRefused(
                 new ClientTls.CaFile(pki.caFile()),
@@ -215,7 +215,7 @@ final class TlsTest {
     }
 
     @Test
-    void aServerWithoutTlsIsSaidToBeOne() {
+    void aServerWithoutTlsIsReportedAsSuch() {
         start(config());
         assertThat(rejection(new ClientTls.Insecure()).refusal().sentence()).contains("answers without TLS");
         assertThat(observe(new ClientTls.Insecure())).isInstanceOfSatisfying(Signal.Lost.class, lost -> assertThat(
@@ -225,7 +225,7 @@ final class TlsTest {
 
     @Test
     @Tag("slow")
-    void aClientAndAnObserverWithoutTlsAreToldToUseIt() throws Exception {
+    void aClientAndAnObserverWithoutTlsGetAHintToUseTls() throws Exception {
         serve(pki.issue(Pki.ofLoopback()));
         try (NettyTicketingClient client = open(WireVersion.V0_4, new ClientTls.Off())) {
             assertThat(client.acquire(new AcquireRequest(KeySet.of(Key.of("k")), 0, 30, 1))
@@ -238,7 +238,7 @@ final class TlsTest {
     }
 
     @Test
-    void aCaFileThatIsNoneIsSaidToBeSoAndNothingIsConnected() throws Exception {
+    void anInvalidCaFileIsReportedWithoutConnecting() throws Exception {
         start(config());
         Path empty = Files.writeString(directory.resolve("empty.pem"), "nothing\n");
         assertRefused(new ClientTls.CaFile(empty), "no certificates in PEM format");
@@ -247,7 +247,7 @@ final class TlsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
-    void bothVersionsAreSpoken(String version) throws Exception {
+    void bothTlsVersionsAreSupported(String version) throws Exception {
         serve(pki.issue(Pki.ofLoopback()));
         try (SSLSocket socket = tlsSocket(version)) {
             assertThat(socket.getSession().getProtocol()).isEqualTo(version);
@@ -257,7 +257,7 @@ final class TlsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
-    void aServerThatSpeaksOneVersionOnlyIsSpokenTo(String version) throws Exception {
+    void aClientConnectsToAServerWithOnlyOneTlsVersion(String version) throws Exception {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(pki.issue(Pki.ofLoopback()).toKeyManagerFactory().getKeyManagers(), null, null);
         try (SSLServerSocket one = (SSLServerSocket)
@@ -294,7 +294,7 @@ final class TlsTest {
     }
 
     @Test
-    void aServerThatStopsEndsTlsAsItShouldBe() throws Exception {
+    void aStoppingServerClosesTlsCleanly() throws Exception {
         CountDownLatch greeted = new CountDownLatch(1);
         serve(pki.issue(Pki.ofLoopback()));
         SslHandler tls = SslContextBuilder.forClient()

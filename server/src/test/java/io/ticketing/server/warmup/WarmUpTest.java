@@ -18,7 +18,7 @@ final class WarmUpTest {
 
     @ParameterizedTest
     @MethodSource("wires")
-    void whoWaitedForTheElectionAndWhoCameAfterItGetTheirLocks(ServerWire wire) {
+    void acquiresBeforeAndAfterTheElectionAreGranted(ServerWire wire) {
         assertThat(new WarmUp().run(wire)).isEqualTo(21);
     }
 }

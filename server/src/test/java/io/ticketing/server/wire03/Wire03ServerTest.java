@@ -100,7 +100,7 @@ class Wire03ServerTest {
     }
 
     @Test
-    void requestsMayStandRightBehindTheAnswerOfTheHandshake() throws IOException {
+    void requestsMayDirectlyFollowTheHandshakeAnswer() throws IOException {
         try (RawClient client = RawClient.silent(address())) {
             byte[] nonce = Handshake.nonceOf(client.readLine().getBytes(StandardCharsets.ISO_8859_1))
                     .orElseThrow();
@@ -158,7 +158,7 @@ class Wire03ServerTest {
     @Tag("slow")
     void aClientThatReadsLateStillGetsWhatWasWrittenBeforeTheClose() throws IOException {
         try (RawClient deaf = connect()) {
-            pourUntilTheServerReadsNoMore(deaf);
+            sendUntilBlocked(deaf);
             long answered = rowCount(MatrixRow.R4);
 
             CompletableFuture<Void> closing = inBackground(server::close);
@@ -191,7 +191,7 @@ class Wire03ServerTest {
     }
 
     @Test
-    void aPortInUseFailsWithTheAddressAndTheNextMove() {
+    void aPortInUseFailsWithTheAddressAndTheFix() {
         ServerConfig same =
                 new ServerConfig(server.addresses(), Optional.empty(), LockLimits.DEFAULT, ClientToken.NONE);
 
@@ -240,7 +240,7 @@ class Wire03ServerTest {
     }
 
     private long rowCount(MatrixRow row) {
-        return onLoop(() -> server.rows().of(row));
+        return onLoop(() -> server.rowCounts().of(row));
     }
 
     private Optional<Long> holderOf(String key) {
@@ -254,7 +254,7 @@ class Wire03ServerTest {
     }
 
     /** Sends releases of unknown keys without reading the replies, until the server stops reading. */
-    private void pourUntilTheServerReadsNoMore(RawClient deaf) {
+    private void sendUntilBlocked(RawClient deaf) {
         CompletableFuture<Void> writing = inBackground(() -> pour(deaf, 10_000_000));
         awaitStandstill();
         assertThat(writing).isNotDone();

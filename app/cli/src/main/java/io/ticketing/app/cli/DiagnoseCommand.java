@@ -159,9 +159,9 @@ final class DiagnoseCommand extends BaseCommand {
         Assessment whole = RecordingAssessor.whole(recording, lookup.prefixes(), thresholdsOf(target));
         FindingPrinter printer = printer(whole, lookup);
         List<Finding> all = Stream.concat(whole.diagnosis().active().stream(), whole.diagnosis().ended().stream())
-                .sorted(Finding.MAX_IMPORTANT_FIRST)
+                .sorted(Finding.BY_IMPORTANCE)
                 .toList();
-        printer.printWhole(all);
+        printer.printRecordingFindings(all);
         warnIfUnobserved(whole, printer);
         return all.stream().anyMatch(finding -> finding.severity().isAtLeast(Severity.WARNING))
                 ? ExitCode.ALARM

@@ -20,7 +20,7 @@ final class DoctorReport {
         if (out.isJson()) {
             out.document(Printer.object(
                     "outcome",
-                    word(worst(diagnoses)),
+                    statusName(worst(diagnoses)),
                     "subjects",
                     diagnoses.stream().map(DoctorReport::object).toList()));
         } else {
@@ -46,10 +46,17 @@ final class DoctorReport {
 
     private static Object object(CheckResult step) {
         return Printer.object(
-                "step", step.name(), "verdict", word(step.verdict()), "detail", step.detail(), "advice", step.advice());
+                "step",
+                step.name(),
+                "verdict",
+                statusName(step.verdict()),
+                "detail",
+                step.detail(),
+                "advice",
+                step.advice());
     }
 
-    private static String word(CheckStatus verdict) {
+    private static String statusName(CheckStatus verdict) {
         return verdict.name().toLowerCase(Locale.ROOT);
     }
 

@@ -52,11 +52,13 @@ final class FailIfEvaluator {
         seenNanos = state.link().isLive() ? now.nanos() : seenNanos;
         notices.report(state.nodes());
         if (LinkProblem.isFinal(state.nodes()) || isUnseen(state, now)) {
-            return Optional.of(unseen(state));
+            return Optional.of(reportUnobservable(state));
         }
         boolean firstIsEnough = !timer.isLimited() && started > 0;
         boolean timeIsOver = timer.isOver(state.nodes(), now.nanos());
-        return firstIsEnough || timeIsOver || out.isClosed() ? Optional.of(over(state)) : Optional.empty();
+        return firstIsEnough || timeIsOver || out.isClosed()
+                ? Optional.of(exitCodeAtTimeLimit(state))
+                : Optional.empty();
     }
 
     /**
@@ -70,16 +72,16 @@ final class FailIfEvaluator {
                         >= (state.link().isReading() ? WatchTimer.SNAPSHOT_TIMEOUT_NANOS : UNOBSERVED_TIMEOUT_NANOS);
     }
 
-    private ExitCode unseen(ConsoleState state) {
+    private ExitCode reportUnobservable(ConsoleState state) {
         err.line("ticketing: The server cannot be observed: "
                 + LinkProblem.of(state.nodes()).orElse("It has not sent its keys yet.")
                 + " A threshold may have been exceeded in the meantime.");
         return ended(ExitCode.NO_CONNECTION);
     }
 
-    private ExitCode over(ConsoleState state) {
+    private ExitCode exitCodeAtTimeLimit(ConsoleState state) {
         boolean judged = state.link().isLive() || started > 0;
-        return judged ? ended(ExitCode.OK) : unseen(state);
+        return judged ? ended(ExitCode.OK) : reportUnobservable(state);
     }
 
     private ExitCode ended(ExitCode withoutAlarm) {

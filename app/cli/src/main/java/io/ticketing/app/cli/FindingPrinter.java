@@ -55,7 +55,7 @@ final class FindingPrinter {
     void printMoment(Function<Finding, List<String>> commands) {
         if (out.isJson()) {
             diagnosis.active().forEach(this::printJson);
-            diagnosis.ended().stream().sorted(Finding.MAX_IMPORTANT_FIRST).forEach(this::printJson);
+            diagnosis.ended().stream().sorted(Finding.BY_IMPORTANCE).forEach(this::printJson);
             return;
         }
         diagnosis.active().forEach(finding -> printText(finding, true, commands.apply(finding)));
@@ -72,7 +72,7 @@ final class FindingPrinter {
     }
 
     /** Prints these problems, which were diagnosed over a whole recording, in the given order. */
-    void printWhole(List<Finding> findings) {
+    void printRecordingFindings(List<Finding> findings) {
         if (out.isJson()) {
             findings.forEach(this::printJson);
             return;

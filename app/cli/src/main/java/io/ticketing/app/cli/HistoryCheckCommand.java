@@ -67,20 +67,20 @@ final class HistoryCheckCommand extends BaseCommand {
                         ExitCode.UNCHECKED,
                         "The check is incomplete. " + file
                                 + " contains no operations. Check that it is the right file.");
-            case Verdict.Possible possible -> possible(possible);
+            case Verdict.Possible possible -> reportPossible(possible);
             case Verdict.GaveUp gaveUp -> fail(ExitCode.UNCHECKED, "The check is incomplete. " + gaveUp.reason());
-            case Verdict.Broken broken -> broken(broken.violations(), origin(history));
+            case Verdict.Broken broken -> reportViolations(broken.violations(), origin(history));
         };
     }
 
-    private ExitCode possible(Verdict.Possible possible) {
+    private ExitCode reportPossible(Verdict.Possible possible) {
         textOut()
                 .line(Formats.counted(possible.operations(), "operation")
                         + ": a correct lock service could have given these replies.");
         return ExitCode.OK;
     }
 
-    private ExitCode broken(List<Violation> violations, long originNanos) {
+    private ExitCode reportViolations(List<Violation> violations, long originNanos) {
         textOut()
                 .line("No correct lock service could have given these replies. Violations: " + violations.size() + ".");
         violations.stream().limit(MAX_SHOWN).forEach(violation -> show(violation, originNanos));

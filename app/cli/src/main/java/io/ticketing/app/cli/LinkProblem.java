@@ -34,13 +34,13 @@ final class LinkProblem {
     private static Optional<String> of(Nodes nodes, MissingLeader missing) {
         return switch (missing) {
             case MissingLeader.Undecided _ -> Optional.empty();
-            case MissingLeader.Unreachable unreachable -> ofLeader(nodes, unreachable.leader());
+            case MissingLeader.Unreachable unreachable -> leaderProblem(nodes, unreachable.leader());
             case MissingLeader.NoneElected _, MissingLeader.NoMajority _, MissingLeader.Unrecorded _ ->
                 Optional.of(missing.problem().toString());
         };
     }
 
-    private static Optional<String> ofLeader(Nodes nodes, String leader) {
+    private static Optional<String> leaderProblem(Nodes nodes, String leader) {
         return nodes.all().stream()
                 .filter(node -> node.name().equals(leader))
                 .findFirst()

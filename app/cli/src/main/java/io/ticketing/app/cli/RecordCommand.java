@@ -71,7 +71,7 @@ final class RecordCommand extends BaseCommand {
         Target target = server.observedTarget();
         try (DeferredShutdown _ = DeferredShutdown.withGracePeriod(() -> isStopped = true)) {
             Recorder begun = begin();
-            warnOfOlderHalf();
+            warnIfRotatedFileExists();
             ExitCode code = recordInto(begun, target);
             if (isStopped) {
                 // A requested stop exits with the command's own code instead of 128 + the signal number.
@@ -96,7 +96,7 @@ final class RecordCommand extends BaseCommand {
      * Warns if FILE.1, the rotated part of an earlier recording, exists. This is not an error, because scripts may
      * delete only FILE before each run.
      */
-    private void warnOfOlderHalf() {
+    private void warnIfRotatedFileExists() {
         Path older = Recorder.rotatedPathOf(file);
         if (Files.exists(older)) {
             warn(older

@@ -21,7 +21,7 @@ final class RecordingFile {
 
     static ExitCode read(Path file, CommandPart command, Reader reader) {
         try (Recording recording = Recording.open(file)) {
-            warnOf(file, recording.defects(), command);
+            warnAboutDefects(file, recording.defects(), command);
             return reader.read(recording);
         } catch (NoSuchFileException missing) {
             throw command.usageError("There is no file " + missing.getFile() + ".");
@@ -37,7 +37,7 @@ final class RecordingFile {
         }
     }
 
-    static void warnOf(Path file, List<RecordingDefect> flaws, CommandPart command) {
+    static void warnAboutDefects(Path file, List<RecordingDefect> flaws, CommandPart command) {
         flaws.forEach(defect -> command.warn(file + ": " + defect.problem()));
     }
 }

@@ -108,16 +108,16 @@ final class ReplayCommand extends BaseCommand {
 
     private void compare(Recording recording, Path second) throws IOException {
         try (Comparison comparison = Comparison.open(file, second)) {
-            RecordingFile.warnOf(second, comparison.flawsOfSecond(), this);
+            RecordingFile.warnAboutDefects(second, comparison.defectsOfSecond(), this);
             if (at == null) {
-                compareWholes(comparison);
+                compareEntireRecordings(comparison);
             } else {
                 compareKeys(comparison, instant(recording, at) - recording.startNanos());
             }
         }
     }
 
-    private void compareWholes(Comparison comparison) {
+    private void compareEntireRecordings(Comparison comparison) {
         filter.warnWithoutTable("a comparison without --at");
         Stream.of(comparison.first(), comparison.second())
                 .filter(totals -> totals.leftOut() > 0)
@@ -135,7 +135,7 @@ final class ReplayCommand extends BaseCommand {
 
     private void compareKeys(Comparison comparison, long offsetNanos) {
         filter.warnWithoutOrder("a comparison");
-        comparison.filesWithoutDataAt(offsetNanos).forEach(this::warnOfUnseen);
+        comparison.filesWithoutDataAt(offsetNanos).forEach(this::warnOfMissingData);
         AlignedState then = comparison.stateAt(offsetNanos);
         List<KeyPair> keys = then.keys().stream()
                 .filter(key -> wanted.test(key.key()))
@@ -178,7 +178,7 @@ final class ReplayCommand extends BaseCommand {
         return new MomentArgument(time, this).in(recording);
     }
 
-    private void warnOfUnseen(Path recording) {
+    private void warnOfMissingData(Path recording) {
         warn(recording
                 + " has no data from the server at that time. The keys shown are the last ones recorded"
                 + " before it, if any.");
@@ -187,7 +187,7 @@ final class ReplayCommand extends BaseCommand {
     private void keys(Recording recording, long atNanos) {
         StoreSeeker seeker = new StoreSeeker(recording, 0);
         if (!seeker.isSeenAt(atNanos)) {
-            warnOfUnseen(file);
+            warnOfMissingData(file);
         }
         List<ReportedKey> keys = filter.apply(seeker.keysAt(atNanos).values().stream()
                 .filter(filter.subscribedAt(atNanos))

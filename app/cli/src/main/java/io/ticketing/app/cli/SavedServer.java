@@ -20,8 +20,8 @@ final class SavedServer {
     private final Target target;
     private final TokenStore tokenStore;
     private final Prompt prompt;
-    private final Function<String, RuntimeException> wrong;
-    private @Nullable Tokens kept;
+    private final Function<String, RuntimeException> usageError;
+    private @Nullable Tokens storedTokens;
 
     /** Asks the user for a secret. */
     @FunctionalInterface
@@ -42,15 +42,15 @@ final class SavedServer {
     /**
      * Creates the server for a profile.
      *
-     * @param wrong creates the exception to throw for an error message
+     * @param usageError creates the exception to throw for an error message
      */
-    SavedServer(Profile profile, TokenStore tokenStore, Prompt prompt, Function<String, RuntimeException> wrong) {
+    SavedServer(Profile profile, TokenStore tokenStore, Prompt prompt, Function<String, RuntimeException> usageError) {
         this.profile = profile;
         this.tokenStore = tokenStore;
         this.prompt = prompt;
-        this.wrong = wrong;
+        this.usageError = usageError;
         this.target = profile.target()
-                .orElseThrow(() -> wrong.apply(
+                .orElseThrow(() -> usageError.apply(
                         "The profile " + profile.name() + " has no valid addresses. Save it again in the console."));
     }
 
@@ -62,27 +62,27 @@ final class SavedServer {
     ClientToken clientToken() {
         return profile.tokens() == TokenStorage.ASKED
                 ? ClientToken.of(new String(ask("Client token of " + profile.name() + ":")))
-                : kept().client();
+                : storedTokens().client();
     }
 
     ObserverToken observerToken() {
         return profile.tokens() == TokenStorage.ASKED
                 ? ObserverToken.of(new String(ask("Observer token of " + profile.name() + ":")))
-                : kept().observer();
+                : storedTokens().observer();
     }
 
     private char[] ask(String question) {
         return prompt.secret(question)
-                .orElseThrow(() -> wrong.apply("The profile " + profile.name()
+                .orElseThrow(() -> usageError.apply("The profile " + profile.name()
                         + " asks for a secret, but there is no terminal to type it in. Set"
                         + " TICKETING_CLIENT_TOKEN and TICKETING_OBSERVER_TOKEN, or store the tokens in the keyring."));
     }
 
-    private Tokens kept() {
-        if (kept == null) {
-            kept = lookUp();
+    private Tokens storedTokens() {
+        if (storedTokens == null) {
+            storedTokens = lookUp();
         }
-        return kept;
+        return storedTokens;
     }
 
     private Tokens lookUp() {
@@ -100,7 +100,7 @@ final class SavedServer {
     }
 
     private RuntimeException noTokens(Problem problem) {
-        return wrong.apply("The tokens of " + profile.name() + " cannot be read. " + problem
+        return usageError.apply("The tokens of " + profile.name() + " cannot be read. " + problem
                 + " You can instead set TICKETING_CLIENT_TOKEN and TICKETING_OBSERVER_TOKEN.");
     }
 }

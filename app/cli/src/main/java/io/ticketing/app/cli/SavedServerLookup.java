@@ -26,7 +26,7 @@ final class SavedServerLookup {
         return profilesIfReadable()
                 .settingsFor(named)
                 .flatMap(Profile::target)
-                .map(saved -> like(saved, typed))
+                .map(saved -> applySavedSettings(saved, typed))
                 .orElse(typed);
     }
 
@@ -82,7 +82,7 @@ final class SavedServerLookup {
         }
     }
 
-    private static Target like(Target saved, Target typed) {
+    private static Target applySavedSettings(Target saved, Target typed) {
         return typed.observedAs(saved)
                 .with(typed.tls() instanceof ClientTls.Off ? saved.tls() : typed.tls())
                 .with(saved.wire())

@@ -26,9 +26,9 @@ final class ClassFileUpgrader {
     private static final String NOTICE =
             "Changed for Ticketing: the class files were raised from version 49 to 52 and given stack maps.\n";
 
-    private static final ClassFileVersion RAISED = ClassFileVersion.of(ClassFile.JAVA_8_VERSION, 0);
-    private static final ClassTransform RAISE =
-            (builder, element) -> builder.with(element instanceof ClassFileVersion ? RAISED : element);
+    private static final ClassFileVersion TARGET_VERSION = ClassFileVersion.of(ClassFile.JAVA_8_VERSION, 0);
+    private static final ClassTransform UPGRADE_VERSION =
+            (builder, element) -> builder.with(element instanceof ClassFileVersion ? TARGET_VERSION : element);
 
     private ClassFileUpgrader() {}
 
@@ -47,7 +47,8 @@ final class ClassFileUpgrader {
      */
     static void upgradeJar(Path jar) throws IOException {
         // Stack maps are generated only for method bodies that are rewritten.
-        ClassTransform transform = RAISE.andThen(ClassTransform.transformingMethodBodies(CodeTransform.ACCEPT_ALL));
+        ClassTransform transform =
+                UPGRADE_VERSION.andThen(ClassTransform.transformingMethodBodies(CodeTransform.ACCEPT_ALL));
         try (FileSystem inside = FileSystems.newFileSystem(jar)) {
             ClassFile format = ClassFile.of(
                     ClassFile.StackMapsOption.GENERATE_STACK_MAPS,

@@ -47,7 +47,7 @@ class StandardErrorLogTest {
     }
 
     @Test
-    void aConfigurationFileTakesItsPlace(@TempDir Path folder) throws Exception {
+    void aLogbackConfigurationFileReplacesTheDefaults(@TempDir Path folder) throws Exception {
         Path silent =
                 Files.writeString(folder.resolve("log.xml"), "<configuration><root level='OFF'/></configuration>");
 

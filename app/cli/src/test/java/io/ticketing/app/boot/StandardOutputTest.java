@@ -27,14 +27,14 @@ class StandardOutputTest {
     }
 
     @Test
-    void whatIsCutByAFullDiskDoesNotPassForWhole() {
+    void outputTruncatedByAFullDiskIsAFailure() {
         assertThat(codeAfter(0, "No space left on device")).isEqualTo(2);
         assertThat(errors.toString()).contains("No space left on device");
         assertThat(codeAfter(6, "No space left on device")).isEqualTo(6);
     }
 
     @Test
-    void aReaderThatHasReadEnoughIsNoFailure() throws IOException {
+    void aReaderThatClosesThePipeEarlyIsNotAFailure() throws IOException {
         Pipe pipe = Pipe.open();
         pipe.source().close();
         try (StandardOutput output = new StandardOutput(Channels.newOutputStream(pipe.sink()))) {

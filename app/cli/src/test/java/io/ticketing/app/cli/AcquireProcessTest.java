@@ -53,33 +53,33 @@ class AcquireProcessTest {
     }
 
     @Test
-    void toldToEndItKeepsTheLockUntilAStepHasEndedInOrder() throws Exception {
+    void onSigtermTheLockIsKeptUntilTheRunningStepHasCleanedUp() throws Exception {
         Files.writeString(
                 folder.resolve("step"),
                 "trap 'echo told; %s; echo tidied; exit' TERM; echo begun; %s".formatted(WORK, WORK));
         Process ticketing = guarding("sh step; echo second step").start();
-        awaitSaid("begun");
+        awaitOutput("begun");
 
         ticketing.destroy();
-        awaitSaid("told");
+        awaitOutput("told");
         finishWhileHeld();
 
         assertThat(exitOf(ticketing)).isEqualTo(143);
-        assertThat(said()).contains("tidied").doesNotContain("second step").endsWith("the lock is released.\n");
+        assertThat(output()).contains("tidied").doesNotContain("second step").endsWith("the lock is released.\n");
         assertThat(acquire()).isZero();
     }
 
     @Test
     @Tag("failures")
-    void aCommandThatNeedsLongToEndIsWaitedFor() throws Exception {
+    void aCommandThatIsSlowToExitIsAwaited() throws Exception {
         Process ticketing = guarding("trap 'sleep 12 && echo tidied; exit' TERM; echo begun; " + WORK)
                 .start();
-        awaitSaid("begun");
+        awaitOutput("begun");
 
         ticketing.destroy();
 
         assertThat(exitOf(ticketing)).isEqualTo(143);
-        assertThat(said()).contains("tidied");
+        assertThat(output()).contains("tidied");
         assertThat(acquire()).isZero();
     }
 
@@ -103,12 +103,12 @@ class AcquireProcessTest {
         assertThat(exitOf(ticketing)).isZero();
         assertThat(acquire()).isZero();
         Files.delete(folder.resolve("busy"));
-        awaitSaid("outlived");
+        awaitOutput("outlived");
     }
 
     @Test
     @Tag("clusters")
-    void toldToEndInTheQueueItRunsNothing() throws Exception {
+    void onSigtermWhileQueuedNothingIsRun() throws Exception {
         assertThat(acquire()).isZero();
         Process ticketing = guarding("echo begun").start();
         await().atMost(PATIENCE).until(() -> Files.exists(folder.resolve("ticketing/audit.jsonl")));
@@ -116,7 +116,7 @@ class AcquireProcessTest {
         ticketing.destroy();
 
         assertThat(exitOf(ticketing)).isEqualTo(143);
-        assertThat(said())
+        assertThat(output())
                 .doesNotContain("begun")
                 .endsWith("The command was interrupted while waiting for the lock.\n");
         assertThat(folder.resolve("ticketing/audit.jsonl")).content().contains("was interrupted");
@@ -144,14 +144,14 @@ class AcquireProcessTest {
                 HeldLock next = other.acquire("@k", PATIENCE, PATIENCE);
 
                 signal("CONT", ticketing);
-                awaitSaid("It is released unused.");
+                awaitOutput("It is released unused.");
                 awaitWaiter();
-                assertThat(said()).endsWith("It is released unused.\n");
+                assertThat(output()).endsWith("It is released unused.\n");
                 next.close();
 
                 assertThat(exitOf(ticketing)).isZero();
-                long token =
-                        Long.parseUnsignedLong(said().lines().toList().getLast().replace("token ", ""));
+                long token = Long.parseUnsignedLong(
+                        output().lines().toList().getLast().replace("token ", ""));
                 assertThat(token).isGreaterThan(next.fencingToken());
             } finally {
                 ticketing.destroyForcibly();
@@ -162,7 +162,7 @@ class AcquireProcessTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     @Tag("clusters")
-    void aGrantThatIsOnItsWayAtTheSignalIsReleased(boolean hasCommand) throws Exception {
+    void aGrantInFlightWhenTheSignalArrivesIsReleased(boolean hasCommand) throws Exception {
         try (Locks other = Locks.connect(address)) {
             HeldLock first = other.acquire("@k", PATIENCE, PATIENCE);
             ProcessBuilder builder = guarding("echo begun");
@@ -180,7 +180,7 @@ class AcquireProcessTest {
             first.close();
 
             assertThat(exitOf(ticketing)).isEqualTo(143);
-            assertThat(said()).doesNotContain("begun").contains("The grant that still arrived is released.");
+            assertThat(output()).doesNotContain("begun").contains("The grant that still arrived is released.");
             assertThat(acquire()).isZero();
         }
     }
@@ -193,7 +193,7 @@ class AcquireProcessTest {
         builder.environment().put("_JPACKAGE_LAUNCHER", "1");
 
         assertThat(exitOf(builder.start())).isZero();
-        assertThat(said()).endsWith("[@k][@@k][--][--help][][\"a b\"][${user.dir}][unset]");
+        assertThat(output()).endsWith("[@k][@@k][--][--help][][\"a b\"][${user.dir}][unset]");
         assertThat(folder.resolve("ticketing/audit.jsonl")).content().contains("\"@k\"");
     }
 
@@ -202,7 +202,7 @@ class AcquireProcessTest {
     void withoutAHomeFolderTheCommandRunsAndNothingIsWritten() throws Exception {
         assertThat(exitOf(withoutHome(guarding("echo begun")))).isZero();
 
-        assertThat(said()).contains("begun", "no home folder. Set HOME.");
+        assertThat(output()).contains("begun", "no home folder. Set HOME.");
         assertThat(folder.toFile().list()).containsExactlyInAnyOrder("busy", "said");
     }
 
@@ -245,7 +245,7 @@ class AcquireProcessTest {
     }
 
     private void finishWhileHeld() throws IOException {
-        awaitSaid("The lock is kept");
+        awaitOutput("The lock is kept");
         assertThat(acquire()).isEqualTo(ExitCode.TIMED_OUT.number());
         Files.delete(folder.resolve("busy"));
     }
@@ -263,11 +263,11 @@ class AcquireProcessTest {
         return process.exitValue();
     }
 
-    private String said() throws IOException {
+    private String output() throws IOException {
         return Files.readString(folder.resolve("said"));
     }
 
-    private void awaitSaid(String words) {
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(said()).contains(words));
+    private void awaitOutput(String words) {
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(output()).contains(words));
     }
 }

@@ -28,10 +28,10 @@ class AuditedCommandsTest {
     private final TicketingServer server = Servers.start();
 
     private final String key = "audited:" + UUID.randomUUID();
-    private final StringWriter said = new StringWriter();
+    private final StringWriter output = new StringWriter();
 
     @Test
-    void whatTheCommandLineAsksForStandsInTheAuditFileBeforeAndAfter() throws IOException {
+    void aRequestIsAuditedBeforeAndAfterItIsSent() throws IOException {
         run("acquire", key, "--wait", "60");
         run("release", key, "1");
         run("acquire", key, "--wait", "60");
@@ -56,7 +56,7 @@ class AuditedCommandsTest {
     }
 
     @Test
-    void aForceReleaseThatHitsNobodyIsWrittenAsWell() throws IOException {
+    void aForceReleaseThatReleasesNothingIsAuditedToo() throws IOException {
         run("acquire", key, "--wait", "60");
         run("force-release", key, "--yes", "--token", "99");
 
@@ -67,13 +67,13 @@ class AuditedCommandsTest {
     }
 
     @Test
-    void aSavedServerIsWrittenByItsName() throws IOException {
+    void aSavedServerIsAuditedByItsName() throws IOException {
         SettingsFile settings = SettingsFile.ofCurrentUser().orElseThrow();
         Target saved = Target.at(server.addresses().getFirst().address()).named("orders");
         assertThat(settings.save(Settings.DEFAULT.with(
                         Profiles.NONE.with(Profile.of(saved, "", ProfileMarks.NONE, TokenStorage.NONE)))))
                 .isEmpty();
-        PrintWriter out = new PrintWriter(said, true);
+        PrintWriter out = new PrintWriter(output, true);
         try {
             CommandLines.run(out, out, "acquire", key, "--profile", "orders");
         } finally {
@@ -96,7 +96,7 @@ class AuditedCommandsTest {
     }
 
     private void run(String... command) {
-        PrintWriter out = new PrintWriter(said, true);
+        PrintWriter out = new PrintWriter(output, true);
         Stream<String> there = Stream.of(
                 "--server",
                 address(),

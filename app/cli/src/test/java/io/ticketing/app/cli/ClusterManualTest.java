@@ -78,7 +78,7 @@ final class ClusterManualTest {
     }
 
     @Test
-    void aNodeThatLostItsDataIsJustStarted() throws IOException {
+    void aNodeThatLostItsDataOnlyNeedsToBeStarted() throws IOException {
         startWithALock();
         locks.keepTaking();
         follow("A node that lost its data", 0);
@@ -98,23 +98,23 @@ final class ClusterManualTest {
 
         // The leader is now this node's replacement, which the old node has never heard of.
         shell.run("cluster_peers=$before start 5227 || true");
-        assertEnds(5227, "This node was replaced");
+        assertFailsWith(5227, "This node was replaced");
     }
 
     @Test
-    void aClusterGrowsToFiveAndShrinksToThreeThoughItsLeaderGoes() throws IOException {
+    void aClusterGrowsToFiveAndShrinksToThreeEvenIfItsLeaderIsRemoved() throws IOException {
         startWithALock();
         locks.keepTaking();
         follow("Growing from 3 to 5", 0);
         assertMembersAndLetTheLastLead(5);
         follow("Shrinking from 5 to 3", 0);
-        assertEnds(5228, "removed from its cluster");
-        assertEnds(5229, "removed from its cluster");
+        assertFailsWith(5228, "removed from its cluster");
+        assertFailsWith(5229, "removed from its cluster");
         assertThreeMembersWithAllLocks();
     }
 
     @Test
-    void aLostMajorityIsRecoveredFromTheNodeThatKnowsMost() throws IOException {
+    void aLostMajorityIsRecoveredFromTheMostUpToDateNode() throws IOException {
         startWithALock();
         shell.run("stop 5226");
         locks.take();
@@ -149,7 +149,7 @@ final class ClusterManualTest {
     }
 
     @Test
-    void theFirstReleaseIsUpgradedAndBroughtBackWhileNodesOfEitherLead() throws Exception {
+    void theFirstReleaseIsUpgradedAndRolledBackWhileNodesOfEitherVersionLead() throws Exception {
         useTheFirstRelease();
         startWithALock();
         assertThat(locks.take()).isLessThan(ABOVE_COUNTED_TOKENS);
@@ -207,7 +207,7 @@ final class ClusterManualTest {
         }
     }
 
-    private void assertEnds(int node, String words) throws IOException {
+    private void assertFailsWith(int node, String words) throws IOException {
         assertThat(shell.run("wait $(cat " + node + ".pid) || cat " + node + ".out"))
                 .contains(words);
     }

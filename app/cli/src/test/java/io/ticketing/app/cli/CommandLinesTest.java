@@ -65,14 +65,14 @@ class CommandLinesTest {
                 "drill --keys 0",
                 "drill --seconds 0"
             })
-    void anImpossibleClusterOrDrillIsAWrongFlagAndNotABug(String line) {
+    void anImpossibleClusterOrDrillIsAUsageErrorAndNotABug(String line) {
         assertThat(run(out, line.split(" "))).isEqualTo(ExitCode.USAGE.number());
         assertThat(err.toString()).startsWith("ticketing: ").contains(", not ").hasLineCount(1);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"sigkill", "pause", "cut-peers"})
-    void aDrillDoesNothingButAskForATransferToNodesThatAreNotItsOwn(String fault) {
+    void aDrillOnAnAttachedClusterRefusesFaultsOtherThanATransfer(String fault) {
         assertThat(run(out, "drill", "--attach", "127.0.0.1:1,127.0.0.1:2,127.0.0.1:3", "--fault", fault))
                 .isEqualTo(ExitCode.USAGE.number());
         assertThat(err.toString())
@@ -81,13 +81,13 @@ class CommandLinesTest {
     }
 
     @Test
-    void aFaultThatIsNoneIsNamedWithThoseThatAre() {
+    void anUnknownFaultIsReportedWithTheValidOnes() {
         assertThat(run(out, "drill", "--fault", "fire")).isEqualTo(ExitCode.USAGE.number());
         assertThat(err.toString()).contains("There is no fault fire", "cut-peers", "by-hand");
     }
 
     @Test
-    void acquirePrintsTheTokenAndReleaseTakesIt() {
+    void acquirePrintsTheTokenAndReleaseAcceptsIt() {
         assertThat(onServer("acquire", "order:42")).isZero();
         String token = out.toString().strip();
         assertThat(token).isEqualTo("1");
@@ -98,14 +98,14 @@ class CommandLinesTest {
     }
 
     @Test
-    void aHeldKeyTimesOutWithThree() {
+    void aHeldKeyTimesOutWithExitCode3() {
         onServer("acquire", "order:42");
 
         assertThat(onServer("acquire", "order:42")).isEqualTo(ExitCode.TIMED_OUT.number());
     }
 
     @Test
-    void aFullServerIsBusyWithFour() {
+    void aFullServerIsBusyWithExitCode4() {
         onServer("acquire", "a");
         onServer("acquire", "b");
         onServer("acquire", "c");
@@ -114,7 +114,7 @@ class CommandLinesTest {
     }
 
     @Test
-    void aTimedRecordingThatNeverReachedItsServerIsNoConnection(@TempDir Path empty) {
+    void aTimedRecordingThatNeverReachedItsServerExitsWithNoConnection(@TempDir Path empty) {
         leaveClosedPorts();
 
         assertThat(onServer(
@@ -124,7 +124,7 @@ class CommandLinesTest {
     }
 
     @Test
-    void aRecordingSaysWhichEarlierFileItWillReplace(@TempDir Path recordings) throws IOException {
+    void aRecordingNamesTheEarlierFileThatItWillReplace(@TempDir Path recordings) throws IOException {
         Path older = Files.writeString(recordings.resolve("monday.rec.1"), "of last week");
         leaveClosedPorts();
 
@@ -135,7 +135,7 @@ class CommandLinesTest {
     }
 
     @Test
-    void aServerThatIsNotThereIsNoConnection() {
+    void anUnreachableServerExitsWithNoConnection() {
         leaveClosedPorts();
 
         assertThat(onServer("acquire", "order:42")).isEqualTo(ExitCode.NO_CONNECTION.number());
@@ -144,7 +144,7 @@ class CommandLinesTest {
     }
 
     @Test
-    void keysShowsWhatIsHeldEscapedAndAsJsonExact() {
+    void keysPrintsHeldKeysEscapedAsTextAndExactAsJson() {
         onServer("acquire", "tab\there", "--owner", "0xff");
         out.getBuffer().setLength(0);
         assertThat(onServer("keys")).isZero();
@@ -160,7 +160,7 @@ class CommandLinesTest {
     }
 
     @Test
-    void aLongKeyIsPrintedWhole() {
+    void aLongKeyIsPrintedInFull() {
         String key = "eu-west/payments/settlement/".repeat(4) + "customer-1002";
         onServer("acquire", key);
 
@@ -207,7 +207,7 @@ class CommandLinesTest {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The test runs a POSIX command.")
-    void aCommandThatFailsIsNineAndItsLockIsReleased() {
+    void aFailingCommandExitsWithCode9AndItsLockIsReleased() {
         assertThat(onServer("acquire", "k", "--", "false")).isEqualTo(ExitCode.COMMAND_FAILED.number());
         assertThat(err.toString()).contains("false exited with code 1");
         assertThat(onServer("acquire", "k", "--", "/no/such/command")).isEqualTo(ExitCode.USAGE.number());
@@ -216,7 +216,7 @@ class CommandLinesTest {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The test runs a POSIX command.")
-    void aCommandThatOutlivesItsLeaseIsWarnedAboutAndEndsNotCurrentIfAnotherGotTheLock(@TempDir Path folder)
+    void aCommandThatOutlivesItsLeaseWarnsAndExitsWithNotCurrentIfAnotherGotTheLock(@TempDir Path folder)
             throws IOException {
         Path busy = Files.createFile(folder.resolve("busy"));
         String work = "while [ -e '" + busy + "' ]; do sleep 0.1; done";
@@ -234,14 +234,14 @@ class CommandLinesTest {
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The test runs a POSIX command.")
-    void whatACommandPrintsIsAllThatIsPrinted() {
+    void onlyTheGuardedCommandsOutputIsPrinted() {
         onServer("acquire", "k", "--", "true");
 
         assertThat(out.toString()).isEmpty();
     }
 
     @Test
-    void aForceReleaseOfAnotherTokenThanTheHoldersIsNotEvenAsked() {
+    void aForceReleaseWithAStaleTokenFailsWithoutAskingForConfirmation() {
         onServer("acquire", "k");
 
         assertThat(onServer("force-release", "k", "--token", "99")).isEqualTo(ExitCode.NOT_CURRENT.number());
@@ -249,7 +249,7 @@ class CommandLinesTest {
     }
 
     @Test
-    void aForceReleaseNeverHitsAnotherHolderThanTheOneSeen() {
+    void aForceReleaseNeverReleasesAHolderOtherThanTheOneSeen() {
         onServer("acquire", "k");
 
         assertThat(onServer("force-release", "k", "--yes", "--token", "99")).isEqualTo(ExitCode.NOT_CURRENT.number());
@@ -306,7 +306,7 @@ class CommandLinesTest {
     }
 
     @Test
-    void keysAreATableForSpreadsheets() {
+    void keysCanBePrintedAsCsv() {
         onServer("acquire", "=1+1", "--lease", "60");
         out.getBuffer().setLength(0);
         assertThat(onServer("keys", "--csv")).isZero();
@@ -332,7 +332,7 @@ class CommandLinesTest {
 
     @Test
     @Tag("slow")
-    void whatWasRecordedIsReadWithoutTheServer(@TempDir Path folder) {
+    void aRecordingIsReadWithoutTheServer(@TempDir Path folder) {
         String file = folder.resolve("a.rec").toString();
         onServer("acquire", "recorded");
         CompletableFuture<Integer> recording =
@@ -404,7 +404,7 @@ class CommandLinesTest {
                 "serve --listen 0.3=0.0.0.0:0",
                 "serve --config /no/such/file.yaml",
             })
-    void aWrongCommandLineIsOneLineAndTwo(String line) {
+    void aWrongCommandLinePrintsOneLineAndExitsWithCode2(String line) {
         List<String> arguments = new ArrayList<>(line.isEmpty() ? List.of() : List.of(line.split(" ")));
         // A tilde represents a space that would be quoted in a shell.
         arguments.replaceAll(argument -> argument.replace('~', ' '));
@@ -418,7 +418,7 @@ class CommandLinesTest {
     }
 
     @Test
-    void aPortInUseIsOneLineAndTwo() throws Exception {
+    void aPortInUsePrintsOneLineAndExitsWithCode2() throws Exception {
         try (ServerSocket taken = new ServerSocket(0)) {
             int code = run(out, "serve", "--listen", "0.3=127.0.0.1:" + taken.getLocalPort(), "--observer", "off");
 

@@ -26,7 +26,7 @@ class ConsoleExamplesTest extends ExampleFixture {
 
     @ParameterizedTest
     @MethodSource("examples")
-    void aWindowOpensOnWhatIsNamed(Example example) throws Exception {
+    void eachExampleOpensAWindowOnItsTarget(Example example) throws Exception {
         shell.needs("xwininfo");
         try (ExampleNodes nodes = new ExampleNodes(directory)) {
             example.arguments().stream().map(nodes::localized).forEach(arguments::add);
@@ -59,7 +59,7 @@ class ConsoleExamplesTest extends ExampleFixture {
     }
 
     @Test
-    void withoutADisplayThatIsSaid() throws Exception {
+    void aMissingDisplayIsReported() throws Exception {
         assertThat(shell.run("unset DISPLAY; ticketing console"))
                 .startsWith("ticketing: The console cannot open, because there is no display.");
     }

@@ -29,7 +29,7 @@ class DemoCommandTest {
     }
 
     @Test
-    void wantsThePortThatClientsUseByDefault() {
+    void defaultsToThePortThatClientsUseByDefault() {
         int port = CommandLines.describe()
                 .parseArgs("demo")
                 .subcommand()
@@ -41,7 +41,7 @@ class DemoCommandTest {
     }
 
     @Test
-    void listensOnThePortWhereItIsFreeAndSaysSo() throws IOException {
+    void listensOnThePortIfItIsFreeAndPrintsIt() throws IOException {
         int port = FreePorts.offsetFor(List.of(0, 1, 100));
 
         assertThat(run("demo --terminal --seconds 1 --port " + port)).isZero();
@@ -51,7 +51,7 @@ class DemoCommandTest {
     }
 
     @Test
-    void wire04MovesAloneWhereItsPortIsTakenAndHasTheSameKeys() throws IOException {
+    void onlyWire04MovesIfItsPortIsTakenAndItServesTheSameKeys() throws IOException {
         int port = FreePorts.offsetFor(List.of(0, 1, 100));
         try (ServerSocket _ = new ServerSocket(port + 1, 5, InetAddress.getLoopbackAddress());
                 Sandbox sandbox = new EmbeddedSandbox(_ -> () -> {}, port, announced::add)) {
@@ -69,7 +69,7 @@ class DemoCommandTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 100})
-    void takesFreePortsWhereEitherIsTakenAndNamesACommandThatReachesIt(int offset) throws IOException {
+    void usesFreePortsIfEitherIsTakenAndPrintsACommandToConnect(int offset) throws IOException {
         int port = FreePorts.offsetFor(List.of(0, 100));
         try (ServerSocket _ = new ServerSocket(port + offset, 5, InetAddress.getLoopbackAddress());
                 Sandbox sandbox = new EmbeddedSandbox(_ -> () -> {}, port, announced::add)) {
@@ -89,7 +89,7 @@ class DemoCommandTest {
     }
 
     @Test
-    void anUnknownStoryIsAnsweredWithThoseThereAre() {
+    void anUnknownStoryIsReportedWithTheAvailableOnes() {
         assertThat(run("demo --terminal --story refunds")).isEqualTo(2);
         assertThat(out.toString()).containsIgnoringCase("payments");
     }
@@ -102,7 +102,7 @@ class DemoCommandTest {
     }
 
     @Test
-    void refusesAPortWithoutRoomForObservers() {
+    void refusesAPortTooHighToLeaveAnObserverPort() {
         assertThat(run("demo --terminal --port 65436")).isEqualTo(2);
         assertThat(out.toString()).contains("--port must be from 0 to 65435");
     }

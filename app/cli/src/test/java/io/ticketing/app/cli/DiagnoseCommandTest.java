@@ -90,14 +90,14 @@ class DiagnoseCommandTest {
     }
 
     @Test
-    void theTextSaysWhatToDoAndCoversTheWholeRecordingWithItsGap() {
+    void theTextGivesAdviceAndCoversTheWholeRecordingWithItsGap() {
         assertThat(new RunningCommand("diagnose", file).assertExitCode(12).out())
                 .startsWith("CRITICAL  Lease overrun")
                 .contains("What to do: Ask for a lease of at least", "covers the 3 h since", "10 min 05 s of that");
     }
 
     @Test
-    void aFindingThatStandsAtTheMomentHasNoEnd() {
+    void aFindingThatIsActiveAtTheMomentHasNoEnd() {
         assertThat(new RunningCommand("diagnose", file, "--at", "+60", "--json")
                         .assertExitCode(12)
                         .out())
@@ -126,7 +126,7 @@ class DiagnoseCommandTest {
     }
 
     @Test
-    void aMomentOutsideOfTheRecordingIsAWrongArgument() {
+    void aMomentOutsideTheRecordingIsAUsageError() {
         assertThat(new RunningCommand("diagnose", file, "--at", "+4h")
                         .assertExitCode(2)
                         .err())

@@ -52,7 +52,7 @@ class DiagnoseServerTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void whatHappenedBeforeTheCommandStartedIsFound(boolean keepsHistory) {
+    void problemsFromBeforeTheCommandStartedAreFound(boolean keepsHistory) {
         try (TicketingServer server = start(keepsHistory ? "16" : "0")) {
             overrunALease(server);
 

@@ -38,7 +38,7 @@ class DoctorCommandTest {
     }
 
     @Test
-    void aSoundServerEndsWithZeroAndALineForEachStep() {
+    void aHealthyServerExitsWithCode0AndPrintsALineForEachStep() {
         assertThat(run("doctor", address(), "--timeout", "60", "--observer", observer()))
                 .isZero();
         assertThat(out.toString())
@@ -63,13 +63,13 @@ class DoctorCommandTest {
     }
 
     @Test
-    void aStepThatFailedEndsWithSixAndSaysWhatToDo() {
+    void aFailedStepExitsWithCode6AndPrintsAdvice() {
         assertThat(run("doctor", TestPorts.next().toString())).isEqualTo(ExitCode.NO_CONNECTION.number());
         assertThat(out.toString()).contains("FAIL connection").contains("-> Start the server there");
     }
 
     @Test
-    void anAddressThatCannotBeOneEndsWithTwo() {
+    void anInvalidAddressExitsWithCode2() {
         assertThat(run("doctor", "127.0.0.1:70000")).isEqualTo(ExitCode.USAGE.number());
         assertThat(out.toString()).contains("A port must be 0 to 65535, not 70000.");
     }
@@ -86,7 +86,7 @@ class DoctorCommandTest {
     }
 
     @Test
-    void observersAndTimesMustFit() {
+    void aWrongNumberOfObserversOrAZeroTimeoutIsAUsageError() {
         assertThat(run("doctor", "a:1,b:2", "--observer", "a:3")).isEqualTo(ExitCode.USAGE.number());
         assertThat(run("doctor", address(), "--timeout", "0")).isEqualTo(ExitCode.USAGE.number());
         assertThat(out.toString()).isEmpty();

@@ -20,7 +20,7 @@ class DrillCommandTest {
      */
     @Test
     @Tag("clusters")
-    void aDrillThatKillsANodeEndsOnTwoCoresAndIsKeptForTheConsole(@TempDir Path folder) throws Exception {
+    void aDrillThatKillsANodeFinishesOnTwoCoresAndIsSavedForTheConsole(@TempDir Path folder) throws Exception {
         int port = FreePorts.planOn(WireVersion.V0_4, folder).client(0).port();
 
         String output = new Shell(folder)

@@ -48,7 +48,7 @@ abstract class ExampleFixture {
     TlsFiles tls;
 
     @BeforeEach
-    void furnishTheFolder() throws Exception {
+    void prepareDirectory() throws Exception {
         shell = new Shell(directory);
         shell.program("backup.sh", "test -n \"$TICKETING_FENCING_TOKEN\"");
         X509Bundle bundle = new CertificateBuilder()
@@ -85,7 +85,7 @@ abstract class ExampleFixture {
                 nanos.set(TimeUnit.SECONDS.toNanos(20));
                 recorder.accept(
                         target.observer(),
-                        Observations.tells(Observations.granted(Key.of("order:42"), 1, 0, 1, nanos.get())));
+                        Observations.eventsSignal(Observations.granted(Key.of("order:42"), 1, 0, 1, nanos.get())));
             }
         }
     }
@@ -119,7 +119,7 @@ abstract class ExampleFixture {
         return arguments.stream().collect(Collectors.joining("' '", "ticketing '", "'"));
     }
 
-    void assertEndsWell(String before) throws Exception {
+    void assertSucceeds(String before) throws Exception {
         assertThat(shell.run("export TZ=Europe/Berlin; " + before + line() + "; echo ended with $?"))
                 .endsWith("ended with 0\n");
     }

@@ -72,7 +72,7 @@ class ExamplesTest extends ExampleFixture {
     @ParameterizedTest
     @MethodSource("clients")
     @Execution(ExecutionMode.CONCURRENT)
-    void thoseThatTalkToAServerEndWell(Example example) throws Exception {
+    void examplesThatConnectToAServerSucceed(Example example) throws Exception {
         arguments.addAll(example.arguments());
         replace("--tls-ca", "cert.pem");
         try (TicketingServer server =
@@ -88,7 +88,7 @@ class ExamplesTest extends ExampleFixture {
                 case "release", "force-release" -> holdItsKey(target);
                 default -> {}
             }
-            assertEndsWell("echo yes | ");
+            assertSucceeds("echo yes | ");
         }
     }
 
@@ -120,7 +120,7 @@ class ExamplesTest extends ExampleFixture {
     @ParameterizedTest
     @MethodSource("offline")
     @Execution(ExecutionMode.CONCURRENT)
-    void thoseThatReadFilesEndWell(Example example) throws Exception {
+    void examplesThatReadFilesSucceed(Example example) throws Exception {
         arguments.addAll(example.arguments());
         try (TicketingServer server = start(ServerConfig.sandbox())) {
             Target target = targetOf(server);
@@ -135,7 +135,7 @@ class ExamplesTest extends ExampleFixture {
                 default -> {}
             }
 
-            assertEndsWell("");
+            assertSucceeds("");
         }
     }
 
@@ -143,7 +143,7 @@ class ExamplesTest extends ExampleFixture {
     @MethodSource("servers")
     @Execution(ExecutionMode.CONCURRENT)
     @ResourceLock("SERVER_PORT")
-    void thoseThatServeStartAndStop(Example example) throws Exception {
+    void examplesThatServeStartAndStop(Example example) throws Exception {
         arguments.addAll(example.arguments());
         int port = SERVER_PORT;
         String variables = example.variables() + "socket_bind=127.0.0.1 server_port=" + port + " ";
@@ -154,12 +154,12 @@ class ExamplesTest extends ExampleFixture {
         if (example.command().equals("demo")) {
             set("--port", Integer.toString(port));
             set("--seconds", "1");
-            assertEndsWell("");
+            assertSucceeds("");
         } else if (example.command().equals("cluster")) {
             set("--port", Integer.toString(port));
             assertServes("", port);
         } else if (arguments.contains("--check")) {
-            assertEndsWell(variables);
+            assertSucceeds(variables);
         } else {
             assertServes(variables, port);
         }
@@ -184,13 +184,13 @@ class ExamplesTest extends ExampleFixture {
     @MethodSource("drills")
     @Execution(ExecutionMode.CONCURRENT)
     @ResourceLock("DRILL_PORT")
-    void drillsEndWellAndTheirHistoryCanBeChecked(Example example) throws Exception {
+    void drillExamplesSucceedAndTheirHistoryCanBeChecked(Example example) throws Exception {
         arguments.addAll(example.arguments());
         set("--port", Integer.toString(DRILL_PORT));
         set("--workers", "4");
         set("--seconds", "2");
         replace("--repeat", "2");
-        assertEndsWell("");
+        assertSucceeds("");
 
         for (Example check : of(Set.of("history"))
                 .filter(other -> other.source().equals(example.source()))

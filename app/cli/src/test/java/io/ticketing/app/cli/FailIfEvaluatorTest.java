@@ -16,7 +16,7 @@ class FailIfEvaluatorTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
 
-    private FailIfEvaluator judge(int seconds, boolean json, String... thresholds) {
+    private FailIfEvaluator newEvaluator(int seconds, boolean json, String... thresholds) {
         return new FailIfEvaluator(
                 Thresholds.of(thresholds),
                 server.monitor,
@@ -38,8 +38,8 @@ class FailIfEvaluatorTest {
     }
 
     @Test
-    void nothingInTheTimeGivenIsZero() {
-        FailIfEvaluator judge = judge(60, false, "waiters>1");
+    void noAlarmWithinTheTimeLimitExitsWithCode0() {
+        FailIfEvaluator judge = newEvaluator(60, false, "waiters>1");
         server.single(server.waitedFor("k", 1));
         assertThat(steps(judge, 59.75)).isEmpty();
         assertThat(steps(judge, 0.25)).contains(ExitCode.OK);
@@ -48,8 +48,8 @@ class FailIfEvaluatorTest {
     }
 
     @Test
-    void withoutATimeItEndsAtTheFirstAlarm() {
-        FailIfEvaluator judge = judge(0, false, "waiters>1");
+    void withoutATimeLimitItExitsAtTheFirstAlarm() {
+        FailIfEvaluator judge = newEvaluator(0, false, "waiters>1");
         server.single();
         assertThat(steps(judge, 3_600)).isEmpty();
         server.change(server.waitedFor("k", 2));
@@ -58,8 +58,8 @@ class FailIfEvaluatorTest {
     }
 
     @Test
-    void withATimeEachStartAndEndIsPrintedAndTheEndIsTwelve() {
-        FailIfEvaluator judge = judge(60, false, "waiters>1");
+    void withATimeLimitEachAlarmStartAndEndIsPrintedAndItExitsWithCode12() {
+        FailIfEvaluator judge = newEvaluator(60, false, "waiters>1");
         server.single(server.waitedFor("k", 2));
         steps(judge, 2);
         server.change(server.waitedFor("k", 0));
@@ -72,8 +72,8 @@ class FailIfEvaluatorTest {
     }
 
     @Test
-    void asJsonEachIsAnObjectWithPlainFields() {
-        FailIfEvaluator judge = judge(60, true, "wait>5s", "node-down");
+    void asJsonEachAlarmIsAnObjectWithPlainFields() {
+        FailIfEvaluator judge = newEvaluator(60, true, "wait>5s", "node-down");
         server.single(server.waitedFor("k", 1));
         steps(judge, 6);
         server.gone("k");
@@ -92,8 +92,8 @@ class FailIfEvaluatorTest {
     }
 
     @Test
-    void aServerThatCannotBeReachedIsSix() {
-        FailIfEvaluator judge = judge(0, false, "waiters>1");
+    void anUnreachableServerExitsWithCode6() {
+        FailIfEvaluator judge = newEvaluator(0, false, "waiters>1");
         server.unreachable();
         assertThat(steps(judge, 60)).contains(ExitCode.NO_CONNECTION);
         assertThat(server.now).isEqualTo(110 * SECOND);
@@ -102,8 +102,8 @@ class FailIfEvaluatorTest {
     }
 
     @Test
-    void ofATimeInWhichNothingWasSeenAtTheEndNothingIsClaimed() {
-        FailIfEvaluator judge = judge(5, false, "waiters>1");
+    void aServerThatIsLostWhenTheTimeEndsExitsWithNoConnection() {
+        FailIfEvaluator judge = newEvaluator(5, false, "waiters>1");
         server.single();
         steps(judge, 3);
         server.lose();
@@ -111,8 +111,8 @@ class FailIfEvaluatorTest {
     }
 
     @Test
-    void aServerThatComesBackWithinTenSecondsIsWatchedOn() {
-        FailIfEvaluator judge = judge(60, false, "waiters>1");
+    void watchingContinuesIfTheServerReturnsWithinTenSeconds() {
+        FailIfEvaluator judge = newEvaluator(60, false, "waiters>1");
         server.single();
         server.lose();
         assertThat(steps(judge, 9)).isEmpty();
@@ -122,8 +122,8 @@ class FailIfEvaluatorTest {
     }
 
     @Test
-    void anAlarmCountsMoreThanALossAfterIt() {
-        FailIfEvaluator judge = judge(60, false, "waiters>1");
+    void anAlarmTakesPrecedenceOverALaterConnectionLoss() {
+        FailIfEvaluator judge = newEvaluator(60, false, "waiters>1");
         server.single(server.waitedFor("k", 2));
         steps(judge, 1);
         server.lose();
@@ -132,15 +132,15 @@ class FailIfEvaluatorTest {
 
     @Test
     void whereNodesAreWatchedAServerThatIsDownIsAnAlarm() {
-        FailIfEvaluator judge = judge(0, false, "node-down");
+        FailIfEvaluator judge = newEvaluator(0, false, "node-down");
         server.unreachable();
         assertThat(steps(judge, 60)).contains(ExitCode.ALARM);
         assertThat(out.toString()).contains("\tstarted\tnode-down\t10.0.3.1:5225\tnot seen for 3.3 s");
     }
 
     @Test
-    void aRefusalIsSixAtOnceWhateverIsWatched() {
-        FailIfEvaluator judge = judge(0, false, "node-down");
+    void aRefusalExitsWithCode6AtOnceWhateverIsWatched() {
+        FailIfEvaluator judge = newEvaluator(0, false, "node-down");
         server.refuse();
         assertThat(steps(judge, 0)).contains(ExitCode.NO_CONNECTION);
         assertThat(err.toString()).contains("The token is wrong.");
@@ -148,7 +148,7 @@ class FailIfEvaluatorTest {
 
     @Test
     void oneNodeOfAClusterThatIsDownIsNoLossOfTheCluster() {
-        FailIfEvaluator judge = judge(60, false, "waiters>1");
+        FailIfEvaluator judge = newEvaluator(60, false, "waiters>1");
         server.cluster();
         server.loseNode(2);
         assertThat(steps(judge, 61)).contains(ExitCode.OK);
@@ -156,7 +156,7 @@ class FailIfEvaluatorTest {
 
     @Test
     void aClusterWithoutALeaderCannotBeWatched() {
-        FailIfEvaluator judge = judge(60, false, "waiters>1");
+        FailIfEvaluator judge = newEvaluator(60, false, "waiters>1");
         server.cluster();
         server.loseNode(0);
         assertThat(steps(judge, 61)).contains(ExitCode.NO_CONNECTION);
@@ -164,8 +164,8 @@ class FailIfEvaluatorTest {
     }
 
     @Test
-    void eventsThatWereNotSeenAreTold() {
-        FailIfEvaluator judge = judge(2, false, "expiries>1/min");
+    void missedEventsAreReported() {
+        FailIfEvaluator judge = newEvaluator(2, false, "expiries>1/min");
         server.single();
         server.script().granted(1, 5, "k");
         server.seen(0);
@@ -176,8 +176,8 @@ class FailIfEvaluatorTest {
     }
 
     @Test
-    void theTimeBeginsWhenTheKeysAreRead() {
-        FailIfEvaluator judge = judge(2, false, "waiters>1");
+    void theTimeLimitStartsWhenTheKeysAreRead() {
+        FailIfEvaluator judge = newEvaluator(2, false, "waiters>1");
         server.chosen();
         assertThat(steps(judge, 5)).isEmpty();
         server.welcomes();
@@ -190,8 +190,8 @@ class FailIfEvaluatorTest {
     }
 
     @Test
-    void theTimeAlsoBeginsWhenTheServerIsFoundUnreachable() {
-        FailIfEvaluator judge = judge(2, false, "waiters>1");
+    void theTimeLimitAlsoStartsWhenTheServerIsFoundUnreachable() {
+        FailIfEvaluator judge = newEvaluator(2, false, "waiters>1");
         server.unreachable();
 
         assertThat(steps(judge, 2)).contains(ExitCode.NO_CONNECTION);
@@ -199,7 +199,7 @@ class FailIfEvaluatorTest {
 
     @Test
     void keysThatNeverComeAreAwaitedForAMinute() {
-        FailIfEvaluator judge = judge(2, false, "node-down");
+        FailIfEvaluator judge = newEvaluator(2, false, "node-down");
         server.chosen().welcomes();
 
         assertThat(steps(judge, 61)).isEmpty();

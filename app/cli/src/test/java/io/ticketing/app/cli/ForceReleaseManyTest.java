@@ -108,7 +108,7 @@ class ForceReleaseManyTest {
     }
 
     @Test
-    void theListOfADryRunReleasesNobodyWhoGotAKeySince() {
+    void theListFromADryRunDoesNotReleaseLaterHolders() {
         assertThat(run("force-release", "--gone", "--dry-run")).isZero();
         String list = out.toString();
         assertThat(run("release", "shard:1", "2")).isZero();
@@ -130,7 +130,7 @@ class ForceReleaseManyTest {
     }
 
     @Test
-    void unclearOrUnseenChoicesReleaseNothing() {
+    void ambiguousOrUnobservedSelectionsReleaseNothing() {
         type("shard:0 1\nshard:1\n");
         for (String options : List.of(
                 "--reason x",

@@ -87,7 +87,7 @@ class HelpTest {
 
     @ParameterizedTest
     @MethodSource("examples")
-    void everyExampleIsUnderstood(Example example) {
+    void everyExampleCanBeParsed(Example example) {
         assertThatCode(() ->
                         CommandLines.describe().parseArgs(example.arguments().toArray(String[]::new)))
                 .doesNotThrowAnyException();

@@ -63,7 +63,7 @@ class HistoryCommandTest {
     }
 
     @Test
-    void whatIsWrittenIsReadBackWhole() throws IOException {
+    void aWrittenHistoryIsReadBackCompletely() throws IOException {
         List<Operation> operations = List.of(
                 new Operation(1, "c", new Request.Acquire(KEY, -1, 0, 1), -5, 7, new Outcome.Granted(-2)),
                 new Operation(2, "c", new Request.Acquire(KEY, 0, 1, 1), 0, 1, new Outcome.TimedOut()),
@@ -78,7 +78,7 @@ class HistoryCommandTest {
     }
 
     @Test
-    void aPossibleHistoryEndsWithZero() throws IOException {
+    void aPossibleHistoryExitsWithCode0() throws IOException {
         record(new Outcome.Granted(1), new Outcome.TimedOut(), new Outcome.Busy());
 
         assertThat(check()).isZero();
@@ -86,7 +86,7 @@ class HistoryCommandTest {
     }
 
     @Test
-    void anImpossibleHistoryEndsWithElevenAndShowsWhatIsWrong() throws IOException {
+    void anImpossibleHistoryExitsWithCode11AndPrintsTheViolations() throws IOException {
         record(new Outcome.Granted(1), new Outcome.Busy(), new Outcome.Granted(2));
 
         assertThat(check()).isEqualTo(11);
@@ -104,7 +104,7 @@ class HistoryCommandTest {
     }
 
     @Test
-    void moreViolationsThanAnybodyReadsAreCounted() throws IOException {
+    void violationsBeyondTheDisplayLimitAreCounted() throws IOException {
         Outcome[] all = new Outcome[13];
         Arrays.setAll(all, i -> new Outcome.Granted(i + 1));
         record(all);
@@ -114,7 +114,7 @@ class HistoryCommandTest {
     }
 
     @Test
-    void aHistoryThatBreaksOffDoesNotPass() throws IOException {
+    void aTruncatedHistoryDoesNotPass() throws IOException {
         record(new Outcome.Granted(1), new Outcome.Granted(2));
         String text = Files.readString(file());
         Files.writeString(file(), text.substring(0, text.length() - 20));
@@ -176,7 +176,7 @@ class HistoryCommandTest {
                 "{\"id\":1,\"client\":\"c\",\"request\":\"release\",\"keys\":[\"a\"],\"fencingToken\":\"1\",\"callNanos\":1,\"returnNanos\":2,\"outcome\":\"granted\"}",
                 "{\"id\":1,\"client\":\"c\",\"request\":\"release\",\"keys\":[\"a\"],\"fencingToken\":\"1\",\"callNanos\":3,\"returnNanos\":2,\"outcome\":\"released\"}"
             })
-    void aLineThatIsNoOperationIsNamed(String line) throws IOException {
+    void aLineThatIsNotAnOperationIsReported(String line) throws IOException {
         record(new Outcome.Granted(1));
         Files.writeString(file(), Files.readString(file()) + line + "\n");
 
@@ -192,7 +192,7 @@ class HistoryCommandTest {
 
     @Test
     @Tag("slow")
-    void aHistoryBeyondTheHeapEndsWithASentence() throws Exception {
+    void aHistoryTooLargeForTheHeapFailsWithAMessage() throws Exception {
         record(Collections.nCopies(300_000, new Outcome.Busy()).toArray(Outcome[]::new));
         ProcessBuilder command = TicketingProcess.of("history", "check", file().toString());
         command.environment().put("JAVA_TOOL_OPTIONS", "-Xmx24m");

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class KeyTableTest {
     @Test
-    void onAScreenKeysGetTheRoomThatThereIs() {
+    void onAScreenKeysUseTheAvailableWidth() {
         String name = "eu-west/payments/settlement/batch-2026-12-24/customer-1002";
         ReportedKey key = Observed.held(name, 1, 0);
 
@@ -25,7 +25,7 @@ class KeyTableTest {
     }
 
     @Test
-    void aTerminalOfEightyColumnsShowsALongTokenWhole() {
+    void aTerminalOfEightyColumnsShowsALongTokenInFull() {
         ReportedKey key = Observed.held("eu-west/payments/settlement/batch", 1_030_931_200_005_012L, 0);
 
         assertThat(KeyTable.fitting(List.of(key), 79, NameTable.EMPTY).line(key, 0))
@@ -35,7 +35,7 @@ class KeyTableTest {
     }
 
     @Test
-    void aShortTokenLeavesItsRoomToTheHolder() {
+    void aShortTokenLeavesItsSpareWidthToTheHolder() {
         assertThat(KeyTable.fitting(List.of(Observed.held("order:42", 7, 0)), 79, NameTable.EMPTY)
                         .header())
                 .contains("WAITING TOKEN HOLDER")
@@ -43,7 +43,7 @@ class KeyTableTest {
     }
 
     @Test
-    void namesGiveWayBeforeTheHolderDoes() {
+    void namesLoseWidthBeforeTheHolderDoes() {
         List<ReportedKey> keys = List.of(Observed.held("order:42", 7, 0));
         NameLookup lookup = new NameTable(List.of(new NameRow("order:", "", new Service("shop", "", "", ""))));
 

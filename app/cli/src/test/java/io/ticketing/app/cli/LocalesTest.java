@@ -33,8 +33,8 @@ class LocalesTest extends ShellWithServer {
     @ParameterizedTest
     @ValueSource(strings = {"LANG=xx_XX.UTF-8", "LANG=C.UTF-8 LC_TIME=xx_XX.UTF-8", "LC_ALL=C"})
     @Tag("clusters")
-    void argumentsArriveWholeInALocaleThatTheMachineLacks(String forwarded) throws Exception {
-        assertThat(shell.run(forwarded + " ticketing acquire größe --wait 60" + there + " -- echo /srv/Müller"))
+    void argumentsArriveIntactInALocaleThatTheMachineLacks(String forwarded) throws Exception {
+        assertThat(shell.run(forwarded + " ticketing acquire größe --wait 60" + serverFlags + " -- echo /srv/Müller"))
                 .isEqualTo("/srv/Müller\n");
     }
 
@@ -46,24 +46,24 @@ class LocalesTest extends ShellWithServer {
                 "ticketing acquire $(printf 'gr\\366sse')"
             })
     @Tag("clusters")
-    void whatDidNotArriveWholeIsRefused(String line) throws Exception {
-        assertThat(shell.run(line + there + "; echo $?"))
+    void undecodableInputIsRefused(String line) throws Exception {
+        assertThat(shell.run(line + serverFlags + "; echo $?"))
                 .contains("could not be decoded", "LC_ALL")
                 .endsWith("\n2\n");
     }
 
     @Test
     void aKeyMayHaveTheReplacementCharacterItself() throws Exception {
-        assertThat(shell.run("ticketing acquire a\uFFFD --json --wait 60" + there))
+        assertThat(shell.run("ticketing acquire a\uFFFD --json --wait 60" + serverFlags))
                 .contains("granted", "a\uFFFD");
     }
 
     @Test
     @Tag("clusters")
-    void inLatin1WordsAreLatin1WithEscapesAndJsonStaysUtf8() throws Exception {
+    void inLatin1TextIsLatin1WithEscapesAndJsonStaysUtf8() throws Exception {
         String latin1 = locale("de_DE", "ISO-8859-1");
         acquire("größe:주");
-        String keys = latin1 + "ticketing keys --filter $(printf 'gr\\366')" + there;
+        String keys = latin1 + "ticketing keys --filter $(printf 'gr\\366')" + serverFlags;
 
         assertThat(shell.run(keys + " | iconv -f ISO-8859-1 -t UTF-8")).contains("größe:\\u{C8FC}");
         assertThat(shell.run(keys + " --json")).contains("größe:주");
@@ -72,7 +72,7 @@ class LocalesTest extends ShellWithServer {
     @Tag("failures")
     @ParameterizedTest
     @CsvSource({"de_DE, UTF-8", "es_ES, UTF-8", "ko_KR, EUC-KR"})
-    void failuresAreToldApartWhateverLanguageTheSystemSpeaks(String language, String encoding) throws Exception {
+    void failuresAreDistinguishedInEverySystemLanguage(String language, String encoding) throws Exception {
         String chosen = locale(language, encoding);
         assumeFalse(
                 shell.run(chosen + "cat nothing").contains("No such file"),

@@ -25,7 +25,7 @@ import picocli.CommandLine;
 
 /** Tests what happens while {@code acquire} writes a warning. The leases run in real time. */
 class LockWaitTest {
-    private final CompletableFuture<Boolean> toldToEnd = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> shutdownRequested = new CompletableFuture<>();
     private final List<LeaseEstimate> leases = new ArrayList<>();
     private final List<Long> releasedTokens = new ArrayList<>();
 
@@ -41,8 +41,8 @@ class LockWaitTest {
     }
 
     @Test
-    void aProcessThatIsToldToEndDoesNotAskAgain() {
-        LockWait.Result result = acquire(1, Duration.ZERO, () -> toldToEnd.complete(true));
+    void aProcessThatIsShuttingDownDoesNotRetry() {
+        LockWait.Result result = acquire(1, Duration.ZERO, () -> shutdownRequested.complete(true));
 
         assertThat(result).isInstanceOf(LockWait.ShutdownRequested.class);
         assertThat(leases).hasSize(1);
@@ -61,7 +61,7 @@ class LockWaitTest {
         Options options = new Options();
         var _ = new CommandLine(options).parseArgs();
         CommandAudit audit = new CommandAudit(options.server, new Printer(new PrintWriter(Writer.nullWriter()), false));
-        return new LockWait(new SlowClient(leftAtFirstGrant), audit, err, toldToEnd)
+        return new LockWait(new SlowClient(leftAtFirstGrant), audit, err, shutdownRequested)
                 .await(new AcquireRequest(KeySet.of(Key.of("k")), 0, leaseSeconds, 1));
     }
 

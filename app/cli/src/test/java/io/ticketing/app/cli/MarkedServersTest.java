@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MarkedServersTest {
     private final TicketingServer server = Servers.start();
     private final SettingsFile settings = SettingsFile.ofCurrentUser().orElseThrow();
-    private final StringWriter said = new StringWriter();
+    private final StringWriter output = new StringWriter();
     private final InputStream keyboard = System.in;
 
     @AfterEach
@@ -61,7 +61,7 @@ class MarkedServersTest {
     }
 
     private int run(String... command) {
-        PrintWriter out = new PrintWriter(said, true);
+        PrintWriter out = new PrintWriter(output, true);
         Stream<String> there = Stream.of(
                 "--server",
                 server.addresses().getFirst().address().toString(),
@@ -76,38 +76,38 @@ class MarkedServersTest {
     }
 
     @Test
-    void nothingIsSentWhereTheConsoleOnlyLooks() {
+    void nothingIsSentToAReadOnlyServer() {
         assertThat(run("acquire", "k", "--wait", "60")).isZero();
         mark(false, true);
 
         assertThat(run("acquire", "k2")).isEqualTo(ExitCode.USAGE.number());
         assertThat(run("release", "k", "1")).isEqualTo(ExitCode.USAGE.number());
         assertThat(run("force-release", "k", "--yes", "--token", "1")).isEqualTo(ExitCode.USAGE.number());
-        assertThat(said.toString()).contains("marked as read-only");
+        assertThat(output.toString()).contains("marked as read-only");
         assertThat(run("keys")).isZero();
     }
 
     @Test
-    void nothingIsSentToOneNodeOfAClusterWhereTheConsoleOnlyLooks() {
+    void nothingIsSentToOneNodeOfAReadOnlyCluster() {
         mark(false, true, Endpoint.at(new HostPort("db8", 5225)));
 
         assertThat(run("acquire", "k")).isEqualTo(ExitCode.USAGE.number());
-        assertThat(said.toString()).contains("marked as read-only");
+        assertThat(output.toString()).contains("marked as read-only");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"acquire k", "scenario run a1-new-key"})
-    void anUnmarkedProfileIsNoWayPastTheMarkOfItsCluster(String command) throws IOException {
+    void anUnmarkedProfileDoesNotBypassTheMarkOfItsCluster(String command) throws IOException {
         mark(false, true, Endpoint.at(new HostPort("db8", 5225)));
         Target node = Target.at(server.addresses().getFirst().address()).named("node");
         assertThat(settings.save(Settings.DEFAULT.with(
                         settings.profiles().with(Profile.of(node, "", ProfileMarks.NONE, TokenStorage.NONE)))))
                 .isEmpty();
-        PrintWriter out = new PrintWriter(said, true);
+        PrintWriter out = new PrintWriter(output, true);
 
         assertThat(CommandLines.run(out, out, (command + " --profile node").split(" ")))
                 .isEqualTo(ExitCode.USAGE.number());
-        assertThat(said.toString()).contains("marked as read-only");
+        assertThat(output.toString()).contains("marked as read-only");
     }
 
     @ParameterizedTest
@@ -115,27 +115,27 @@ class MarkedServersTest {
     void noDrillPutsLoadOnAMarkedCluster(boolean production, boolean readOnly) {
         mark(production, readOnly);
         String node = server.addresses().getFirst().address().toString();
-        PrintWriter out = new PrintWriter(said, true);
+        PrintWriter out = new PrintWriter(output, true);
 
         assertThat(CommandLines.run(out, out, "drill", "--attach", node + ",db8:5225,db9:5225"))
                 .isEqualTo(ExitCode.USAGE.number());
-        assertThat(said.toString()).contains("the drill will not put load on it");
+        assertThat(output.toString()).contains("the drill will not put load on it");
     }
 
     @Test
-    void inProductionAForceReleaseWantsTheNameOfTheKey() {
+    void inProductionAForceReleaseRequiresTheNameOfTheKey() {
         assertThat(run("acquire", "order:42", "--wait", "60")).isZero();
         mark(true, false);
 
         type("yes");
         assertThat(run("force-release", "order:42")).isEqualTo(ExitCode.DECLINED.number());
-        assertThat(said.toString()).contains("Type order:42 to release:");
+        assertThat(output.toString()).contains("Type order:42 to release:");
         type("order:42");
         assertThat(run("force-release", "order:42")).isZero();
     }
 
     @Test
-    void inProductionAForceReleaseOfSeveralLocksWantsTheirNumber() {
+    void inProductionAForceReleaseOfSeveralLocksRequiresTheirCount() {
         assertThat(run("acquire", "order:1", "--wait", "60")).isZero();
         assertThat(run("acquire", "order:2", "--wait", "60")).isZero();
         mark(true, false);
@@ -168,18 +168,18 @@ class MarkedServersTest {
         edit("NONE", "SOMETHING_NEW");
 
         assertThat(run("acquire", "k", "--wait", "60")).isEqualTo(exitCode);
-        assertThat(said.toString().contains("marked as read-only")).isEqualTo(readOnly);
+        assertThat(output.toString().contains("marked as read-only")).isEqualTo(readOnly);
     }
 
     @ParameterizedTest
     @CsvSource({"mayOnlyLook, newer version", "read\"Only, not valid JSON at line"})
-    void whereMarksCannotBeReadCommandsOnlyLook(String mark, String cause) throws IOException {
+    void commandsAreReadOnlyIfTheMarksCannotBeRead(String mark, String cause) throws IOException {
         mark(false, true);
         edit("\"version\" : ", "\"version\" : 9");
         edit("readOnly", mark);
 
         assertThat(run("acquire", "k")).isEqualTo(ExitCode.USAGE.number());
-        assertThat(said.toString()).contains(settings.path().toString(), cause, "Nothing was sent");
+        assertThat(output.toString()).contains(settings.path().toString(), cause, "Nothing was sent");
         assertThat(run("keys")).isZero();
     }
 
@@ -190,6 +190,6 @@ class MarkedServersTest {
 
         type("a\\u{0}b");
         assertThat(run("force-release", "--escaped", "a\\u{0}b")).isZero();
-        assertThat(said.toString()).contains("Type a\\u{0}b to release:");
+        assertThat(output.toString()).contains("Type a\\u{0}b to release:");
     }
 }

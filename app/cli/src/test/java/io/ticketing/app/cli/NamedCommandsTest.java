@@ -45,11 +45,11 @@ class NamedCommandsTest extends ShellWithServer {
     }
 
     @Test
-    void namesStandBehindTheColumnsThatScriptsRead() throws Exception {
-        assertThat(shell.run("ticketing keys" + there).lines())
+    void namesComeAfterTheColumnsThatScriptsRead() throws Exception {
+        assertThat(shell.run("ticketing keys" + serverFlags).lines())
                 .satisfiesExactly(header -> assertThat(header).endsWith("ROW SERVICE CLIENT"), line -> assertThat(line)
                         .matches("pay:1 +held .* A1 +billing shop"));
-        assertThat(shell.run("ticketing keys --json" + there))
+        assertThat(shell.run("ticketing keys --json" + serverFlags))
                 .contains("\"key\":\"pay:1\"", "\"keyService\":\"billing\"", "\"addressTeam\":\"Web\"");
     }
 
@@ -71,7 +71,7 @@ class NamedCommandsTest extends ShellWithServer {
                 folder.resolve("names.csv"),
                 "Lock prefix;Service;Contacts;Floor\nno key;shop\nbill:,pay:;billing;#desk or Ida;3\n");
 
-        assertThat(shell.run("ticketing keys --json" + there + " 2>warnings; echo exit $?"))
+        assertThat(shell.run("ticketing keys --json" + serverFlags + " 2>warnings; echo exit $?"))
                 .contains("\"keyService\":\"billing\"", "\"keyContact\":\"#desk or Ida\"", "exit 0")
                 .doesNotContain("warning");
         assertThat(shell.run("cat warnings").lines())
@@ -82,10 +82,10 @@ class NamedCommandsTest extends ShellWithServer {
     }
 
     @Test
-    void aFileWithAMistakeIsSaidAndTheKeysArePrintedWithoutNames() throws Exception {
+    void anInvalidFileIsReportedAndTheKeysArePrintedWithoutNames() throws Exception {
         Files.writeString(folder.resolve("names.csv"), "addresses,service\nnowhere,shop\n");
 
-        assertThat(shell.run("ticketing keys" + there + "; echo exit $?"))
+        assertThat(shell.run("ticketing keys" + serverFlags + "; echo exit $?"))
                 .contains("The table of names is ignored.", "names.csv: Line 2", "ROW\n", "pay:1", "exit 0");
     }
 }

@@ -80,12 +80,12 @@ final class NewGenerationCommandsTest {
     }
 
     @AfterEach
-    void giveTheInputBack() {
+    void restoreStandardInput() {
         System.setIn(standardInput);
     }
 
     @Test
-    void aHostOrAPortAloneThatIsAddedIsCompletedFromItsSlot() {
+    void addingOnlyAHostOrAPortCompletesTheAddressFromItsSlot() {
         String peers = plan.addressList();
         new RunningCommand(
                         "members",
@@ -142,7 +142,7 @@ final class NewGenerationCommandsTest {
     }
 
     @Test
-    void whatRootMakesBelongsToWhoOwnsTheFolderAboveAlsoAfterANo() throws IOException {
+    void filesCreatedByRootGetTheParentDirectorysOwnerEvenAfterDeclining() throws IOException {
         assumeTrue("root".equals(System.getProperty("user.name")), "only root can give files away");
         UserPrincipal service =
                 directory.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody");
@@ -161,7 +161,7 @@ final class NewGenerationCommandsTest {
     }
 
     @Test
-    void foundingNamesTheLossAsksAndSaysHowToTakeTheOthersIn() {
+    void foundingNamesTheLossAsksAndExplainsHowToAddTheOtherNodes() {
         answer("Yes \n");
         RunningCommand found = members("found").assertExitCode(0);
         assertThat(found.err()).contains("Type yes to continue:");
@@ -180,7 +180,7 @@ final class NewGenerationCommandsTest {
     }
 
     @Test
-    void recoveringSaysWhatIsKeptAndChangesNothingUntilItIsConfirmed() throws IOException {
+    void recoveringPrintsWhatIsKeptAndChangesNothingUntilConfirmed() throws IOException {
         members("found", "--yes", "--above", "41").assertExitCode(0);
         answer("no\n");
         String declined = members("recover", "--above", "99").assertExitCode(8).out();
@@ -210,7 +210,7 @@ final class NewGenerationCommandsTest {
     }
 
     @Test
-    void aServerThatStopsHandsOverSetsOwnersTokensAndWhatIsUsedOfLeases() throws IOException {
+    void aServerThatStopsHandsOverSetsOwnersTokensAndElapsedLeaseTime() throws IOException {
         Path token = Files.writeString(directory.resolve("token"), "secret");
         RunningCommand found;
         List<Long> owners;
@@ -251,7 +251,7 @@ final class NewGenerationCommandsTest {
 
     @Test
     @Tag("clusters")
-    void aServerThatIsKilledLeavesWhatWasSeenAWarningAndExitCode13() throws IOException {
+    void aKilledServerYieldsTheLastSeenStateAWarningAndExitCode13() throws IOException {
         Process server = TicketingProcess.of("serve", "--listen", "0.3=" + self(), "--consecutive-tokens")
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();

@@ -45,7 +45,7 @@ class NodeExamplesTest extends ExampleFixture {
 
     @ParameterizedTest
     @MethodSource("examples")
-    void itDoesWhatItSays(Example example) throws Exception {
+    void eachExampleWorksAsDocumented(Example example) throws Exception {
         example.arguments().stream().map(nodes::localized).forEach(arguments::add);
         environment = "export %s=%s cluster_peers=%s %s; "
                 .formatted(
@@ -65,13 +65,13 @@ class NodeExamplesTest extends ExampleFixture {
         switch (example.command().equals("members") ? arguments.get(1) : example.command()) {
             case "serve" -> servesAsTheThirdNode();
             case "drill" -> drillsWhileTheLeaderIsStopped();
-            case "list" -> assertOnAClusterItSays("slot 0", "slot 1", "slot 2", "leader");
-            case "transfer" -> assertOnAClusterItSays("slot " + arguments.get(2) + " leads now");
-            case "remove" -> assertOnAClusterItSays("slot " + arguments.get(2) + " does not belong");
-            case "add" -> takesASuccessorIn(Integer.parseInt(arguments.get(2)));
+            case "list" -> assertOutputOnCluster("slot 0", "slot 1", "slot 2", "leader");
+            case "transfer" -> assertOutputOnCluster("slot " + arguments.get(2) + " leads now");
+            case "remove" -> assertOutputOnCluster("slot " + arguments.get(2) + " does not belong");
+            case "add" -> addsAReplacementNode(Integer.parseInt(arguments.get(2)));
             case "found" -> founds();
             case "recover" -> {
-                assertEndsWell(environment + "ticketing members found --config server.yaml --yes && echo yes | ");
+                assertSucceeds(environment + "ticketing members found --config server.yaml --yes && echo yes | ");
                 assertThat(shell.output()).contains("Kept: the log");
             }
             default -> throw new AssertionError("Say here how this is run: " + example);
@@ -83,14 +83,14 @@ class NodeExamplesTest extends ExampleFixture {
         nodes.awaitLeader();
     }
 
-    private void assertOnAClusterItSays(String... words) throws Exception {
+    private void assertOutputOnCluster(String... words) throws Exception {
         startNodes(nodes.plan.slots());
-        assertEndsWell(environment);
+        assertSucceeds(environment);
         assertThat(shell.output()).contains(words);
     }
 
     private void servesAsTheThirdNode() throws Exception {
-        assertEndsWellAfter("serving \\S+ on ([\\d.:]+)", (node, self) -> {
+        assertSucceedsAfter("serving \\S+ on ([\\d.:]+)", (node, self) -> {
             startNodes(nodes.plan
                     .slots()
                     .filter(slot -> !nodes.plan.client(slot).toString().equals(self)));
@@ -101,18 +101,18 @@ class NodeExamplesTest extends ExampleFixture {
     private void drillsWhileTheLeaderIsStopped() throws Exception {
         startNodes(nodes.plan.slots());
         set("--seconds", "4");
-        assertEndsWellAfter("Node (\\d) leads. Cause the fault now", (drill, leader) -> {
+        assertSucceedsAfter("Node (\\d) leads. Cause the fault now", (drill, leader) -> {
             drill.outputWriter().append('\n').flush();
             nodes.stop(Integer.parseInt(leader));
         });
     }
 
-    private void takesASuccessorIn(int slot) throws Exception {
+    private void addsAReplacementNode(int slot) throws Exception {
         startNodes(nodes.plan.slots());
         assertThat(shell.run(environment + "ticketing members remove " + slot)).contains("does not belong");
         nodes.stop(slot);
         nodes.startNode(slot, peerTls, /* joins= */ true);
-        assertEndsWell(environment);
+        assertSucceeds(environment);
         nodes.awaitLeader();
     }
 
@@ -120,9 +120,9 @@ class NodeExamplesTest extends ExampleFixture {
         if (arguments.contains("--from")) {
             nodes.start(0, nodes.single(0));
             environment += "echo yes > answer; exec < answer; ";
-            assertEndsWellAfter("(Stop that server now)", (_, _) -> nodes.stop(0));
+            assertSucceedsAfter("(Stop that server now)", (_, _) -> nodes.stop(0));
         } else {
-            assertEndsWell(environment + "echo yes | ");
+            assertSucceeds(environment + "echo yes | ");
         }
         assertThat(shell.output()).contains("members add 1 " + nodes.plan.raft(1));
     }
@@ -132,7 +132,7 @@ class NodeExamplesTest extends ExampleFixture {
         void to(Process example, String group) throws IOException;
     }
 
-    private void assertEndsWellAfter(String prompt, Reaction reaction) throws Exception {
+    private void assertSucceedsAfter(String prompt, Reaction reaction) throws Exception {
         Process example = shell.start(environment + "exec " + line());
         try {
             Pattern expected = Pattern.compile(prompt);

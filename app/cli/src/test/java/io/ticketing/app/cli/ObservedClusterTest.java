@@ -6,7 +6,7 @@ import static io.ticketing.app.state.ClusterObservations.follows;
 import static io.ticketing.app.state.ClusterObservations.leads;
 import static io.ticketing.app.state.ClusterObservations.lost;
 import static io.ticketing.app.state.ClusterObservations.observer;
-import static io.ticketing.app.state.ClusterObservations.says;
+import static io.ticketing.app.state.ClusterObservations.statisticsSignal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -80,7 +80,7 @@ class ObservedClusterTest {
 
     private void join(int slot, NodeFigures.Builder figures) throws InterruptedException {
         report(slot, connected(slot));
-        report(slot, says(figures, nowNanos));
+        report(slot, statisticsSignal(figures, nowNanos));
     }
 
     private void answerWith(int slot, ReportedKey key) throws InterruptedException {
@@ -89,14 +89,14 @@ class ObservedClusterTest {
     }
 
     @Test
-    void aServerThatSaysNothingIsWaitedForAsLongAsWasAsked() throws InterruptedException {
+    void aSilentServerIsAwaitedForTheRequestedTimeout() throws InterruptedException {
         stepNanos = 1_000_000_000L;
         assertThat(observed.snapshot(2)).isEmpty();
         assertThat(nowNanos).isLessThan(10 * stepNanos);
     }
 
     @Test
-    void aTableThatIsUnderWayIsWaitedForLonger() throws InterruptedException {
+    void aSnapshotInProgressGetsALongerTimeout() throws InterruptedException {
         stepNanos = 1_000_000_000L;
         join(1, leads(1, 1, 5));
         long askedNanos = nowNanos;
@@ -124,18 +124,18 @@ class ObservedClusterTest {
     }
 
     @Test
-    void theFirstEventsOfANewLeaderAreToldBeforeItIsKnownToLead() throws InterruptedException {
+    void theFirstEventsOfANewLeaderAreReportedBeforeItIsKnownToLead() throws InterruptedException {
         join(0, leads(0, 1, 5));
         join(1, follows(0, 1, 5));
 
         assertThat(asked.values()).allMatch(ObserverSubscription::events);
-        assertThat(report(1, Observations.tells(Observations.granted(KEY, 8, 7, 2, nowNanos))))
+        assertThat(report(1, Observations.eventsSignal(Observations.granted(KEY, 8, 7, 2, nowNanos))))
                 .map(ObservedTable.EventsOfNode::node)
                 .contains("n1");
     }
 
     @Test
-    void whileTheLeaderCannotBeObservedTheFurthestCopyIsShownAndCalledOne() throws InterruptedException {
+    void whileTheLeaderIsUnobservableTheMostAdvancedReplicaIsShownAndLabelled() throws InterruptedException {
         join(0, follows(2, 1, 4));
         join(1, follows(2, 1, 5));
         report(2, lost(2, nowNanos));
@@ -156,10 +156,10 @@ class ObservedClusterTest {
     }
 
     @Test
-    void aTableThatLooksSeldomCatchesUpAtOnce() throws InterruptedException {
+    void catchUpAppliesAllPendingUpdatesAtOnce() throws InterruptedException {
         join(1, leads(1, 1, 5));
         answerWith(1, COPY);
-        List.of(Observations.gone(KEY), says(leads(1, 1, 6), nowNanos), Observations.shows(CONTENDED))
+        List.of(Observations.gone(KEY), statisticsSignal(leads(1, 1, 6), nowNanos), Observations.shows(CONTENDED))
                 .forEach(Objects.requireNonNull(sessions.get(observer(1))));
 
         observed.catchUp();

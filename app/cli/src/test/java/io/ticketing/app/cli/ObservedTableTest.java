@@ -33,7 +33,7 @@ class ObservedTableTest {
     private final TicketingServer server = Servers.start();
 
     @Test
-    void aReaderThatPausesSeesEachEventOrIsToldHowManyItMissed() throws InterruptedException {
+    void aReaderThatPausesGetsEachEventOrACountOfMissedOnes() throws InterruptedException {
         try (ObservedTable observed = observed()) {
             acquireAndRelease();
 
@@ -42,7 +42,7 @@ class ObservedTableTest {
     }
 
     @Test
-    void aTableThatNobodyReadsLetsItsSessionGoWhenItCloses() {
+    void anUnreadTableReleasesItsSessionWhenItCloses() {
         CompletableFuture<Consumer<Signal>> session = new CompletableFuture<>();
         ObservedTable observed = new ObservedTable(
                 Target.at(new HostPort("127.0.0.1", 5225)),

@@ -28,7 +28,7 @@ class PipeExamplesTest extends ExampleFixture {
 
     @ParameterizedTest
     @MethodSource("examples")
-    void jqFindsWhatItIsAskedFor(Example example) throws Exception {
+    void theJqExamplesFindTheirData(Example example) throws Exception {
         shell.needs("jq");
         arguments.addAll(example.arguments());
         acquire("order:42").assertExitCode(0);

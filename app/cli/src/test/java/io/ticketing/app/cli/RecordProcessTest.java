@@ -21,7 +21,7 @@ class RecordProcessTest {
     private Path folder = Path.of("");
 
     @Test
-    void aRecordingThatIsEndedBySigtermHoldsWhatCameInItsLastMoment() throws Exception {
+    void aRecordingStoppedBySigtermContainsItsLastEvents() throws Exception {
         Path file = folder.resolve("a.rec");
         try (TicketingServer server = Servers.start()) {
             String client = server.addresses().getFirst().address().toString();

@@ -56,7 +56,7 @@ class ReleaseHintTest {
     }
 
     @Test
-    void aKeyStaysTextInAShell() {
+    void aKeyIsQuotedForTheShell() {
         assertThat(commands(FindingKind.HANGING_HOLDER, "it's$(x)", "--yes", "a\\b"))
                 .containsExactly(
                         "ticketing force-release 'it'\\''s$(x)' --token 7 --profile 'prod eu'",

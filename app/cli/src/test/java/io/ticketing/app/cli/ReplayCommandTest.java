@@ -80,7 +80,7 @@ class ReplayCommandTest {
     }
 
     @Test
-    void aComparisonSaysWhichRecordingIsCut() throws IOException {
+    void aComparisonNamesTheTruncatedRecording() throws IOException {
         byte[] whole = Files.readAllBytes(folder.resolve("full.rec"));
         // Append three bytes, as if another block had been started.
         Files.write(folder.resolve("half.rec"), Arrays.copyOf(whole, whole.length + 3));
@@ -92,7 +92,7 @@ class ReplayCommandTest {
     }
 
     @Test
-    void aComparisonSaysWhichRecordingIsMissing() {
+    void aComparisonNamesTheMissingRecording() {
         assertThat(replay("full.rec --compare none.rec")).isEqualTo(ExitCode.USAGE.number());
         assertThat(err.toString()).contains("There is no file " + folder.resolve("none.rec"));
     }
@@ -129,12 +129,12 @@ class ReplayCommandTest {
     }
 
     @Test
-    void aComparisonIsNoCsv() {
+    void aComparisonCannotBePrintedAsCsv() {
         assertThat(replay("full.rec --compare empty.rec --csv")).isEqualTo(ExitCode.USAGE.number());
     }
 
     @Test
-    void aCountBelowZeroIsAWrongArgument() {
+    void aNegativeCountIsAUsageError() {
         assertThat(replay("full.rec --at +5 --first -1")).isEqualTo(ExitCode.USAGE.number());
         assertThat(err.toString()).contains("--first must be a positive count, or 0 for all keys, not -1.");
     }
@@ -146,8 +146,8 @@ class ReplayCommandTest {
         "80, 100, minute-90, ''",
         "20, 100, minute-30, 'For the second, use --at 2026-10-25T01:30:10Z.'"
     })
-    void aTimeInTheRepeatedHourIsOfTheRoundThatWasRecorded(int fromMinute, int toMinute, String key, String warning)
-            throws IOException {
+    void aTimeInTheRepeatedHourMeansTheOccurrenceThatWasRecorded(
+            int fromMinute, int toMinute, String key, String warning) throws IOException {
         Instant midnight = Instant.parse("2026-10-25T00:00:00Z");
         long[] now = {fromMinute * 60L * SECOND};
         try (Recorder recorder = Recorder.create(

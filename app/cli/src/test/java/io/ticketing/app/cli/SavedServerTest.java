@@ -44,7 +44,7 @@ class SavedServerTest {
     }
 
     @Test
-    void tokensComeFromTheKeyRingWithoutAQuestion() {
+    void tokensComeFromTheKeyringWithoutAPrompt() {
         assertThat(keyring.tokenStore(folder.resolve("none")).store(TokenStorage.KEY_RING, SERVER, TOKENS))
                 .isEmpty();
         SavedServer server = server(TokenStorage.KEY_RING, ProfileMarks.NONE);
@@ -82,7 +82,7 @@ class SavedServerTest {
     }
 
     @Test
-    void whereNobodyCanBeAskedTheOtherWayIsNamed() {
+    void ifPromptingIsImpossibleTheErrorNamesTheAlternative() {
         assertThatThrownBy(() -> server(TokenStorage.ASKED, ProfileMarks.NONE).clientToken())
                 .hasMessageContaining("TICKETING_CLIENT_TOKEN");
         keyring.problem = Optional.of(AppProblem.of("keyring.locked"));

@@ -27,7 +27,7 @@ class ScenarioCommandTest {
     }
 
     @Test
-    void allThatComeWithTheProgramPass() {
+    void allBuiltInScenariosPass() {
         assertThat(run("scenario", "run")).isZero();
         assertThat(out.toString().lines())
                 .hasSize(ScenarioFiles.names().size())
@@ -35,13 +35,13 @@ class ScenarioCommandTest {
     }
 
     @Test
-    void oneIsRunByItsName() {
+    void aScenarioIsRunByItsName() {
         assertThat(run("scenario", "run", "a1-new-key")).isZero();
         assertThat(out.toString()).isEqualTo("passed  a1-new-key, 3 steps\n");
     }
 
     @Test
-    void aMismatchEndsWithElevenAndNamesTheStep() throws IOException {
+    void aMismatchExitsWithCode11AndNamesTheStep() throws IOException {
         String path = file(
                 """
                 title: t
@@ -70,7 +70,7 @@ class ScenarioCommandTest {
     }
 
     @Test
-    void theListNamesThemWithTheirRows() {
+    void theListShowsTheScenariosWithTheirRows() {
         assertThat(run("scenario", "list")).isZero();
         assertThat(out.toString()).contains("r2-release-without-waiters", "[R2]");
     }

@@ -61,7 +61,7 @@ class ScenarioOnServerTest {
     }
 
     @Test
-    void whatAClientCanArrangePassesAndTheRestIsNamed() {
+    void scenariosThatAClientCanRunPassAndTheOthersAreListedAsNotRun() {
         assertThat(run("r1-hand-over", "rule-disconnect", "a5-full-queue")).isZero();
         assertThat(out.toString().lines())
                 .containsExactly(
@@ -71,7 +71,7 @@ class ScenarioOnServerTest {
     }
 
     @Test
-    void whatComesOtherwiseIsToldAndEverythingIsGivenBack() throws InterruptedException {
+    void aMismatchIsReportedAndAllLocksAreReleased() throws InterruptedException {
         Optional<StepReport> mismatch = mismatch(
                 """
                 - {acquire: k, by: ada, expect: A1 granted ada}
@@ -98,7 +98,7 @@ class ScenarioOnServerTest {
 
     @Test
     @Tag("slow")
-    void aServerThatIsNotThereIsTold() {
+    void anUnreachableServerIsReported() {
         assertThat(CommandLines.run(
                         new PrintWriter(out),
                         new PrintWriter(err),

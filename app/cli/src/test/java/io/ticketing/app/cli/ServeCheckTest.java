@@ -42,7 +42,7 @@ class ServeCheckTest {
     }
 
     @Test
-    void aServerThatWouldStartIsSaidSoThingByThing() {
+    void aValidConfigurationIsConfirmedItemByItem() {
         int code = check(
                 "--listen", "0.3=127.0.0.1:0", "--observer", "off", "--metrics", "0", "--limit", "CONNECTIONS=10");
         assertThat(code).isZero();
@@ -52,7 +52,7 @@ class ServeCheckTest {
     }
 
     @Test
-    void everyWrongSettingIsALine() {
+    void everyInvalidSettingIsReportedOnItsOwnLine() {
         assertThat(check("--listen", "0.9=127.0.0.1:1", "--metrics", "x", "--observer", "127.0.0.1:70000"))
                 .isEqualTo(ExitCode.USAGE.number());
         assertThat(lines("WRONG")).hasSize(3).allSatisfy(line -> assertThat(line)
@@ -61,7 +61,7 @@ class ServeCheckTest {
     }
 
     @Test
-    void aPortThatIsTakenIsNamedWithItsFlagAndTheOthersAreStillLookedAt() throws Exception {
+    void aPortInUseIsNamedWithItsFlagAndTheOthersAreStillChecked() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + taken.getLocalPort();
             assertThat(check("--listen", "0.3=" + address, "--observer", "127.0.0.1:0"))
@@ -97,7 +97,7 @@ class ServeCheckTest {
     }
 
     @Test
-    void aCertificateThatHasExpiredIsWrongAndOneThatEndsSoonIsAWarning() throws Exception {
+    void anExpiredCertificateIsAnErrorAndOneThatExpiresSoonIsAWarning() throws Exception {
         assertThat(check(certificate(Instant.now().minus(1, ChronoUnit.DAYS)))).isEqualTo(ExitCode.USAGE.number());
         assertThat(lines("WRONG")).singleElement().asString().contains("CN=server expired on ");
         assertThat(check(certificate(Instant.now().plus(5, ChronoUnit.DAYS)))).isZero();
@@ -125,7 +125,7 @@ class ServeCheckTest {
     }
 
     @Test
-    void aFirstNodeMayStartThoughNobodyAnswersAndNothingIsMade() throws Exception {
+    void aFirstNodePassesAlthoughNoPeerAnswersAndNothingIsCreated() throws Exception {
         Path data = folder.resolve("new");
         assertThat(check(node(data))).isZero();
         assertThat(lines("ok")).anyMatch(line -> line.contains("the raft port"));
@@ -134,7 +134,7 @@ class ServeCheckTest {
     }
 
     @Test
-    void aDataDirectoryThatIsAFileOrAnotherNodesOrInUseIsWrong() throws Exception {
+    void aDataDirectoryThatIsAFileOrAnotherNodesOrInUseIsAnError() throws Exception {
         assertThat(check(node(Files.writeString(folder.resolve("file"), "")))).isEqualTo(ExitCode.USAGE.number());
         assertThat(lines("WRONG").getFirst()).contains("data directory", "--data-dir");
 
@@ -153,7 +153,7 @@ class ServeCheckTest {
     }
 
     @Test
-    void theHistoryDirectoryIsTriedAndNotMade() throws Exception {
+    void theHistoryDirectoryIsCheckedButNotCreated() throws Exception {
         Path above = folder.resolve("above");
         String[] flags = {
             "--listen",

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ServeProcessTest {
     @Test
-    void aServerProcessSaysWhereItServesAndStopsCleanlyOnSigterm() throws Exception {
+    void aServerProcessPrintsItsAddressAndStopsCleanlyOnSigterm() throws Exception {
         Process process = TicketingProcess.of(
                         "serve", "--listen", "0.3=127.0.0.1:0", "--observer", "off", "--consecutive-tokens")
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
@@ -55,7 +55,7 @@ class ServeProcessTest {
 
     @Test
     @Tag("clusters")
-    void aHeapThatIsTooSmallIsWarnedOfAndEndsTheServerWhenItIsFull(@TempDir Path folder) throws Exception {
+    void aTooSmallHeapCausesAWarningAndTheServerExitsWhenItIsFull(@TempDir Path folder) throws Exception {
         HostPort address = TestPorts.next();
         Path log = folder.resolve("log");
         ProcessBuilder serve = TicketingProcess.of("serve", "--listen=0.3=" + address, "--observer=off");
@@ -79,7 +79,7 @@ class ServeProcessTest {
     }
 
     @Test
-    void anAddressThatIsNotAssignedYetEndsItWithACodeThatSystemdRestarts() throws IOException {
+    void anUnassignedAddressExitsWithACodeThatSystemdRestarts() throws IOException {
         new RunningCommand("serve", "--listen=0.3=127.0.0.1:0", "--observer=off", "--metrics=192.0.2.1:9464")
                 .assertExitCode(ExitCode.BROKEN.number());
 
@@ -90,7 +90,7 @@ class ServeProcessTest {
     @ParameterizedTest
     @CsvSource({"info, 1", "error, 0"})
     @Tag("clusters")
-    void itsLogHasTheFormatAndTheLevelAskedFor(String level, int refusals) throws Exception {
+    void theLogHasTheRequestedFormatAndLevel(String level, int refusals) throws Exception {
         HostPort address = TestPorts.next();
         Process process = TicketingProcess.of(
                         "serve",

@@ -36,8 +36,8 @@ final class ServerCopyTest {
     private final ServerCopy copy = new ServerCopy();
 
     @Test
-    void aSetIsOneHolderAndALeaseThatHasEndedIsNone() throws InterruptedException {
-        tell(
+    void aSetCountsAsOneHolderAndAnExpiredLeaseAsNone() throws InterruptedException {
+        deliver(
                 welcome("one"),
                 snapshot(held("a", 3, "a", "b"), held("b", 3, "a", "b"), row("c", ObservedKey.Holding.EXPIRED, 2)),
                 delta(),
@@ -50,8 +50,8 @@ final class ServerCopyTest {
     }
 
     @Test
-    void aBrokenConnectionIsMadeAgainAndAllIsReadAnew() throws InterruptedException {
-        tell(welcome("one"), snapshot(held("a", 1)), LOST, welcome("one"), snapshot(held("b", 2)), delta(), STOPPED);
+    void aBrokenConnectionIsReopenedAndEverythingIsReadAgain() throws InterruptedException {
+        deliver(welcome("one"), snapshot(held("a", 1)), LOST, welcome("one"), snapshot(held("b", 2)), delta(), STOPPED);
         assertThat(copy.awaitEnd().holders())
                 .extracting(InitialHolder::fencingToken)
                 .containsExactly(2L);
@@ -60,14 +60,19 @@ final class ServerCopyTest {
 
     @Test
     void aServerThatIsStartedAgainDoesNotWipeTheCopy() throws InterruptedException {
-        tell(welcome("one"), snapshot(held("a", 1)), LOST, welcome("two"), snapshot(), delta(), STOPPED);
+        deliver(welcome("one"), snapshot(held("a", 1)), LOST, welcome("two"), snapshot(), delta(), STOPPED);
         assertThat(copy.awaitEnd().holders()).hasSize(1);
         assertThat(copy.awaitEnd().doubt().orElseThrow()).contains("Another server has started");
     }
 
     @Test
     void aCopyThatWasCutShortIsInDoubtAndHasNoKeyTwice() throws InterruptedException {
-        tell(welcome("one"), snapshot(held("a", 1, "a", "b"), held("b", 1, "a", "b")), delta(held("b", 2)), LOST, LOST);
+        deliver(
+                welcome("one"),
+                snapshot(held("a", 1, "a", "b"), held("b", 1, "a", "b")),
+                delta(held("b", 2)),
+                LOST,
+                LOST);
         assertThat(copy.awaitEnd().holders())
                 .extracting(InitialHolder::fencingToken)
                 .containsExactly(2L);
@@ -76,14 +81,14 @@ final class ServerCopyTest {
     }
 
     @Test
-    void finalFiguresProveNothingWhenTheDeltaBeforeThemWasDropped() throws InterruptedException {
-        tell(welcome("one"), snapshot(), delta(), new Signal.RoundTrip(1, 0), STOPPED, LOST, LOST);
+    void finalStatisticsProveNothingWhenTheDeltaBeforeThemWasDropped() throws InterruptedException {
+        deliver(welcome("one"), snapshot(), delta(), new Signal.RoundTrip(1, 0), STOPPED, LOST, LOST);
         assertThat(copy.awaitEnd().doubt()).isPresent();
     }
 
     @Test
     void aNodeOfAClusterIsNotCopied() throws InterruptedException {
-        tell(
+        deliver(
                 new Signal.Connected(
                         HostPort.DEFAULT,
                         Welcome.newBuilder().setMode(Mode.MODE_CLUSTER).build()),
@@ -91,7 +96,7 @@ final class ServerCopyTest {
         assertThat(copy.awaitSnapshot().orElseThrow()).contains("is a node of a cluster");
     }
 
-    private void tell(Signal... signals) {
+    private void deliver(Signal... signals) {
         List.of(signals).forEach(copy);
     }
 

@@ -44,7 +44,7 @@ class SettingOptionsTest {
     }
 
     @Test
-    void theOptionsOfMembersMayStandBeforeAndAfterWhatItIsToDo() {
+    void theOptionsOfMembersMayComeBeforeOrAfterTheSubcommand() {
         ServerFlags flags = flags("members --raft 7 recover --peers 1,2,3 --peers 0.4=4,5,6 --self 1");
 
         assertThat(flags.of(ServerSettings.RAFT)).containsExactly("7");

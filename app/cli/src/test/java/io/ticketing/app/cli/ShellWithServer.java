@@ -17,7 +17,8 @@ abstract class ShellWithServer {
     final HostPort address = server.addresses().getFirst().address();
 
     /** The flags that name the server, to append to a command. */
-    final String there = " -s " + address + " -o " + server.observerAddress().orElseThrow();
+    final String serverFlags =
+            " -s " + address + " -o " + server.observerAddress().orElseThrow();
 
     Shell shell;
 

@@ -20,7 +20,7 @@ class ShortCommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"--version", "--help", "acquire --help"})
-    void helpSetsUpNeitherOtherCommandsNorLogNorJson(String arguments, @TempDir Path folder) throws Exception {
+    void helpDoesNotInitializeOtherCommandsLoggingOrJson(String arguments, @TempDir Path folder) throws Exception {
         new Shell(folder).run("JAVA_TOOL_OPTIONS=-Xlog:class+load:file=loaded ticketing " + arguments);
 
         assertThat(Files.readAllLines(folder.resolve("loaded")))
@@ -29,7 +29,7 @@ class ShortCommandsTest {
     }
 
     @Test
-    void allOfThemWorkWithTheirOptionsOfJavaAndTheUsersCollector(@TempDir Path folder) throws Exception {
+    void allShortCommandsWorkWithTheirJvmOptionsAndTheUsersGarbageCollector(@TempDir Path folder) throws Exception {
         String output = new Shell(folder)
                 .run("JAVA_TOOL_OPTIONS=-XX:+UseParallelGC '%s/bin/java' '@%s' -cp '%s' %s; echo ended with $?"
                         .formatted(
@@ -60,8 +60,8 @@ class ShortCommandsTest {
         "console keys, false",
         "watch, false"
     })
-    void theLaunchersOfCheckoutAndPackageGiveTheseOptionsToThemAlone(
-            String arguments, boolean isShort, @TempDir Path folder) throws Exception {
+    void bothLaunchersPassTheseJvmOptionsOnlyToShortCommands(String arguments, boolean isShort, @TempDir Path folder)
+            throws Exception {
         Shell shell = new Shell(folder);
         shell.run("mkdir -p 'a b/bin' 'a b/lib/runtime/bin' 'a b/.mvn/bin' jdk/bin; ln -s 'a b/bin/ticketing' linked");
         shell.program("a b/bin/ticketing", Files.readString(ROOT.resolve("installer/linux/launcher")));

@@ -46,12 +46,12 @@ class TerminalTest extends ShellWithServer {
     }
 
     @Test
-    void ctrlZGivesTheTerminalBackAndFgDrawsAgain() throws Exception {
+    void ctrlZRestoresTheTerminalAndFgRedraws() throws Exception {
         Process terminal = terminal();
         try {
             // Ignore the first line, because JLine does not preserve the baud rate.
             shell.program("modes", "stty -a | sed 1d | cksum | tr -d ' '");
-            type(terminal, "modes=$(modes); ticketing watch" + there + "\n", "q quit");
+            type(terminal, "modes=$(modes); ticketing watch" + serverFlags + "\n", "q quit");
             for (int round = 0; round < 2; round++) {
                 type(terminal, "\u001a", SHOW_CURSOR, LEAVE_SCREEN, "Stopped", "ready:");
                 type(terminal, "test $modes = $(modes); echo same=$?\n", "same=0");
@@ -76,7 +76,7 @@ class TerminalTest extends ShellWithServer {
 
             String help =
                     type(terminal, "export NO_COLOR=" + value + "; ticketing keys --help\n", "Examples", "ready:");
-            String table = type(terminal, "ticketing watch --contended" + there + "\n", "order:42");
+            String table = type(terminal, "ticketing watch --contended" + serverFlags + "\n", "order:42");
 
             assertThat(List.of(help, table)).allMatch(shown -> shown.contains(YELLOW) == coloured);
         } finally {

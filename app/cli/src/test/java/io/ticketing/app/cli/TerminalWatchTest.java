@@ -76,7 +76,7 @@ class TerminalWatchTest {
     /** Both q and Ctrl-C must restore the screen and the cursor. */
     @ParameterizedTest
     @ValueSource(chars = {'q', 3})
-    void endsWithZeroAndTheScreenAsItWas(char key) throws Exception {
+    void exitsWithCode0AndRestoresTheScreen(char key) throws Exception {
         assertThat(onScreen()).doesNotContain(SHOW_CURSOR, LEAVE_SCREEN);
         terminal.processInputByte(key);
 
@@ -85,14 +85,14 @@ class TerminalWatchTest {
     }
 
     @Test
-    void aHalfTypedExpressionIsNamedAndTheTableGoesOn() throws Exception {
+    void anIncompleteExpressionIsReportedAndTheTableKeepsUpdating() throws Exception {
         type("//(/");
         awaitOnScreen("Unclosed group");
         assertThat(running).isNotDone();
     }
 
     @Test
-    void theOrderIsChangedByAKey() throws Exception {
+    void aKeyPressChangesTheSortOrder() throws Exception {
         type("s");
         awaitOnScreen("waiters");
     }

@@ -70,7 +70,7 @@ class TlsCommandsTest {
     }
 
     @Test
-    void allThatTalkToAServerTrustTheCaFile() {
+    void allCommandsThatConnectTrustTheCaFile() {
         String ca = files.certificate().toString();
         assertThat(run("acquire", "k", "--wait", "60", "--lease", "600", "--tls-ca", ca))
                 .isZero();
@@ -94,7 +94,7 @@ class TlsCommandsTest {
     }
 
     @Test
-    void aServerThatIsSavedWithTlsIsSpokenToWithItByItsAddressToo() {
+    void aServerSavedWithTlsUsesTlsWhenNamedByItsAddressToo() {
         Target target = new Target(
                         "saved",
                         server.addresses().getFirst().address(),
@@ -112,7 +112,7 @@ class TlsCommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"acquire k --wait 60", "keys", "force-release k --yes --token 1"})
-    void trustingAnybodyIsWarnedOfOnce(String line) {
+    void trustingAnyCertificateWarnsOnce(String line) {
         run((line + " --tls-insecure").split(" "));
         assertThat(err.toString().lines().filter(one -> one.contains("warning")))
                 .singleElement()
@@ -122,7 +122,7 @@ class TlsCommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"acquire k --wait 60", "keys", "force-release k --yes --token 1"})
-    void aCertificateThatTheSystemDoesNotTrustIsToldAtOnce(String line) {
+    void aCertificateThatTheSystemDoesNotTrustIsReportedAtOnce(String line) {
         assertThat(run((line + " --tls").split(" "))).isEqualTo(ExitCode.NO_CONNECTION.number());
         assertThat(err.toString().lines())
                 .singleElement()
@@ -132,7 +132,7 @@ class TlsCommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"acquire k --wait 0", "keys"})
-    void withoutTlsTheSentenceNamesIt(String line) {
+    void connectingWithoutTlsFailsWithAHintToUseTls(String line) {
         assertThat(run(line.split(" "))).isEqualTo(ExitCode.NO_CONNECTION.number());
         assertThat(err.toString().lines())
                 .singleElement()
@@ -142,14 +142,14 @@ class TlsCommandsTest {
     }
 
     @Test
-    void aCaFileThatIsNoneIsAWrongValue() {
+    void anInvalidCaFileIsRejected() {
         assertThat(run("acquire", "k", "--tls-ca", folder.resolve("missing.pem").toString()))
                 .isEqualTo(ExitCode.USAGE.number());
         assertThat(err.toString().lines()).singleElement().asString().contains("missing.pem does not exist");
     }
 
     @Test
-    void onlyOneOfThemIsChosen() {
+    void theTlsOptionsAreMutuallyExclusive() {
         assertThat(run("acquire", "k", "--tls", "--tls-insecure")).isEqualTo(ExitCode.USAGE.number());
     }
 

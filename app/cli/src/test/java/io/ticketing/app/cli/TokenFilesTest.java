@@ -91,7 +91,7 @@ class TokenFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"acquire k", "release k 1", "force-release k", "console"})
-    void aTokenFileThatIsNotThereIsOneLineAndTwo(String line) {
+    void aMissingTokenFilePrintsOneLineAndExitsWithCode2(String line) {
         List<String> arguments = new ArrayList<>(List.of(line.split(" ")));
         arguments.addAll(List.of("--client-token-file", folder + "/none"));
 

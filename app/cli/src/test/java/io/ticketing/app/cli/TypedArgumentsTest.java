@@ -41,7 +41,7 @@ class TypedArgumentsTest {
     }
 
     @Test
-    void aClientPortWithoutRoomForItsObserverPortIsAWrongArgument() {
+    void aClientPortTooHighToLeaveAnObserverPortIsAUsageError() {
         assertThatThrownBy(() -> ClientAddressList.byConvention(
                         new ClientAddressList().convert("65500"), CommandLines.describe()))
                 .isInstanceOf(CommandLine.ParameterException.class)

@@ -63,14 +63,14 @@ class WatchCommandTest {
 
     @Test
     @Tag("slow")
-    void nothingPassedIsZeroAndSilent() {
+    void noExceededThresholdExitsWithCode0AndPrintsNothing() {
         assertThat(watch("--fail-if", "expiries>3/min", "--fail-if", "node-down", "--seconds", "5"))
                 .isZero();
         assertThat(out.toString() + err).isEmpty();
     }
 
     @Test
-    void whereNothingListensIsSix() {
+    void aClosedPortExitsWithCode6() {
         String nobody = TestPorts.next().toString();
         assertThat(run(nobody, nobody, "--fail-if", "waiters>1", "--seconds", "1"))
                 .isEqualTo(6);
@@ -78,27 +78,27 @@ class WatchCommandTest {
     }
 
     @Test
-    void eventsOfAServerThatWasNeverSeenEndWithSixToo() {
+    void watchingEventsOfAServerThatWasNeverSeenExitsWithCode6() {
         String nobody = TestPorts.next().toString();
         assertThat(run(nobody, nobody, "--events", "--seconds", "1")).isEqualTo(6);
         assertThat(err.toString()).contains("The server could not be observed within 1 s");
     }
 
     @Test
-    void aThresholdThatIsNoneIsTwoAndToldWhere() {
+    void anInvalidThresholdExitsWithCode2AndShowsTheErrorPosition() {
         assertThat(watch("--fail-if", "waiters>ten")).isEqualTo(2);
         assertThat(err.toString())
                 .contains("expected a whole number up to 9999999, such as 10 at character 9, but found \"ten\"");
     }
 
     @Test
-    void eventsBesideThresholdsAreTwo() {
+    void combiningEventsWithThresholdsExitsWithCode2() {
         assertThat(watch("--fail-if", "node-down", "--events")).isEqualTo(2);
         assertThat(err.toString()).contains("cannot be combined with --events or --csv");
     }
 
     @Test
-    void anOptionOfTheTableIsNamedAsWithoutEffectOnLines() {
+    void aTableOptionIsReportedAsHavingNoEffectOnLineOutput() {
         String nobody = TestPorts.next().toString();
         run(nobody, nobody, "--contended", "--seconds", "1");
         assertThat(err.toString()).contains("--contended has no effect on events");

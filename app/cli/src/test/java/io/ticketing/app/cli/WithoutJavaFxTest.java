@@ -37,7 +37,7 @@ class WithoutJavaFxTest {
     }
 
     @Test
-    void commandsRunAndTheConsoleSaysWhatIsMissing() throws Exception {
+    void commandsRunAndTheConsoleReportsWhatIsMissing() throws Exception {
         try (Sandbox sandbox = new EmbeddedSandbox(DemoLoad::start)) {
             Target target = ((Sandbox.Start.Running) sandbox.start(true)).target();
             String server = " --server " + target.client();

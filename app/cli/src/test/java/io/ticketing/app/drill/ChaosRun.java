@@ -41,7 +41,7 @@ final class ChaosRun implements AutoCloseable {
     static final int LEASE_SECONDS = 2;
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final Duration LOOK_AGAIN = Duration.ofSeconds(3);
+    private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(3);
     private static final int WAIT_SECONDS = 10;
     private static final int KEYS = 4;
     private static final int WORKERS = 8;
@@ -72,7 +72,7 @@ final class ChaosRun implements AutoCloseable {
         watch = LeaderWatch.open(plan.observers(), ObserverToken.NONE, plan.tls(), new Leaders());
         try {
             cluster.start();
-            awaitWhole();
+            awaitCaughtUp();
         } catch (IOException | InterruptedException failed) {
             close();
             throw failed;
@@ -165,7 +165,7 @@ final class ChaosRun implements AutoCloseable {
         await().atMost(PATIENCE).until(() -> leader != slot);
     }
 
-    void awaitWhole() throws IOException, InterruptedException {
+    void awaitCaughtUp() throws IOException, InterruptedException {
         cluster.awaitCaughtUp(ObserverToken.NONE, PATIENCE);
     }
 
@@ -182,7 +182,7 @@ final class ChaosRun implements AutoCloseable {
                 cluster.node(slot).start();
             }
             try {
-                cluster.awaitCaughtUp(ObserverToken.NONE, LOOK_AGAIN);
+                cluster.awaitCaughtUp(ObserverToken.NONE, RECHECK_INTERVAL);
                 return;
             } catch (IOException notYet) {
                 if (System.nanoTime() > end) {
@@ -227,7 +227,7 @@ final class ChaosRun implements AutoCloseable {
     /** Stops the load and checks its requests and replies against the lock guarantees. */
     History checkHistory() {
         loads.forEach(Load::close);
-        History history = Histories.joined(loads.stream().map(Load::history).toList());
+        History history = Histories.merge(loads.stream().map(Load::history).toList());
         System.out.println(history.operations().size() + " calls and returns were checked.");
         Histories.assertNoViolations(history);
         assertThat(history.operations()).isNotEmpty();

@@ -31,7 +31,7 @@ final class ChaosTest {
             new TreeMap<>(Map.of(0, NodeFault.POWER_CUT, 1, NodeFault.POWER_CUT, 2, NodeFault.POWER_CUT));
     private static final long MAX_FAULT_MILLIS = 8_000;
     private static final long MAX_CALM_MILLIS = 3_000;
-    private static final long JUDGED_EVERY_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long CHECK_EVERY_NANOS = TimeUnit.MINUTES.toNanos(1);
     /** The time within which a healthy majority must have a leader. */
     private static final Duration LEADERLESS = Duration.ofSeconds(5);
 
@@ -42,17 +42,17 @@ final class ChaosTest {
     private Path directory;
 
     @Test
-    void noKeyIsHeldTwiceAndAMajorityThatIsWellHasALeader() throws Exception {
+    void noKeyIsHeldTwiceAndAHealthyMajorityHasALeader() throws Exception {
         long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(Long.getLong("ticketing.chaos.minutes", 1));
         System.out.println("Chaos of seed " + seed + ", logs in " + directory + ".");
         try (ChaosRun chaos = ChaosRun.beginWithCuts(directory, 1)) {
             long judgedNanos = System.nanoTime();
             // Start with a power cut, so that even the shortest run has one.
-            suffer(chaos, POWER_CUT_OF_ALL);
+            injectFaults(chaos, POWER_CUT_OF_ALL);
             while (System.nanoTime() < end) {
-                suffer(chaos, next());
+                injectFaults(chaos, next());
                 TimeUnit.MILLISECONDS.sleep(random.nextLong(MAX_CALM_MILLIS));
-                if (System.nanoTime() - judgedNanos > JUDGED_EVERY_NANOS) {
+                if (System.nanoTime() - judgedNanos > CHECK_EVERY_NANOS) {
                     chaos.checkHistoryAndContinue();
                     judgedNanos = System.nanoTime();
                 }
@@ -83,7 +83,7 @@ final class ChaosTest {
         return FAULTS.get(random.nextInt(FAULTS.size()));
     }
 
-    private void suffer(ChaosRun chaos, Map<Integer, NodeFault> faults) throws IOException, InterruptedException {
+    private void injectFaults(ChaosRun chaos, Map<Integer, NodeFault> faults) throws IOException, InterruptedException {
         long millis = random.nextLong(MAX_FAULT_MILLIS);
         System.out.println(faults.entrySet().stream()
                 .map(fault -> "node " + fault.getKey() + " " + fault.getValue())

@@ -26,14 +26,14 @@ final class DrillTest {
     @ParameterizedTest
     @EnumSource(names = {"SIGKILL", "PAUSE", "CUT_SENDING"})
     @Tag("clusters")
-    void nothingIsWrongAfterTheLeaderIsGone(Fault fault) throws Exception {
+    void theClusterStaysCorrectAfterALeaderFault(Fault fault) throws Exception {
         drill(fault);
     }
 
     @Tag("failures")
     @ParameterizedTest
     @EnumSource(names = {"SIGTERM", "CUT", "CUT_HEARING"})
-    void norAfterItIsGoneInRarerWays(Fault fault) throws Exception {
+    void theClusterStaysCorrectAfterRarerLeaderFaults(Fault fault) throws Exception {
         drill(fault);
     }
 

@@ -25,7 +25,7 @@ final class FullDiskTest {
     /** Fills the leader's disk. With more than one round, it also fills a follower's disk. */
     @ParameterizedTest
     @MethodSource("io.ticketing.app.drill.ChaosRun#rounds")
-    void aNodeWhoseDiskIsFullSaysSoAndEndsAndTheOthersGoOn(int round) throws Exception {
+    void aNodeWithAFullDiskReportsItAndExitsWhileTheOthersContinue(int round) throws Exception {
         try (ChaosRun chaos = ChaosRun.begin(directory, round)) {
             int full = (chaos.leader() + round - 1) % 3;
             ProcessLimits.fillDisk(chaos.processId(full));
@@ -36,7 +36,7 @@ final class FullDiskTest {
                     .contains(". Check that the disk is healthy and has free space");
             chaos.awaitGrants();
             chaos.node(full).start();
-            chaos.awaitWhole();
+            chaos.awaitCaughtUp();
             chaos.awaitGrants();
             chaos.checkHistory();
         }

@@ -39,7 +39,7 @@ final class LabUiTest {
     private Application console;
 
     @BeforeEach
-    void openTheRoom() throws Exception {
+    void openClusterView() throws Exception {
         stage = FxToolkit.registerPrimaryStage();
         console = FxToolkit.setupApplication(ConsoleApp.class, "--settings=" + folder.resolve("settings.json"));
         press("#rail-cluster");
@@ -66,7 +66,7 @@ final class LabUiTest {
         awaitLane(killed, "not reached");
         DrillResult result = awaitResult(1);
 
-        assertThat(result.soundness()).isEqualTo(DrillVerdict.SOUND);
+        assertThat(result.verdict()).isEqualTo(DrillVerdict.SOUND);
         assertThat(result.newLeaderMillis()).isPresent();
         String outage = DrillReportFormatter.LOCALIZED.millis(result.outageMillis());
         awaitText("#drill-list .table-cell", outage);
@@ -77,25 +77,25 @@ final class LabUiTest {
 
     @Test
     @Tag("failures")
-    void aLeaderHandsOverWhenItsDiskIsSlowAndEndsWhenItIsFull() {
+    void aLeaderHandsOverWhenItsDiskIsSlowAndExitsWhenItIsFull() {
         startNodes(3);
         int slow = leader();
         press("#fault-slow-disk-" + slow);
         awaitLane(slow, "follows");
         press("#fault-slow-disk-" + slow);
-        assertThat(awaitResult(1).soundness()).isEqualTo(DrillVerdict.SOUND);
+        assertThat(awaitResult(1).verdict()).isEqualTo(DrillVerdict.SOUND);
 
         int full = leader();
         press("#fault-full-disk-" + full);
         awaitLane(full, "not reached");
         press("#fault-sigterm-" + full);
         awaitAllThree();
-        assertThat(awaitResult(2).soundness()).isEqualTo(DrillVerdict.SOUND);
+        assertThat(awaitResult(2).verdict()).isEqualTo(DrillVerdict.SOUND);
     }
 
     @Test
     @Tag("failures")
-    void aPlanByHandSeesEachStepDone() {
+    void aManualDrillDetectsEachCompletedStep() {
         startNodes(3);
         int leader = leader();
         onFx(() -> {
@@ -150,7 +150,7 @@ final class LabUiTest {
         for (int kills = 1; kills <= 2; kills++) {
             press("#fault-sigkill-" + leader());
             DrillResult result = awaitResult(1 + kills);
-            assertThat(result.soundness()).isEqualTo(DrillVerdict.SOUND);
+            assertThat(result.verdict()).isEqualTo(DrillVerdict.SOUND);
             assertThat(result.firstGrantMillis()).isPresent();
         }
         awaitText("#cluster-headline", "leads; 3 of 5");

@@ -30,7 +30,7 @@ final class LostNodesTest {
 
     @ParameterizedTest
     @MethodSource("io.ticketing.app.drill.ChaosRun#rounds")
-    void twoOfThreeThatAreKilledAtOnceComeBackAndNothingIsWrong(int round) throws Exception {
+    void twoOfThreeNodesKilledAtOnceRecoverWithoutViolations(int round) throws Exception {
         try (ChaosRun chaos = ChaosRun.begin(directory, round)) {
             NettyTicketingClient client = chaos.patientClient();
             long kept = acquire(client, 0);
@@ -45,9 +45,9 @@ final class LostNodesTest {
             long aloneToNanos = System.nanoTime();
             chaos.node(leader).start();
             chaos.node(other).start();
-            chaos.awaitWhole();
+            chaos.awaitCaughtUp();
             chaos.awaitGrants();
-            isStillHeld(client, kept);
+            assertStillHeld(client, kept);
             assertThat(chaos.checkHistory().operations())
                     .as("one node of three has no majority")
                     .noneMatch(each -> each.callNanos() > aloneFromNanos
@@ -58,19 +58,19 @@ final class LostNodesTest {
 
     @ParameterizedTest
     @MethodSource("io.ticketing.app.drill.ChaosRun#rounds")
-    void tokensRiseOverAStopAndAnEndOfAllNodes(int round) throws Exception {
+    void tokensKeepRisingAfterAllNodesStopOrDie(int round) throws Exception {
         try (ChaosRun chaos = ChaosRun.begin(directory, round)) {
             NettyTicketingClient client = chaos.patientClient();
             long kept = acquire(client, 0);
             IntStream.range(0, 3).mapToObj(chaos::node).forEach(LocalNode::stop);
             startAgain(chaos);
-            isStillHeld(client, kept);
+            assertStillHeld(client, kept);
 
             long keptAgain = acquire(client, 0);
             assertThat(keptAgain).isGreaterThan(kept);
             IntStream.range(0, 3).mapToObj(chaos::node).forEach(LocalNode::kill);
             startAgain(chaos);
-            isStillHeld(client, keptAgain);
+            assertStillHeld(client, keptAgain);
             assertThat(acquire(client, 0)).isGreaterThan(keptAgain);
             chaos.checkHistory();
         }
@@ -81,12 +81,12 @@ final class LostNodesTest {
         for (int slot = 0; slot < 3; slot++) {
             chaos.node(slot).start();
         }
-        chaos.awaitWhole();
+        chaos.awaitCaughtUp();
         chaos.awaitGrants();
     }
 
     /** Asserts that the key "kept" is still held. Its lease is far longer than the test on every node's clock. */
-    private static void isStillHeld(NettyTicketingClient client, long token) {
+    private static void assertStillHeld(NettyTicketingClient client, long token) {
         assertThat(client.acquire(new AcquireRequest(KEPT, 0, 200, 8)).join())
                 .isInstanceOf(AcquireOutcome.TimedOut.class);
         assertThat(client.release(new ReleaseRequest(KEPT, token)).join()).isInstanceOf(ReleaseOutcome.Released.class);

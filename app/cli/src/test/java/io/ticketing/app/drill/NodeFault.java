@@ -100,7 +100,7 @@ enum NodeFault {
 
         @Override
         void undo(ChaosRun chaos, int slot) throws IOException, InterruptedException {
-            ProcessLimits.giveHandles(chaos.processId(slot));
+            ProcessLimits.restoreHandleLimit(chaos.processId(slot));
         }
     };
 

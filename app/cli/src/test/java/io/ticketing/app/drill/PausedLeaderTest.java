@@ -22,7 +22,7 @@ final class PausedLeaderTest {
 
     @ParameterizedTest
     @MethodSource("io.ticketing.app.drill.ChaosRun#rounds")
-    void whatALeaderAnswersAfterWakingFitsToWhatHappenedMeanwhile(int round) throws Exception {
+    void aResumedLeadersRepliesAreConsistentWithWhatHappenedMeanwhile(int round) throws Exception {
         try (ChaosRun chaos = ChaosRun.begin(directory, round)) {
             int paused = chaos.leader();
             chaos.addLoadOn(paused);
@@ -35,7 +35,7 @@ final class PausedLeaderTest {
 
             long wokenNanos = System.nanoTime();
             chaos.node(paused).resume();
-            chaos.awaitWhole();
+            chaos.awaitCaughtUp();
             chaos.awaitGrants();
             History history = chaos.checkHistory();
             assertThat(history.operations())

@@ -29,7 +29,7 @@ final class ProcessLimits {
     }
 
     /** Lets the process open file handles again. */
-    static void giveHandles(long processId) throws IOException, InterruptedException {
+    static void restoreHandleLimit(long processId) throws IOException, InterruptedException {
         set(processId, "--nofile=4096:");
     }
 

@@ -73,11 +73,11 @@ final class SingleServerChaosTest {
                     loads.add(new Load(WORK, client, random, round + "-", _ -> {}));
                     loads.getLast().start();
                 }
-                suffer(ServerFault.POWER_CUT, witness);
+                runWithFault(ServerFault.POWER_CUT, witness);
                 for (int i = 0; i < 5; i++) {
-                    suffer(ServerFault.values()[random.nextInt(ServerFault.values().length)], witness);
+                    runWithFault(ServerFault.values()[random.nextInt(ServerFault.values().length)], witness);
                 }
-                judge();
+                checkHistory();
             }
         } finally {
             loads.forEach(Load::close);
@@ -85,7 +85,7 @@ final class SingleServerChaosTest {
         }
     }
 
-    private void suffer(ServerFault fault, Locks witness) throws IOException, InterruptedException {
+    private void runWithFault(ServerFault fault, Locks witness) throws IOException, InterruptedException {
         int millis = random.nextInt(MAX_FAULT_MILLIS);
         System.out.println(fault + " for " + millis + " ms");
         awaitGrants();
@@ -125,7 +125,7 @@ final class SingleServerChaosTest {
             case KILLED, STOPPED -> {}
             case PAUSED -> signal("-CONT");
             case DISK_FULL -> ProcessLimits.makeRoomOnDisk(server.pid());
-            case NO_HANDLES -> ProcessLimits.giveHandles(server.pid());
+            case NO_HANDLES -> ProcessLimits.restoreHandleLimit(server.pid());
         }
     }
 
@@ -155,9 +155,9 @@ final class SingleServerChaosTest {
         return loads.stream().mapToLong(Load::grants).sum();
     }
 
-    private void judge() {
+    private void checkHistory() {
         loads.forEach(Load::close);
-        History history = Histories.joined(loads.stream().map(Load::history).toList());
+        History history = Histories.merge(loads.stream().map(Load::history).toList());
         loads.clear();
         Histories.assertNoViolations(history);
         System.out.println(history.operations().size() + " calls and returns were checked.");

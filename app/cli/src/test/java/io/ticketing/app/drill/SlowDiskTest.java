@@ -41,7 +41,7 @@ final class SlowDiskTest {
             for (int slot = 0; slot < 3; slot++) {
                 slow(chaos, slot, 0);
             }
-            chaos.awaitWhole();
+            chaos.awaitCaughtUp();
             chaos.awaitGrants();
             assertThat(grantsBetween(slowFromNanos, slowToNanos, chaos.checkHistory()))
                     .isNotEmpty()
@@ -60,7 +60,7 @@ final class SlowDiskTest {
             chaos.awaitOtherLeaderThan(leader);
             chaos.awaitGrants();
             slow(chaos, leader, 0);
-            chaos.awaitWhole();
+            chaos.awaitCaughtUp();
             chaos.checkHistory();
         }
     }

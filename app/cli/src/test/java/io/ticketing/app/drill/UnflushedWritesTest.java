@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "files are told apart by their inodes")
 final class UnflushedWritesTest {
     @Test
-    void whatWasNotFlushedSurvivesAKillButNotAPowerCut(@TempDir Path directory) throws Exception {
+    void unflushedWritesSurviveAKillButNotAPowerCut(@TempDir Path directory) throws Exception {
         Path data = Files.createDirectory(directory.resolve("data"));
         Process writer = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -52,18 +52,18 @@ final class UnflushedWritesTest {
         public static void main(String[] arguments) throws IOException {
             try (FileChannel log =
                     FileChannel.open(Path.of("log"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-                sayAndWait("open");
+                printAndWait("open");
                 log.write(StandardCharsets.UTF_8.encode("flushed"));
                 log.force(false);
                 log.write(StandardCharsets.UTF_8.encode(", appended"));
                 log.write(StandardCharsets.UTF_8.encode("USH"), 2);
                 Files.move(Files.writeString(Path.of("new"), "never flushed"), Path.of("moved"));
                 WholeFile.write(Path.of("whole"), "flushed, then moved");
-                sayAndWait("written");
+                printAndWait("written");
             }
         }
 
-        private static void sayAndWait(String line) throws IOException {
+        private static void printAndWait(String line) throws IOException {
             System.out.println(line);
             var _ = System.in.read();
         }

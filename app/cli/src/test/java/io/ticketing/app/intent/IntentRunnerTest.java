@@ -107,7 +107,7 @@ class IntentRunnerTest {
     }
 
     @Test
-    void anAcquireIsGrantedShownAsOursAndGivenBack() {
+    void anAcquireIsGrantedShownAsOursAndReleased() {
         runner.run(new Intent.Acquire(KEY, 0, 60, 42));
         eventually(() -> assertThat(newest().status()).isInstanceOf(RequestStatus.Granted.class));
         long token = newest().fencingToken();
@@ -130,7 +130,7 @@ class IntentRunnerTest {
     }
 
     @Test
-    void aForceReleaseHandsTheKeyToTheHeadWaiterAndSaysSo() throws Exception {
+    void aForceReleaseHandsTheKeyToTheHeadWaiterAndReportsIt() throws Exception {
         long seen = tokenOf(acquire(other(), 0, 1));
         CompletableFuture<AcquireOutcome> waiter = acquire(other(), 60, 2);
         awaitWaiter();
@@ -149,7 +149,7 @@ class IntentRunnerTest {
     }
 
     @Test
-    void aForceReleaseThatComesTooLateHitsNobodyAndSaysWhoHoldsTheKeyNow() throws Exception {
+    void aLateForceReleaseReleasesNothingAndReportsTheCurrentHolder() throws Exception {
         TicketingClient holder = other();
         long seen = tokenOf(acquire(holder, 0, 1));
         CompletableFuture<AcquireOutcome> waiter = acquire(other(), 60, 2);
@@ -172,7 +172,7 @@ class IntentRunnerTest {
     }
 
     @Test
-    void aForceReleaseOfAKeyThatNobodyHoldsSaysSo() {
+    void aForceReleaseOfAFreeKeyReportsThatItIsNotHeld() {
         runner.run(new Intent.ForceRelease(KEY, KeySet.of(KEY), 77, "", ""));
         eventually(
                 () -> assertThat(newest().status()).isEqualTo(new RequestStatus.NotCurrent(new NextHolder.Nobody())));
@@ -205,7 +205,7 @@ class IntentRunnerTest {
     }
 
     @Test
-    void withoutAServerNothingIsSentAndTheReasonIsTold() {
+    void withoutAServerNothingIsSentAndTheReasonIsReported() {
         runner.run(new Intent.Disconnect());
         runner.run(new Intent.Acquire(KEY, 0, 60, 42));
         eventually(() -> assertThat(newest().status())
@@ -224,7 +224,7 @@ class IntentRunnerTest {
     }
 
     @Test
-    void whileAServerIsStartedHereTheStateSaysSo() {
+    void theStateShowsThatALocalServerIsStarting() {
         List<Boolean> starting = new CopyOnWriteArrayList<>();
         try (Store.Subscription _ = store.listen((state, _) -> starting.add(state.isStarting()))) {
             runner.run(new Intent.StartSandbox(false));
@@ -233,12 +233,12 @@ class IntentRunnerTest {
     }
 
     @Test
-    void aSandboxThatCannotStartSaysWhy() {
+    void aSandboxThatCannotStartReportsTheReason() {
         try (Store other = new Store(System::nanoTime);
                 IntentRunner failing = new IntentRunner(
                         other,
                         new TcpNetwork(Optional.empty()),
-                        new NoRoom(),
+                        new FailingSandbox(),
                         System::nanoTime,
                         AuditTrails.inMemory(),
                         new RequestGuard(false))) {
@@ -253,7 +253,7 @@ class IntentRunnerTest {
     }
 
     /** A sandbox whose server always fails to start. */
-    private static final class NoRoom implements Sandbox {
+    private static final class FailingSandbox implements Sandbox {
         @Override
         public Start start(boolean withLoad) {
             return new Start.Failed(Problem.verbatim("No port is free."));

@@ -124,7 +124,7 @@ class ClassInteropTest {
     }
 
     @Test
-    void thePythonLinesDoWhatTheirCommentsSay() throws Exception {
+    void thePythonLinesBehaveAsTheirCommentsDescribe() throws Exception {
         PythonClient.install();
         ClientLanguage python = ClientLanguage.PYTHON;
         String program = String.join(
@@ -144,7 +144,7 @@ class ClassInteropTest {
     }
 
     @Test
-    void theJavaLinesDoWhatTheirCommentsSay(@TempDir Path folder) throws Exception {
+    void theJavaLinesBehaveAsTheirCommentsDescribe(@TempDir Path folder) throws Exception {
         ClientLanguage java = ClientLanguage.JAVA;
         String caught = " } catch (LockException e) { IO.println(\"LockException: \" + e.reason()); }";
         Path program = Files.writeString(

@@ -34,7 +34,7 @@ final class EndingWaitsInteropTest {
     }
 
     @Test
-    void waitsThatEndCutNoOtherOnLoopback() throws Exception {
+    void timedOutWaitsAbortNoOtherWaitOnLoopback() throws Exception {
         try (SingleServer server = new SingleServer(WireVersion.V0_4, Optional.empty())) {
             assertNoneIsCut(server.address().toString(), Map.of());
         }
@@ -42,7 +42,7 @@ final class EndingWaitsInteropTest {
 
     @ParameterizedTest
     @ValueSource(ints = {25, 50})
-    void waitsThatEndCutNoOtherOfADistantClient(int millisEachWay) throws Exception {
+    void timedOutWaitsAbortNoOtherWaitOfADistantClient(int millisEachWay) throws Exception {
         try (SingleServer server = new SingleServer(WireVersion.V0_4, Optional.empty());
                 Relay relay = distant(server.address(), millisEachWay)) {
             assertNoneIsCut(relay.address(), Map.of());
@@ -50,7 +50,7 @@ final class EndingWaitsInteropTest {
     }
 
     @Test
-    void waitsThatEndCutNoOtherOnADistantCluster(@TempDir Path directory) throws Exception {
+    void timedOutWaitsAbortNoOtherWaitOnADistantCluster(@TempDir Path directory) throws Exception {
         ClusterPlan plan = FreePorts.planOn(WireVersion.V0_4, directory);
         try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {});
                 Relay first = distant(plan.client(0), 25);

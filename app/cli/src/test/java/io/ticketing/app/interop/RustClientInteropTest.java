@@ -66,12 +66,12 @@ class RustClientInteropTest {
     }
 
     @Test
-    void waitZeroAWaitThatEndsAStaleReleaseAndAFullQueueAreAnsweredAsSpecified() throws Exception {
+    void zeroWaitTimeoutStaleReleaseAndFullQueueAreAnsweredAsSpecified() throws Exception {
         passes("rules");
     }
 
     @Test
-    void aClientKilledWhileWaitingLosesItsPlaceAndOneKilledWhileHoldingKeepsTheLockForItsLease() throws Exception {
+    void aKilledWaiterLeavesTheQueueAndAKilledHolderKeepsTheLockForItsLease() throws Exception {
         Process holder = start("hold", "k");
         assertThat(firstLine(holder)).startsWith("held ");
         Process waiter = start("wait", "k");

@@ -34,7 +34,9 @@ final class SlowHandshakeInteropTest {
         Optional<TlsFiles> tls = hasTls ? Optional.of(ManualCertificates.makeIn(directory)) : Optional.empty();
         try (SingleServer server = new SingleServer(WireVersion.V0_4, tls);
                 Relay relay = new Relay(
-                        server.address(), InputStream::transferTo, atFirst(saidToASilentPeer(server.address())))) {
+                        server.address(),
+                        InputStream::transferTo,
+                        sendToFirstConnections(bytesSentToSilentPeer(server.address())))) {
             Map<String, String> environment = tls.map(
                             files -> Map.of("TLS_CA", files.certificate().toString()))
                     .orElse(Map.of());
@@ -48,7 +50,7 @@ final class SlowHandshakeInteropTest {
      * Returns what the server sends to a silent peer. A client finds these bytes in its socket after its machine was
      * paused.
      */
-    private static byte[] saidToASilentPeer(HostPort server) throws IOException {
+    private static byte[] bytesSentToSilentPeer(HostPort server) throws IOException {
         try (Socket socket = new Socket(server.host(), server.port())) {
             socket.setSoTimeout(60_000);
             return socket.getInputStream().readAllBytes();
@@ -56,7 +58,7 @@ final class SlowHandshakeInteropTest {
     }
 
     /** Sends these bytes to the first connections and closes them. Later connections get the server's real replies. */
-    private static Relay.Direction atFirst(byte[] bytes) {
+    private static Relay.Direction sendToFirstConnections(byte[] bytes) {
         AtomicInteger connections = new AtomicInteger();
         return (from, to) ->
                 (connections.incrementAndGet() <= CONNECTIONS ? new ByteArrayInputStream(bytes) : from).transferTo(to);

@@ -51,7 +51,7 @@ final class TlsInteropTest {
     @ParameterizedTest
     @EnumSource
     @Tag("clients")
-    void itLocksWithTheCertificateForTrying(Client client) throws Exception {
+    void eachClientLocksWithTheTrialCertificate(Client client) throws Exception {
         TlsFiles files = ManualCertificates.makeIn(directory);
         try (SingleServer server = new SingleServer(client.wire(), Optional.of(files))) {
             assertLocked(client.lockOnce(server.address().toString(), Map.of("TLS_CA", file("cert.pem"))));
@@ -60,7 +60,7 @@ final class TlsInteropTest {
 
     @Test
     @Tag("failures")
-    void allFindTheLeaderOfAClusterAndTheOperatorIsLetIn() throws Exception {
+    void allClientsFindTheLeaderOfAClusterAndTheOperatorIsAdmitted() throws Exception {
         ManualCertificates.makeIn(directory);
         ClusterPlan plan = FreePorts.planOn(List.of(WireVersion.values()), directory)
                 .withTls(new ClientTls.CaFile(directory.resolve("nodes-ca.pem")), flagsOf("node"));

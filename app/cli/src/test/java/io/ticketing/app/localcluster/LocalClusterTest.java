@@ -42,7 +42,7 @@ final class LocalClusterTest {
 
     @Test
     @Tag("clusters")
-    void aNodeThatIsKilledIsTheOnlyOneToGoAndComesBack() throws IOException {
+    void killingANodeStopsOnlyThatNodeAndItCanRestart() throws IOException {
         ClusterPlan plan = FreePorts.planOn(WireVersion.V0_4, directory);
         try (LocalCluster cluster = new LocalCluster(plan, new Notes());
                 LeaderWatch _ = watchLeaders(plan)) {
@@ -64,7 +64,7 @@ final class LocalClusterTest {
 
     @Test
     @Tag("clusters")
-    void aNodeThatIsPausedLosesItsPartAndGoesOnAfterwards() throws IOException {
+    void aPausedLeaderIsReplacedAndKeepsRunningAfterItResumes() throws IOException {
         ClusterPlan plan = FreePorts.planOn(WireVersion.V0_3, directory);
         try (LocalCluster cluster = new LocalCluster(plan, new Notes());
                 LeaderWatch _ = watchLeaders(plan)) {
@@ -83,7 +83,7 @@ final class LocalClusterTest {
 
     @Test
     @Tag("clusters")
-    void aKilledLeaderIsSucceededWithoutItsElectionTimeOut() throws Exception {
+    void aKilledLeaderIsReplacedWithoutWaitingForTheElectionTimeout() throws Exception {
         ClusterPlan plan = FreePorts.planOn(WireVersion.V0_4, directory);
         ClusterPlan patient = plan.withTls(plan.tls(), List.of("--election-timeout-ms", "300000..600000"));
         try (LocalCluster cluster = new LocalCluster(plan, new Notes());
@@ -114,7 +114,7 @@ final class LocalClusterTest {
 
     @Test
     @Tag("clusters")
-    void aClusterThatMissesANodeIsNotWholeAndTheNodeIsNamed() throws Exception {
+    void aClusterWithAMissingNodeIsIncompleteAndTheNodeIsNamed() throws Exception {
         ClusterPlan plan = FreePorts.planOn(WireVersion.V0_4, directory);
         try (LocalCluster cluster = new LocalCluster(plan, new Notes())) {
             cluster.start();
@@ -131,7 +131,7 @@ final class LocalClusterTest {
 
     @Test
     @Tag("clusters")
-    void aNodeWhoseLogFileCannotBeWrittenIsHeardAllTheSame() throws IOException {
+    void aNodeWithAnUnwritableLogFileStillReportsThatItServes() throws IOException {
         ClusterPlan plan = FreePorts.planOn(WireVersion.V0_4, directory);
         Files.createDirectories(plan.logFile(0));
         try (LocalCluster cluster = new LocalCluster(plan, new Notes())) {
@@ -165,7 +165,7 @@ final class LocalClusterTest {
 
     @Test
     @Tag("clusters")
-    void aNodeEndsWhenItsParentIsGone() throws Exception {
+    void aNodeExitsWhenItsParentIsGone() throws Exception {
         ClusterPlan plan = FreePorts.planOn(WireVersion.V0_4, directory);
         ProcessBuilder builder = NodeProcessLauncher.with(plan.arguments(0));
         builder.environment()

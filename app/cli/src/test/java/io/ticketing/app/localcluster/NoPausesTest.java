@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Simulates a system that cannot pause a process, such as Windows or a minimal container. */
 final class NoPausesTest {
-    private static final String SAID = "Nodes cannot be paused here.";
+    private static final String MESSAGE = "Nodes cannot be paused here.";
 
     @TempDir
     private Path directory;
@@ -26,7 +26,7 @@ final class NoPausesTest {
     @BeforeEach
     void startANode() throws IOException {
         cluster = new LocalCluster(FreePorts.planOn(WireVersion.V0_4, directory), new NodeEvents() {}, (_, _) -> {
-            throw new IOException(SAID);
+            throw new IOException(MESSAGE);
         });
         cluster.node(0).start();
     }
@@ -38,17 +38,17 @@ final class NoPausesTest {
     }
 
     @Test
-    void closingStopsTheNodesAllTheSame() {
+    void closingStillStopsTheNodes() {
         cluster.close();
         assertThat(cluster.node(0).isRunning()).isFalse();
     }
 
     @Test
-    void aDrillThatWouldPauseIsToldSoAndAnyOtherIsUndone() {
+    void aPauseFaultFailsWithAMessageAndOtherFaultsAreRepaired() {
         LocalFaults faults = new LocalFaults(cluster, _ -> 0);
         assertThatThrownBy(() -> faults.inject(Fault.PAUSE, 0))
                 .isInstanceOf(IOException.class)
-                .hasMessage(SAID);
+                .hasMessage(MESSAGE);
         assertThatCode(() -> {
                     faults.inject(Fault.TRANSFER, 0);
                     faults.repair();

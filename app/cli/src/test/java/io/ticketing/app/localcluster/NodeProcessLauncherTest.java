@@ -19,7 +19,7 @@ final class NodeProcessLauncherTest {
     }
 
     @Test
-    void whatOnlyOneProcessCanHaveStaysWithTheParent() {
+    void optionsThatOnlyOneProcessCanUseAreNotInherited() {
         assertThat(NodeProcessLauncher.flags(List.of(
                         "-agentlib:jdwp=transport=dt_socket,server=y,address=5005",
                         "-javaagent:coverage.jar",
@@ -36,7 +36,7 @@ final class NodeProcessLauncherTest {
     }
 
     @Test
-    void aChildIsNotToldTheDirectoriesOfAServerOfThisMachine() {
+    void aChildDoesNotInheritTheDirectoriesOfALocalServer() {
         assertThat(NodeProcessLauncher.NOT_INHERITED)
                 .contains(ServerSettings.DATA_DIRECTORY.variable(), ServerSettings.HISTORY.variable());
     }

@@ -53,22 +53,22 @@ final class TlsClusterTest {
     }
 
     @Test
-    void theyFormAClusterAndAreLookedAfterWithACertificateOnly() throws Exception {
+    void tlsNodesFormAClusterAndAdministrationRequiresACertificate() throws Exception {
         try (LocalCluster cluster = new LocalCluster(plan, new NodeEvents() {})) {
             cluster.start();
             cluster.awaitCaughtUp(ObserverToken.NONE, PATIENCE);
 
             Ended with = members(flags);
             assertThat(with.exitCode).isZero();
-            assertThat(with.words.lines()).hasSize(3).anyMatch(line -> line.contains("leader"));
+            assertThat(with.output.lines()).hasSize(3).anyMatch(line -> line.contains("leader"));
             Ended without = members(List.of());
             assertThat(without.exitCode).isEqualTo(6);
-            assertThat(without.words.lines()).singleElement().asString().contains("No node of this cluster answers");
+            assertThat(without.output.lines()).singleElement().asString().contains("No node of this cluster answers");
         }
-        aDamagedNodeSaysSoInOneLine();
+        assertDamagedNodeReportsOneLine();
     }
 
-    private void aDamagedNodeSaysSoInOneLine() throws Exception {
+    private void assertDamagedNodeReportsOneLine() throws Exception {
         Path log = logOf(0);
         byte[] bytes = Files.readAllBytes(log);
         bytes[20] ^= 1;
@@ -77,7 +77,7 @@ final class TlsClusterTest {
         Ended node = run(plan.arguments(0));
         assertThat(node.exitCode).isEqualTo(2);
         // The node warns about its certificate, which is self-signed and expires tomorrow.
-        assertThat(node.words.lines())
+        assertThat(node.output.lines())
                 .filteredOn(line -> !line.matches(".* WARN .*CN=node.*"))
                 .singleElement()
                 .asString()
@@ -99,7 +99,7 @@ final class TlsClusterTest {
         return run(arguments);
     }
 
-    private record Ended(int exitCode, String words) {}
+    private record Ended(int exitCode, String output) {}
 
     private Ended run(List<String> arguments) throws Exception {
         ProcessBuilder builder = NodeProcessLauncher.with(arguments);

@@ -29,7 +29,7 @@ class ClassFileUpgraderTest {
     }
 
     @Test
-    void everyClassPassesTheVerifierOfJava8AndTheJarSaysThatItWasChanged() throws Exception {
+    void everyClassPassesTheJava8VerifierAndTheJarContainsAChangeNotice() throws Exception {
         try (FileSystem inside = FileSystems.newFileSystem(jar);
                 Stream<Path> classes = Files.list(inside.getPath("picocli"))) {
             assertThat(classes).hasSizeGreaterThan(200).allSatisfy(file -> {

@@ -39,7 +39,7 @@ class ClusterHistoryTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @Test
-    void aConsoleThatComesAfterAChangeOfLeaderKnowsWhatHappenedUnderBothOnce() throws Exception {
+    void aConsoleThatConnectsAfterALeaderChangeSeesTheEventsOfBothLeadersOnce() throws Exception {
         try (InProcessNodes nodes = InProcessNodes.start();
                 Store store = new Store(System::nanoTime);
                 InsightFeed insights = new InsightFeed(store, System::nanoTime);

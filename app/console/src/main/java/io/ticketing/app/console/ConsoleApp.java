@@ -171,7 +171,7 @@ public final class ConsoleApp extends Application {
     @Override
     public void start(Stage stage) {
         SettingsStore kept = Objects.requireNonNull(settings);
-        Languages.choose(kept.current().settings().language());
+        Languages.choose(kept.current().comfort().language());
         ReplayWindowFactory replays = new ReplayWindowFactory(
                 kept,
                 worker,

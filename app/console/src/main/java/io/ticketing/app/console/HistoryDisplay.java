@@ -35,7 +35,7 @@ public final class HistoryDisplay implements HistoryViewModel.Display {
      */
     private final EventHandler<WindowEvent> onHiding = _ -> model.returnToNow();
 
-    private @Nullable Scene present;
+    private @Nullable Scene liveScene;
     private Runnable closeHistory = () -> {};
 
     public HistoryDisplay(Stage stage, ReplayWindowFactory windows) {
@@ -65,7 +65,7 @@ public final class HistoryDisplay implements HistoryViewModel.Display {
             comparison.close();
             history.close();
         };
-        present = Objects.requireNonNullElse(present, stage.getScene());
+        liveScene = Objects.requireNonNullElse(liveScene, stage.getScene());
         shown().closeDialogs();
         put(new Scene(window, stage.getScene().getWidth(), stage.getScene().getHeight()));
         window.shownIn(stage);
@@ -74,11 +74,11 @@ public final class HistoryDisplay implements HistoryViewModel.Display {
 
     @Override
     public void showLive(Optional<Key> key) {
-        if (present != null) {
+        if (liveScene != null) {
             closeHistory.run();
             closeHistory = () -> {};
-            put(present);
-            present = null;
+            put(liveScene);
+            liveScene = null;
             shown().shownAgain();
         }
         key.ifPresent(wanted -> shown().show(wanted));

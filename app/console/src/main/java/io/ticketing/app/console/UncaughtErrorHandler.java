@@ -18,18 +18,18 @@ final class UncaughtErrorHandler implements Thread.UncaughtExceptionHandler {
     private static final long QUIET_NANOS = 10_000_000_000L;
 
     private final LongSupplier nanoTime;
-    private final BiConsumer<String, String> tell;
+    private final BiConsumer<String, String> reporter;
     private String last = "";
     private long lastNanos;
 
     /**
      * Creates the handler.
      *
-     * @param tell receives a one-line summary and the details for copying; it is called on the thread that failed
+     * @param reporter receives a one-line summary and the details for copying; it is called on the thread that failed
      */
-    UncaughtErrorHandler(LongSupplier nanoTime, BiConsumer<String, String> tell) {
+    UncaughtErrorHandler(LongSupplier nanoTime, BiConsumer<String, String> reporter) {
         this.nanoTime = nanoTime;
-        this.tell = tell;
+        this.reporter = reporter;
     }
 
     @Override
@@ -37,7 +37,7 @@ final class UncaughtErrorHandler implements Thread.UncaughtExceptionHandler {
         String stack = stackOf(error);
         if (shouldReport(stack)) {
             LOG.error("Uncaught exception on thread {}", thread.getName(), error);
-            tell.accept(lineOf(error), "thread " + thread.getName() + "\n" + stack);
+            reporter.accept(lineOf(error), "thread " + thread.getName() + "\n" + stack);
         }
     }
 

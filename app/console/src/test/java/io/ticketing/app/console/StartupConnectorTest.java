@@ -103,7 +103,7 @@ class StartupConnectorTest {
                 "client | c:5225, A:5225, b:5225",
                 "link | ticketing://prod-eu"
             })
-    void everyWayLeadsToTheClusterAsItIsSaved(String way, String name) {
+    void everyWayToNameAClusterUsesItsSavedSettings(String way, String name) {
         assertThat(opened(Map.of(way, name))).isEqualTo(CLUSTER.with(KEPT).with(new Safeguards(true, true)));
     }
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class ToolkitCacheDirectoryTest {
     @Test
-    void aFullHomeFolderIsNoReasonNotToStart() throws IOException {
+    void aFullHomeDirectoryDoesNotPreventStartup() throws IOException {
         assertThat(ToolkitCacheDirectory.fallbackDirectory(1L << 30)).isEmpty();
         Path elsewhere = ToolkitCacheDirectory.fallbackDirectory(4_096).orElseThrow();
         assertThat(elsewhere).isEmptyDirectory();

@@ -26,7 +26,7 @@ class FxBridgeTest {
     private final AtomicLong events = new AtomicLong();
 
     @Test
-    void aFloodOfStepsComesInAsManyFramesAsTimesMoveAndNothingIsLost() throws Exception {
+    void aFloodOfStepsIsBatchedIntoOneFramePerTickWithoutLosingEvents() throws Exception {
         try (Store store = new Store(System::nanoTime);
                 FxBridge bridge =
                         WaitForAsyncUtils.asyncFx(() -> new FxBridge(store)).get()) {
@@ -43,7 +43,7 @@ class FxBridgeTest {
     }
 
     @Test
-    void aFrameOnItsWayReachesNoViewOfAClosedBridge() throws Exception {
+    void aPendingFrameIsNotDeliveredAfterTheBridgeCloses() throws Exception {
         try (Store store = new Store(System::nanoTime)) {
             AtomicLong framesOfLaterBridge = new AtomicLong();
             FxBridge later = WaitForAsyncUtils.asyncFx(() -> {

@@ -38,15 +38,15 @@ class RestartInEventsTest {
     }
 
     @Test
-    void theEventsOfBeforeARestartStayAlthoughTheirNumbersComeAgain() {
+    void eventsFromBeforeARestartAreKeptAlthoughSequenceNumbersRepeat() {
         start("first");
-        tell(Observations.tells(Observed.granted(1, "a", 1)));
+        dispatch(Observations.eventsSignal(Observed.granted(1, "a", 1)));
         events.accept(collector.take());
         assertThat(events.lastOf(Key.of("a"))).hasSize(1);
-        tell(Observations.tells(Observed.granted(2, "b", 2)));
-        tell(new Signal.Lost(SERVER.observer(), Problem.verbatim("Closed."), 0));
+        dispatch(Observations.eventsSignal(Observed.granted(2, "b", 2)));
+        dispatch(new Signal.Lost(SERVER.observer(), Problem.verbatim("Closed."), 0));
         start("second");
-        tell(Observations.tells(Observed.granted(1, "a", 1)));
+        dispatch(Observations.eventsSignal(Observed.granted(1, "a", 1)));
         events.accept(collector.take());
 
         assertThat(names(events.shown()))
@@ -55,9 +55,9 @@ class RestartInEventsTest {
     }
 
     @Test
-    void aRestartInTheHistoryHasItsLineAndIsNoChangeOfLeader() {
+    void aRestartInTheHistoryHasItsOwnLineAndIsNotALeaderChange() {
         start("second");
-        tell(Observations.tells(Observed.granted(1, "a", 1), Observed.granted(2, "a", 2)));
+        dispatch(Observations.eventsSignal(Observed.granted(1, "a", 1), Observed.granted(2, "a", 2)));
         events.accept(collector.take());
         Outage restart = new Outage(AppProblem.of("outage.restart"), 5);
         HistoryEvents history = new HistoryEvents(
@@ -82,11 +82,11 @@ class RestartInEventsTest {
     }
 
     private void start(String serverId) {
-        tell(new Signal.Connected(
+        dispatch(new Signal.Connected(
                 SERVER.observer(), Welcome.newBuilder().setServerId(serverId).build()));
     }
 
-    private void tell(Signal signal) {
+    private void dispatch(Signal signal) {
         store.dispatch(new Action.Observed(SERVER, signal));
     }
 }

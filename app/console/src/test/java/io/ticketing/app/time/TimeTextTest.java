@@ -43,13 +43,13 @@ class TimeTextTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "25:00", "13:00 pm", "30.02.2026", "02/03/2026 12:03", "12:03+2500", "-5", "1203"})
-    void whatIsImpossibleOrUnclearIsNoTime(String typed) {
+    void impossibleOrAmbiguousTimesAreRejected(String typed) {
         assertThat(times.read(typed)).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"en", "en-US", "en-GB", "en-CA", "en-AU", "en-IN", "de-DE", "de-AT", "de-CH"})
-    void whatTheConsolePrintsIsRead(String language) {
+    void timesThatTheConsolePrintsCanBeParsed(String language) {
         Locale before = Locale.getDefault();
         Locale.setDefault(Locale.forLanguageTag(language));
         try {
@@ -67,7 +67,7 @@ class TimeTextTest {
     }
 
     @Test
-    void inTheRepeatedHourATimeThatIsYetToComeIsOfItsFirstRound() {
+    void aFutureTimeInTheRepeatedHourMeansItsFirstOccurrence() {
         TimeText atTenPastTwoAgain = new TimeText(
                 ZoneId.of("Europe/Berlin"),
                 Instant.parse("2026-10-25T01:10:00Z").toEpochMilli());
@@ -83,7 +83,7 @@ class TimeTextTest {
         "2026-10-25T01:30:00Z, 2026-10-25T01:30:00Z",
         "2026-12-24T20:00:00Z, 2026-10-25T01:30:00Z"
     })
-    void aDayWithATimeInTheRepeatedHourIsOfTheLatestRoundThatHasCome(Instant now, Instant meant) {
+    void aDateAndTimeInTheRepeatedHourMeanTheLatestOccurrenceSoFar(Instant now, Instant meant) {
         assertThat(new TimeText(ZoneId.of("Europe/Berlin"), now.toEpochMilli()).read("25.10.2026 02:30"))
                 .hasValue(meant.toEpochMilli());
     }

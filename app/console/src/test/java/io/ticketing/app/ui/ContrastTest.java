@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ContrastTest {
     private static final double TEXT = 4.5;
     private static final double SIGN = 3;
-    private static final List<String> GROUNDS = List.of("-t-surface", "-t-raised", "-t-accent-soft");
-    private static final List<String> WORDS =
+    private static final List<String> BACKGROUNDS = List.of("-t-surface", "-t-raised", "-t-accent-soft");
+    private static final List<String> TEXT_COLOURS =
             List.of("-t-text", "-t-muted", "-t-accent", "-t-held", "-t-waiting", "-t-expired", "-t-alarm");
     private static final Pattern TOKEN = Pattern.compile("(-[a-z0-9-]+)\\s*:\\s*([^;]+);");
 
@@ -30,8 +30,8 @@ class ContrastTest {
     @ValueSource(strings = {"light", "dark"})
     void textIsLegibleOnEveryBackground(String theme) throws IOException {
         Map<String, String> tokens = tokens(theme);
-        for (String ground : GROUNDS) {
-            for (String word : WORDS) {
+        for (String ground : BACKGROUNDS) {
+            for (String word : TEXT_COLOURS) {
                 assertThat(contrast(colour(tokens, word), colour(tokens, ground)))
                         .as("%s on %s in the %s theme", word, ground, theme)
                         .isGreaterThanOrEqualTo(TEXT);
@@ -50,7 +50,7 @@ class ContrastTest {
     @Test
     void whiteIsLegibleOnTheAlarm() throws IOException {
         Matcher ground = Pattern.compile("\\.alarm-banner \\{ -fx-background-color: (#[0-9a-f]+);")
-                .matcher(read("theme/console.css", ContrastTest::ofResources));
+                .matcher(read("theme/console.css", ContrastTest::openResource));
         assertThat(ground.find()).isTrue();
         assertThat(contrast(Color.WHITE, Color.web(ground.group(1)))).isGreaterThanOrEqualTo(TEXT);
     }
@@ -61,7 +61,7 @@ class ContrastTest {
      */
     @Test
     void staleDataKeepsItsOpacity() throws IOException {
-        assertThat(read("theme/console.css", ContrastTest::ofResources)
+        assertThat(read("theme/console.css", ContrastTest::openResource)
                         .lines()
                         .filter(rule -> rule.contains(":stale") && rule.contains("opacity")))
                 .isEmpty();
@@ -74,11 +74,11 @@ class ContrastTest {
                 : new PrimerDark().getUserAgentStylesheet();
         Map<String, String> tokens = new HashMap<>();
         put(tokens, read(base, ContrastTest.class::getResourceAsStream));
-        put(tokens, read("theme/" + theme + ".css", ContrastTest::ofResources));
+        put(tokens, read("theme/" + theme + ".css", ContrastTest::openResource));
         return tokens;
     }
 
-    private static InputStream ofResources(String name) {
+    private static InputStream openResource(String name) {
         return ContrastTest.class.getResourceAsStream("/io/ticketing/resources/" + name);
     }
 

@@ -102,18 +102,18 @@ public final class Drill {
                 RepeatingTask _ = new RepeatingTask(
                         STEP_MILLIS, () -> progress.accept(new DrillProgress(phase, load.grants(), begun)))) {
             load.start();
-            pass(plan.before());
+            sleep(plan.before());
             queue.queueUp();
             phase = plan.fault() == Fault.BY_HAND ? DrillPhase.WAITING : DrillPhase.FAULT;
             injection = faults.inject(plan.fault(), nodes.leader());
             begun = Optional.of(injection);
             phase = DrillPhase.FAULT;
-            pass(plan.after());
+            sleep(plan.after());
             faults.repair();
             long repairedNanos = System.nanoTime();
             if (plan.fault().isUndone()) {
                 phase = DrillPhase.UNDONE;
-                pass(plan.undone());
+                sleep(plan.undone());
             }
             endNanos = System.nanoTime();
             undoneNanos = plan.fault().isUndone() ? repairedNanos : endNanos;
@@ -135,7 +135,7 @@ public final class Drill {
         }
     }
 
-    private static void pass(Duration time) throws InterruptedException {
+    private static void sleep(Duration time) throws InterruptedException {
         TimeUnit.NANOSECONDS.sleep(time.toNanos());
     }
 }

@@ -49,7 +49,7 @@ public record DrillResult(
         int faultTenth,
         OptionalInt undoneTenth) {
     /** Returns whether the replies violated a lock guarantee, were all correct, or could not all be checked. */
-    public DrillVerdict soundness() {
+    public DrillVerdict verdict() {
         if (!violations.isEmpty()) {
             return DrillVerdict.WRONG;
         }

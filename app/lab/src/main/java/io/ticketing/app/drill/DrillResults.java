@@ -62,7 +62,7 @@ public final class DrillResults {
                 files.stream()
                         .filter(file -> !known.contains(file))
                         .flatMap(this::read)
-                        .forEach(this::list);
+                        .forEach(this::addToList);
                 known = new HashSet<>(files);
             } catch (IOException | UncheckedIOException failed) {
                 problem = Optional.of(AppProblem.of("drill.unreadable", place));
@@ -70,7 +70,7 @@ public final class DrillResults {
         });
     }
 
-    private void list(DrillRecord added) {
+    private void addToList(DrillRecord added) {
         all = Stream.concat(Stream.of(added), all.stream())
                 .sorted(Comparator.comparingLong(DrillRecord::wallMillis).reversed())
                 .limit(MAX_RESULTS)
@@ -89,7 +89,7 @@ public final class DrillResults {
     /** Adds a result and drops the oldest beyond the limit. It blocks on disk I/O. */
     public synchronized void add(DrillRecord newest) {
         folder.ifPresent(place -> write(newest, place));
-        list(newest);
+        addToList(newest);
     }
 
     private void write(DrillRecord newest, Path place) {

@@ -15,7 +15,7 @@ public enum DrillVerdict {
     /** Returns the worst verdict of these drills. */
     public static DrillVerdict of(Collection<DrillResult> results) {
         return results.stream()
-                .map(DrillResult::soundness)
+                .map(DrillResult::verdict)
                 .max(Comparator.naturalOrder())
                 .orElse(SOUND);
     }

@@ -18,7 +18,7 @@ public final class LocalLab implements Lab, AutoCloseable {
     static final String NAME = "Local cluster";
 
     private final DrillResults results;
-    private final Executor clicks = new SerialExecutor("lab");
+    private final Executor commandExecutor = new SerialExecutor("lab");
     private volatile Optional<LabCluster> running = Optional.empty();
 
     /** Creates an instance without starting a cluster. */
@@ -68,17 +68,17 @@ public final class LocalLab implements Lab, AutoCloseable {
 
     @Override
     public void inject(Fault fault, int slot) {
-        running.ifPresent(cluster -> clicks.execute(() -> cluster.injectAndMeasure(fault, slot)));
+        running.ifPresent(cluster -> commandExecutor.execute(() -> cluster.injectAndMeasure(fault, slot)));
     }
 
     @Override
     public void undo(Fault fault, int slot) {
-        running.ifPresent(cluster -> clicks.execute(() -> cluster.undo(fault, slot)));
+        running.ifPresent(cluster -> commandExecutor.execute(() -> cluster.undo(fault, slot)));
     }
 
     @Override
     public void stop() {
-        clicks.execute(this::close);
+        commandExecutor.execute(this::close);
     }
 
     /** Stops the cluster and waits until it has stopped. Another cluster may be started afterwards. */

@@ -22,7 +22,7 @@ final class OperationCounts implements Consumer<Operation> {
     private static final long NANOS_PER_TENTH = 100_000_000L;
 
     private final long startNanos;
-    private final int timesOfAKey;
+    private final int maxTimesPerKey;
     private final GrantTimestamps grants = new GrantTimestamps(KEPT_TIMES);
     private final Map<String, GrantTimestamps> grantsOfKeys = new TreeMap<>();
     private final Map<String, Long> longestWaitNanosOfKeys = new HashMap<>();
@@ -38,7 +38,7 @@ final class OperationCounts implements Consumer<Operation> {
      */
     OperationCounts(long startNanos, int keys) {
         this.startNanos = startNanos;
-        this.timesOfAKey = Math.max(MIN_TIMES_OF_A_KEY, KEPT_TIMES / keys);
+        this.maxTimesPerKey = Math.max(MIN_TIMES_OF_A_KEY, KEPT_TIMES / keys);
     }
 
     /** Counts the operation if it is complete, and ignores one that is still waiting for its reply. */
@@ -60,7 +60,7 @@ final class OperationCounts implements Consumer<Operation> {
         String key = operation.request().keys().first().toString();
         boolean isGranted = operation.outcome() instanceof Outcome.Granted;
         if (!key.startsWith(Load.FRESH_KEYS)) {
-            GrantTimestamps ofKey = grantsOfKeys.computeIfAbsent(key, _ -> new GrantTimestamps(timesOfAKey));
+            GrantTimestamps ofKey = grantsOfKeys.computeIfAbsent(key, _ -> new GrantTimestamps(maxTimesPerKey));
             if (isGranted) {
                 ofKey.add(operation.returnNanos());
             }

@@ -64,7 +64,7 @@ final class QueueProbe {
             heldToken = token;
             for (int owner = 1; owner <= WAITERS; owner++) {
                 asked.add("owner " + owner);
-                ask(owner);
+                enqueueWaiter(owner);
                 TimeUnit.NANOSECONDS.sleep(between.toNanos());
             }
         }
@@ -74,16 +74,16 @@ final class QueueProbe {
         return new AcquireRequest(key, LEASE_SECONDS, LEASE_SECONDS, owner);
     }
 
-    private void ask(int owner) {
+    private void enqueueWaiter(int owner) {
         waiting.add(client.acquire(request(owner)).thenAccept(outcome -> {
             if (outcome instanceof AcquireOutcome.Granted(long token)) {
-                note("owner " + owner);
+                recordGrant("owner " + owner);
                 var _ = client.release(new ReleaseRequest(key, token));
             }
         }));
     }
 
-    private synchronized void note(String owner) {
+    private synchronized void recordGrant(String owner) {
         granted.add(owner);
     }
 

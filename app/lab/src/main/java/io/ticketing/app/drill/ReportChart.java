@@ -23,12 +23,12 @@ final class ReportChart {
     private static final int MAX_AXIS_LABELS = 10;
 
     private final DrillResult result;
-    private final DrillReportFormatter words;
+    private final DrillReportFormatter formatter;
     private final List<Integer> grants;
 
-    ReportChart(DrillResult result, DrillReportFormatter words) {
+    ReportChart(DrillResult result, DrillReportFormatter formatter) {
         this.result = result;
-        this.words = words;
+        this.formatter = formatter;
         this.grants = result.grantsPerTenth();
     }
 
@@ -64,7 +64,7 @@ final class ReportChart {
                 PLOT_HEIGHT,
                 ThemeColour.ALARM,
                 OUTAGE_OPACITY);
-        builder.text(left, LABEL_HEIGHT / 2, words.millis(result.outageMillis()), ThemeColour.ALARM);
+        builder.text(left, LABEL_HEIGHT / 2, formatter.millis(result.outageMillis()), ThemeColour.ALARM);
     }
 
     private void drawMarker(DrawingBuilder builder, int tenth, ThemeColour colour) {

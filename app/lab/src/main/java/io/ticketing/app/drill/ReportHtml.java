@@ -30,42 +30,42 @@ public final class ReportHtml {
             figure { margin: 0 0 1rem } svg { width: 100%; height: auto; overflow: visible }
             """;
 
-    private final DrillReportFormatter words;
+    private final DrillReportFormatter formatter;
     private final Texts texts;
     private final Html html;
 
-    private ReportHtml(DrillReportFormatter words) {
-        this.words = words;
-        this.texts = words.texts();
-        this.html = new Html(words.language(), texts.text("page.title"), COLOURS, STYLE);
+    private ReportHtml(DrillReportFormatter formatter) {
+        this.formatter = formatter;
+        this.texts = formatter.texts();
+        this.html = new Html(formatter.language(), texts.text("page.title"), COLOURS, STYLE);
     }
 
-    /** Returns a page with all runs in the given order, in the language of {@code words}. */
-    public static String of(List<DrillResult> results, Instant when, DrillReportFormatter words) {
-        return new ReportHtml(words).page(results, when);
+    /** Returns a page with all runs in the given order, in the language of {@code formatter}. */
+    public static String of(List<DrillResult> results, Instant when, DrillReportFormatter formatter) {
+        return new ReportHtml(formatter).page(results, when);
     }
 
     private String page(List<DrillResult> results, Instant when) {
         DrillVerdict verdict = DrillVerdict.of(results);
         html.text("h1", texts.text("page.title"));
         html.text("p", when.truncatedTo(ChronoUnit.SECONDS).toString());
-        html.text("p class=" + verdict, words.verdict(verdict));
-        table(words.summary(results));
+        html.text("p class=" + verdict, formatter.verdict(verdict));
+        table(formatter.summary(results));
         results.forEach(this::run);
         html.text("h2", texts.text("page.method"));
-        html.text("p", words.method());
+        html.text("p", formatter.method());
         return html.done();
     }
 
     private void run(DrillResult result) {
-        html.text("h2", words.fault(result.injection()));
+        html.text("h2", formatter.fault(result.injection()));
         chart(result);
-        table(words.lines(result));
+        table(formatter.lines(result));
         result.violations().forEach(this::violation);
     }
 
     private void chart(DrillResult result) {
-        ReportChart chart = new ReportChart(result, words);
+        ReportChart chart = new ReportChart(result, formatter);
         html.within("figure", () -> {
             html.drawing(chart.draw());
             html.within("figcaption", () -> {
@@ -89,8 +89,8 @@ public final class ReportHtml {
     private void violation(Violation violation) {
         html.text(
                 "h3 class=" + DrillVerdict.WRONG,
-                words.localize(violation.rule().problem()));
-        html.text("p", words.localize(violation.problem()));
-        html.text("pre", words.evidence(violation));
+                formatter.localize(violation.rule().problem()));
+        html.text("p", formatter.localize(violation.problem()));
+        html.text("pre", formatter.evidence(violation));
     }
 }

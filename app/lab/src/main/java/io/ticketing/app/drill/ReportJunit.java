@@ -51,9 +51,9 @@ public final class ReportJunit {
         xml.writeAttribute("classname", SUITE);
         xml.writeAttribute("name", result.injection().fault().label() + ", run " + run);
         xml.writeAttribute("time", seconds(result.outageMillis()));
-        if (result.soundness() != DrillVerdict.SOUND) {
-            xml.writeStartElement(result.soundness() == DrillVerdict.WRONG ? "failure" : "error");
-            xml.writeAttribute("message", words.verdict(result.soundness()));
+        if (result.verdict() != DrillVerdict.SOUND) {
+            xml.writeStartElement(result.verdict() == DrillVerdict.WRONG ? "failure" : "error");
+            xml.writeAttribute("message", words.verdict(result.verdict()));
             for (Violation violation : result.violations()) {
                 xml.writeCharacters(violation.sentence() + "\n" + words.evidence(violation) + "\n");
             }
@@ -69,7 +69,7 @@ public final class ReportJunit {
 
     private static String count(List<DrillResult> results, DrillVerdict verdict) {
         return Long.toString(
-                results.stream().filter(result -> result.soundness() == verdict).count());
+                results.stream().filter(result -> result.verdict() == verdict).count());
     }
 
     private static String seconds(double millis) {

@@ -45,7 +45,7 @@ public record ClusterPlan(
 
     private static final String HOST = "127.0.0.1";
     private static final int NEXT_WIRE_OFFSET = 10;
-    private static final int BEHIND_OFFSET = 300;
+    private static final int BEHIND_PROXY_OFFSET = 300;
 
     /**
      * Copies the lists.
@@ -136,7 +136,7 @@ public record ClusterPlan(
      */
     HostPort listener(WireVersion spoken, int slot) {
         HostPort client = client(spoken, slot);
-        return cuttable ? client.withPort(client.port() + BEHIND_OFFSET) : client;
+        return cuttable ? client.withPort(client.port() + BEHIND_PROXY_OFFSET) : client;
     }
 
     public HostPort observer(int slot) {

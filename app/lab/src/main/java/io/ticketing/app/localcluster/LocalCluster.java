@@ -71,7 +71,7 @@ public final class LocalCluster implements AutoCloseable {
     private void openNetwork() throws IOException {
         LocalNetwork laid = LocalNetwork.of(plan);
         network = Optional.of(laid);
-        nodes.forEach(node -> node.reachOthersVia(laid.detours(node.slot())));
+        nodes.forEach(node -> node.reachOthersVia(laid.raftProxyAddresses(node.slot())));
     }
 
     /**

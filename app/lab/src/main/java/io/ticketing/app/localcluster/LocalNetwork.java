@@ -25,7 +25,7 @@ public final class LocalNetwork implements AutoCloseable {
     /** The Raft links, by the slots of the connecting and the accepting node. */
     private final Map<Pair, ProxiedLink> peers = new HashMap<>();
 
-    private final Map<Integer, List<HostPort>> detoursOf = new HashMap<>();
+    private final Map<Integer, List<HostPort>> raftProxiesBySlot = new HashMap<>();
     private final Map<Integer, List<ProxiedLink>> clients = new HashMap<>();
 
     private final BitSet sendingCut = new BitSet();
@@ -61,7 +61,7 @@ public final class LocalNetwork implements AutoCloseable {
             peers.put(new Pair(from, to), link);
             detours.add(to == from ? plan.raft(to) : network.forward(ANY, link));
         }
-        detoursOf.put(from, detours);
+        raftProxiesBySlot.put(from, detours);
     }
 
     private void openClientProxies(ClusterPlan plan, int slot) throws IOException {
@@ -75,8 +75,8 @@ public final class LocalNetwork implements AutoCloseable {
     }
 
     /** Returns the addresses through which this node reaches the Raft ports of all nodes, in slot order. */
-    List<HostPort> detours(int slot) {
-        return detoursOf.getOrDefault(slot, List.of());
+    List<HostPort> raftProxyAddresses(int slot) {
+        return raftProxiesBySlot.getOrDefault(slot, List.of());
     }
 
     /** Cuts the traffic between this node and the other nodes in both directions. */

@@ -30,7 +30,7 @@ public final class LocalNode {
     private final int slot;
     private final NodeEvents events;
     private final Signals signals;
-    private List<HostPort> detours = List.of();
+    private List<HostPort> raftProxyAddresses = List.of();
     private List<String> javaFlags = List.of();
     private Optional<FaultyDisk> disk = Optional.empty();
     private @Nullable Process process;
@@ -51,7 +51,7 @@ public final class LocalNode {
      * next start.
      */
     synchronized void reachOthersVia(List<HostPort> addresses) {
-        detours = addresses;
+        raftProxyAddresses = addresses;
     }
 
     synchronized void useFaultyDisk() throws IOException {
@@ -77,24 +77,24 @@ public final class LocalNode {
         builder.command().addAll(1, javaFlags);
         builder.environment()
                 .put(IdentityFingerprint.VARIABLE, plan.fingerprint().toString());
-        if (!detours.isEmpty()) {
+        if (!raftProxyAddresses.isEmpty()) {
             builder.environment()
                     .put(
                             ServerSettings.RAFT_VIA.variable(),
-                            detours.stream().map(HostPort::toString).collect(Collectors.joining(",")));
+                            raftProxyAddresses.stream().map(HostPort::toString).collect(Collectors.joining(",")));
         }
         Process started = builder.start();
         process = started;
         // Use a platform thread: reading a pipe blocks the carrier of a virtual thread, and a machine may have fewer
         // carriers than nodes.
-        Thread.ofPlatform().daemon().name("node-" + slot + "-words").start(() -> listen(started));
+        Thread.ofPlatform().daemon().name("node-" + slot + "-words").start(() -> readOutput(started));
     }
 
-    private void listen(Process started) {
+    private void readOutput(Process started) {
         ArrayDeque<String> last = new ArrayDeque<>();
         try (BufferedReader lines = started.inputReader()) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                keep(line, last);
+                recordLine(line, last);
                 if (line.startsWith(LAST_PORT_OPEN)) {
                     events.onServing(slot, started.pid());
                 }
@@ -105,7 +105,7 @@ public final class LocalNode {
         events.onExit(slot, exitCodeOf(started), List.copyOf(last));
     }
 
-    private void keep(String line, ArrayDeque<String> last) {
+    private void recordLine(String line, ArrayDeque<String> last) {
         if (last.size() == KEPT_LINES) {
             last.remove();
         }

@@ -16,22 +16,22 @@ import org.jspecify.annotations.Nullable;
  * was already read.
  */
 final class Pipe extends ChannelInboundHandlerAdapter {
-    private final LinkDirection way;
+    private final LinkDirection direction;
     private final Channel to;
     private final Queue<Object> held = new ArrayDeque<>();
     private final Runnable wake = this::wake;
     private @Nullable ChannelHandlerContext from;
     private boolean hasEnded;
 
-    Pipe(LinkDirection way, Channel to) {
-        this.way = way;
+    Pipe(LinkDirection direction, Channel to) {
+        this.direction = direction;
         this.to = to;
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         from = context;
-        way.onHeal(wake);
+        direction.onHeal(wake);
         to.closeFuture().addListener(_ -> drop());
     }
 
@@ -57,7 +57,7 @@ final class Pipe extends ChannelInboundHandlerAdapter {
     }
 
     private void forwardIfOpen() {
-        if (way.isOpen() && from != null) {
+        if (direction.isOpen() && from != null) {
             forward(from);
         }
     }
@@ -75,13 +75,13 @@ final class Pipe extends ChannelInboundHandlerAdapter {
     }
 
     private void end() {
-        way.forget(wake);
+        direction.forget(wake);
         to.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
     }
 
     /** Releases the buffered data after the receiving channel has closed. */
     private void drop() {
-        way.forget(wake);
+        direction.forget(wake);
         held.forEach(ReferenceCountUtil::release);
         held.clear();
     }

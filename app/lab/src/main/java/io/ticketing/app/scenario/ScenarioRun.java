@@ -22,7 +22,7 @@ public final class ScenarioRun {
     private final GrantedTokens tokens = new GrantedTokens();
     private final RequestNumbers requests = new RequestNumbers();
     private final ProtectedResources resources = new ProtectedResources();
-    private final Deque<Step> ahead;
+    private final Deque<Step> remainingSteps;
 
     public ScenarioRun(Scenario scenario) {
         this(scenario, scenario.cluster(), InMemoryLockLoop.SWEEP_EVERY_NANOS);
@@ -35,7 +35,7 @@ public final class ScenarioRun {
     ScenarioRun(Scenario scenario, boolean cluster, long sweepNanos) {
         this.scenario = scenario;
         this.server = new VirtualServer(scenario.limits(), cluster, sweepNanos);
-        this.ahead = new ArrayDeque<>(scenario.steps());
+        this.remainingSteps = new ArrayDeque<>(scenario.steps());
     }
 
     /** Runs the scenario and returns the first step that does not meet its expectations, or empty if all do. */
@@ -62,17 +62,17 @@ public final class ScenarioRun {
 
     /** Appends a step. */
     public void add(Step step) {
-        ahead.addLast(step);
+        remainingSteps.addLast(step);
     }
 
     /** Returns whether all steps have run. */
     public boolean isOver() {
-        return ahead.isEmpty();
+        return remainingSteps.isEmpty();
     }
 
     /** Returns the step that {@link #next} will run. The run must not be over. */
     public Step upcoming() {
-        return ahead.getFirst();
+        return remainingSteps.getFirst();
     }
 
     /** Returns the virtual time since the start. */
@@ -82,7 +82,7 @@ public final class ScenarioRun {
 
     /** Runs the next step. */
     public StepReport next() {
-        Step step = ahead.removeFirst();
+        Step step = remainingSteps.removeFirst();
         List<ScenarioKey> before = server.keyStates();
         StepResult did = act(step);
         List<StepEffect> happened = server.drain();

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class ServerRun implements AutoCloseable {
     private static final long SETTLE_MILLIS = 250;
     private static final long REPLY_MILLIS = 5_000;
-    private static final long LOOK_EVERY_MILLIS = 20;
+    private static final long POLL_MILLIS = 20;
 
     /** The outcome of a request: a reply, or the reason why there is none. */
     private record Answer(SentRequest asked, @Nullable StepEffect effect, Optional<Problem> problem) {}
@@ -97,7 +97,7 @@ public final class ServerRun implements AutoCloseable {
                 scenario.actors().stream().map(this::clientOf).toList();
         long giveUpNanos = nanoTime.getAsLong() + TimeUnit.MILLISECONDS.toNanos(REPLY_MILLIS);
         while (all.stream().anyMatch(ServerRun::isStillTrying) && giveUpNanos - nanoTime.getAsLong() > 0) {
-            Thread.sleep(LOOK_EVERY_MILLIS);
+            Thread.sleep(POLL_MILLIS);
         }
     }
 
@@ -153,7 +153,7 @@ public final class ServerRun implements AutoCloseable {
         return clients.computeIfAbsent(actor, connect);
     }
 
-    private KeySet own(KeySet keys) {
+    private KeySet withPrefix(KeySet keys) {
         return KeySet.sorted(
                 keys.keys().stream().map(key -> Key.of(prefix + key.text())).toList());
     }
@@ -163,7 +163,8 @@ public final class ServerRun implements AutoCloseable {
         tokens.expect(asked, step.as());
         open.add(asked);
         var _ = clientOf(step.actor())
-                .acquire(new AcquireRequest(own(step.keys()), step.waitSeconds(), step.leaseSeconds(), asked.owner()))
+                .acquire(new AcquireRequest(
+                        withPrefix(step.keys()), step.waitSeconds(), step.leaseSeconds(), asked.owner()))
                 .thenAccept(outcome -> answerOf.add(answerOf(asked, outcome)));
     }
 
@@ -187,7 +188,7 @@ public final class ServerRun implements AutoCloseable {
         SentRequest.Release asked = requests.release(step, token.getAsLong());
         open.add(asked);
         var _ = clientOf(step.actor())
-                .release(new ReleaseRequest(own(step.keys()), asked.fencingToken()))
+                .release(new ReleaseRequest(withPrefix(step.keys()), asked.fencingToken()))
                 .thenAccept(outcome -> answerOf.add(answerOf(asked, outcome)));
         return Optional.empty();
     }
@@ -221,7 +222,7 @@ public final class ServerRun implements AutoCloseable {
             if (isOverdue()) {
                 return Optional.of(AppProblem.of("scenario.time.waiting", actor));
             }
-            Thread.sleep(LOOK_EVERY_MILLIS);
+            Thread.sleep(POLL_MILLIS);
         }
         return Optional.empty();
     }
@@ -258,11 +259,11 @@ public final class ServerRun implements AutoCloseable {
         answerOf.drainTo(arrived);
         List<Answer> wanted =
                 arrived.stream().filter(one -> open.remove(one.asked())).collect(Collectors.toList());
-        wanted.forEach(this::note);
+        wanted.forEach(this::trackHeldLocks);
         return wanted;
     }
 
-    private void note(Answer one) {
+    private void trackHeldLocks(Answer one) {
         StepEffect effect = one.effect();
         if (effect != null && effect.outcome() == StepOutcome.GRANTED) {
             held.add(new HeldKeys(effect.actor(), effect.keys(), effect.fencingToken()));
@@ -290,7 +291,8 @@ public final class ServerRun implements AutoCloseable {
 
     private void releaseHeldLocks(TicketingClient cleaner) {
         for (HeldKeys lock : held) {
-            cleaner.release(new ReleaseRequest(own(lock.keys()), lock.token())).join();
+            cleaner.release(new ReleaseRequest(withPrefix(lock.keys()), lock.token()))
+                    .join();
         }
         held.clear();
     }

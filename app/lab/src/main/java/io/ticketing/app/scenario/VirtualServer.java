@@ -28,7 +28,7 @@ final class VirtualServer {
     private final Map<String, Long> connections = new HashMap<>();
     private final Map<Long, SentRequest> requests = new HashMap<>();
     private final Map<Long, String> holders = new HashMap<>();
-    private List<StepEffect> happened = new ArrayList<>();
+    private List<StepEffect> pendingEffects = new ArrayList<>();
     private long nowNanos;
     private long nextSweepNanos;
     private long connectionNumbers;
@@ -41,7 +41,7 @@ final class VirtualServer {
     VirtualServer(LockLimits limits, boolean cluster, long sweepNanos) {
         this.cluster = cluster;
         this.nextSweepNanos = sweepNanos;
-        this.table = new LockTable(limits, 0, this::take);
+        this.table = new LockTable(limits, 0, this::onEffect);
     }
 
     long nowNanos() {
@@ -50,8 +50,8 @@ final class VirtualServer {
 
     /** Returns the grants, timeouts and other outcomes since the previous call. */
     List<StepEffect> drain() {
-        List<StepEffect> drained = List.copyOf(happened);
-        happened = new ArrayList<>();
+        List<StepEffect> drained = List.copyOf(pendingEffects);
+        pendingEffects = new ArrayList<>();
         return drained;
     }
 
@@ -147,7 +147,7 @@ final class VirtualServer {
         return asked == null ? "" : asked.actor();
     }
 
-    private void take(Effect effect) {
+    private void onEffect(Effect effect) {
         switch (effect) {
             case Effect.Queued queued ->
                 add(queued, StepOutcome.QUEUED, requests.get(queued.requester().correlation()), queued.owner(), 0);
@@ -161,7 +161,7 @@ final class VirtualServer {
                 answer(released, StepOutcome.RELEASED, released.owner(), released.fencingToken());
             case Effect.NotCurrent refused -> answer(refused, StepOutcome.NOT_CURRENT, 0, refused.fencingToken());
             case Effect.OtherKeySet other -> answer(other, StepOutcome.NOT_CURRENT, 0, other.fencingToken());
-            case Effect.Expired expired -> ofHolder(expired, expired.owner(), expired.fencingToken());
+            case Effect.Expired expired -> addExpiry(expired, expired.owner(), expired.fencingToken());
             case Effect.WaiterDropped dropped -> {
                 SentRequest asked = requests.remove(dropped.requester().correlation());
                 add(dropped, StepOutcome.DROPPED, asked, dropped.owner(), 0);
@@ -177,13 +177,13 @@ final class VirtualServer {
         add(reply, outcome, asked, owner, token);
     }
 
-    private void ofHolder(Effect effect, long owner, long token) {
-        happened.add(new StepEffect(
+    private void addExpiry(Effect effect, long owner, long token) {
+        pendingEffects.add(new StepEffect(
                 effect.row(), StepOutcome.EXPIRED, holders.getOrDefault(token, ""), null, effect.keys(), owner, token));
     }
 
     private void add(Effect effect, StepOutcome outcome, @Nullable SentRequest asked, long owner, long token) {
         String actor = asked == null ? "" : asked.actor();
-        happened.add(new StepEffect(effect.row(), outcome, actor, asked, effect.keys(), owner, token));
+        pendingEffects.add(new StepEffect(effect.row(), outcome, actor, asked, effect.keys(), owner, token));
     }
 }

@@ -60,9 +60,9 @@ public final class ClassRoster {
     public synchronized void onSignal(Signal signal) {
         if (signal instanceof Signal.Snapshot snapshot) {
             contended = null;
-            snapshot.keys().forEach(this::keep);
+            snapshot.keys().forEach(this::updateContendedKey);
         } else if (signal instanceof Signal.Delta delta) {
-            delta.changed().forEach(this::keep);
+            delta.changed().forEach(this::updateContendedKey);
             if (delta.gone().contains(KEY)) {
                 contended = null;
             }
@@ -73,7 +73,7 @@ public final class ClassRoster {
         }
     }
 
-    private void keep(ReportedKey key) {
+    private void updateContendedKey(ReportedKey key) {
         if (key.key().equals(KEY)) {
             contended = key;
         }

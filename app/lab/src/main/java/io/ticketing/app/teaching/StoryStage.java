@@ -48,7 +48,7 @@ public final class StoryStage {
      */
     public static StageState after(Scenario scenario, List<StepReport> done) {
         StoryStage stage = new StoryStage(scenario);
-        done.forEach(stage::take);
+        done.forEach(stage::applyStep);
         return done.isEmpty()
                 ? stage.state(0, List.of())
                 : stage.state(done.getLast().atNanos(), done.getLast().after());
@@ -64,7 +64,7 @@ public final class StoryStage {
         return new StageState(clockNanos, middle, others, List.copyOf(people.values()), resource);
     }
 
-    private void take(StepReport report) {
+    private void applyStep(StepReport report) {
         switch (report.step()) {
             case Step.Acquire acquire -> key = acquire.keys().first();
             case Step.Release release -> key = release.keys().first();

@@ -31,7 +31,7 @@ class DemoLoadTest {
 
     @Test
     @Tag("slow")
-    void showsWithinAShortWhileAllThatCanHappenToAKey() {
+    void soonProducesEveryKindOfLockEvent() {
         watchUntil(this::assertAllWasSeen);
     }
 
@@ -39,7 +39,7 @@ class DemoLoadTest {
         try (Sandbox sandbox = new EmbeddedSandbox(DemoLoad::start)) {
             Sandbox.Start.Running running = (Sandbox.Start.Running) sandbox.start(true);
             ObserverOptions options = ObserverOptions.to(running.target().observer(), "test");
-            try (ObserverClient _ = ObserverClient.start(options, ObserverSubscription.EVERYTHING, this::see)) {
+            try (ObserverClient _ = ObserverClient.start(options, ObserverSubscription.EVERYTHING, this::track)) {
                 await().untilAsserted(seen);
             }
         }
@@ -58,16 +58,16 @@ class DemoLoadTest {
         assertThat(longestQueue).isEqualTo(64);
     }
 
-    private void see(Signal signal) {
+    private void track(Signal signal) {
         switch (signal) {
-            case Signal.Snapshot snapshot -> snapshot.keys().forEach(this::see);
-            case Signal.Delta delta -> delta.changed().forEach(this::see);
+            case Signal.Snapshot snapshot -> snapshot.keys().forEach(this::track);
+            case Signal.Delta delta -> delta.changed().forEach(this::track);
             case Signal.Events batch -> batch.events().forEach(event -> kinds.add(event.kind()));
             default -> {}
         }
     }
 
-    private void see(ReportedKey key) {
+    private void track(ReportedKey key) {
         keys.add(key.key());
         longestQueue = Math.max(longestQueue, key.waiters());
     }

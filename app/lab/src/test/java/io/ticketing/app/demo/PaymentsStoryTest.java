@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class PaymentsStoryTest {
     @Test
-    void itGoesOnThoughAVisitorHoldsAKeyThatItWants() {
+    void continuesWhenAnotherClientHoldsOneOfItsKeys() {
         try (TicketingServer server = Servers.start();
                 NettyTicketingClient visitor = Servers.client(server);
                 PaymentsStory story =

@@ -102,7 +102,7 @@ class DoctorTest {
 
     @ParameterizedTest
     @EnumSource(WireVersion.class)
-    void aSoundServerPassesEveryStepOnEitherWire(WireVersion wire) throws Exception {
+    void aHealthyServerPassesEveryCheckOnBothWires(WireVersion wire) throws Exception {
         TicketingServer server = serve(on(wire, ClientToken.NONE));
 
         DoctorResult findings = examine(server);
@@ -140,7 +140,7 @@ class DoctorTest {
     }
 
     @Test
-    void lookingChangesNothingAtTheServer() throws Exception {
+    void theChecksChangeNothingOnTheServer() throws Exception {
         TicketingServer server = serve(ServerConfig.sandbox());
         examine(server);
         assertThat(server.loop().state().keyCount()).isZero();
@@ -156,7 +156,7 @@ class DoctorTest {
         "127.0.0.1:0/keys, cannot contain a path",
         "' ', An address needs a host"
     })
-    void whatIsNoAddressIsSaidFirst(String text, String sentence) throws Exception {
+    void anInvalidAddressIsReportedFirst(String text, String sentence) throws Exception {
         DoctorResult findings = examine(text, Optional.empty());
         assertThat(findings.hasInvalidAddress()).isTrue();
         assertThat(step(findings, "address").detail()).contains(sentence);
@@ -177,21 +177,21 @@ class DoctorTest {
     }
 
     @Test
-    void aHostThatDoesNotResolveEndsAtItsName() throws Exception {
+    void anUnresolvableHostFailsTheNameCheck() throws Exception {
         DoctorResult findings = examine("no-such-host.invalid:5225", Optional.empty());
         assertThat(step(findings, "name").detail()).isEqualTo("The host name no-such-host.invalid cannot be resolved.");
         assertThat(findings.steps().getLast().verdict()).isEqualTo(CheckStatus.SKIPPED);
     }
 
     @Test
-    void aPortWhereNothingListensEndsAtTheConnection() throws Exception {
+    void aClosedPortFailsTheConnectionCheck() throws Exception {
         CheckResult connection = step(examine(TestPorts.next().toString(), Optional.empty()), "connection");
         assertThat(connection.detail()).startsWith("Nothing listens on ");
         assertThat(connection.advice()).contains("Start the server");
     }
 
     @Test
-    void aWebServerIsToldByItsAnswer() throws Exception {
+    void aWebServerIsRecognizedByItsReply() throws Exception {
         patience = SHORT_PATIENCE;
         HttpServer web = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         web.start();
@@ -210,7 +210,7 @@ class DoctorTest {
 
     @Test
     @Tag("slow")
-    void anObserverPortThatWantsATokenIsToldFromAClientPortToo() throws Exception {
+    void anObserverPortThatRequiresATokenIsAlsoRecognized() throws Exception {
         patience = SHORT_PATIENCE;
         TicketingServer server =
                 serve(ServerConfig.sandbox().withObserverToken(ObserverToken.of("what observers know")));
@@ -220,7 +220,7 @@ class DoctorTest {
 
     @Test
     @Tag("slow")
-    void anObserverPortIsToldFromAClientPort() throws Exception {
+    void anObserverPortIsDistinguishedFromAClientPort() throws Exception {
         patience = SHORT_PATIENCE;
         TicketingServer server = serve(ServerConfig.sandbox());
         DoctorResult findings = examine(server.observerAddress().orElseThrow().toString(), Optional.empty());
@@ -229,7 +229,7 @@ class DoctorTest {
 
     @Test
     @Tag("slow")
-    void aServerThatStaysSilentForAllIsSaidToBeSilent() throws Exception {
+    void aServerThatNeverRepliesIsReportedAsSilent() throws Exception {
         patience = SHORT_PATIENCE;
         ServerSocket silent = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
         open.add(silent);
@@ -240,7 +240,7 @@ class DoctorTest {
 
     @ParameterizedTest
     @EnumSource(WireVersion.class)
-    void aTokenThatIsRefusedFailsTheAuthenticationAndTheObserverIsStillLookedAt(WireVersion wire) throws Exception {
+    void aRefusedTokenFailsAuthenticationButTheObserverPortIsStillChecked(WireVersion wire) throws Exception {
         TicketingServer server = serve(on(wire, ClientToken.of(TOKEN)));
 
         assertThat(step(examine(server), "authentication").advice()).contains("TICKETING_CLIENT_TOKEN");
@@ -278,7 +278,7 @@ class DoctorTest {
     }
 
     @Test
-    void anObserverPortThatWasNamedMustBeThere() throws Exception {
+    void anExplicitObserverPortMustBeReachable() throws Exception {
         TicketingServer server = serve(ServerConfig.sandbox());
         DoctorResult findings = examine(
                 clientPort(server).toString(), Optional.of(TestPorts.next().toString()));
@@ -301,7 +301,7 @@ class DoctorTest {
 
     @Test
     @Tag("slow")
-    void aTlsPortIsToldToWhoDoesNotSpeakIt() throws Exception {
+    void aTlsPortIsReportedToAPlaintextClient() throws Exception {
         patience = SHORT_PATIENCE;
         TlsFiles files = certificate(Instant.now().plus(300, ChronoUnit.DAYS));
         TicketingServer server = serve(ServerConfig.sandbox().withTls(files));
@@ -310,7 +310,7 @@ class DoctorTest {
     }
 
     @Test
-    void theChainIsShownAndAnEndThatIsNearIsWarnedOf() throws Exception {
+    void showsTheCertificateChainAndWarnsOfImminentExpiry() throws Exception {
         TlsFiles files = certificate(Instant.now().plus(300, ChronoUnit.DAYS));
         TicketingServer server = serve(ServerConfig.sandbox().withTls(files));
         tls = new ClientTls.CaFile(files.certificate());
@@ -332,7 +332,7 @@ class DoctorTest {
     }
 
     @Test
-    void aServerWithoutTlsIsToldToWhoWantsIt() throws Exception {
+    void aPlaintextPortIsReportedToATlsClient() throws Exception {
         TicketingServer server = serve(ServerConfig.sandbox());
         tls = new ClientTls.Insecure();
         assertThat(step(examine(server), "TLS").detail()).contains("without TLS");

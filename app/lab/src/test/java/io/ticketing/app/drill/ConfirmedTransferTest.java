@@ -12,7 +12,7 @@ final class ConfirmedTransferTest {
     private final List<Integer> transferred = new ArrayList<>();
 
     @Test
-    void aNoLeavesTheLeaderAlone() {
+    void decliningKeepsTheLeader() {
         FaultInjector faults = new ConfirmedTransfer(_ -> false, this::transfer);
 
         assertThatThrownBy(() -> faults.inject(Fault.TRANSFER, 1)).isInstanceOf(ConfirmedTransfer.Declined.class);
@@ -20,7 +20,7 @@ final class ConfirmedTransferTest {
     }
 
     @Test
-    void aYesHandsOverFromTheNodeThatWasAskedFor() throws Exception {
+    void confirmingTransfersLeadershipFromTheNamedNode() throws Exception {
         List<Integer> asked = new ArrayList<>();
         FaultInjector faults = new ConfirmedTransfer(
                 leader -> {
@@ -35,7 +35,7 @@ final class ConfirmedTransferTest {
     }
 
     @Test
-    void whatCannotBeHandedOverIsTold() {
+    void aFailedTransferIsReported() {
         FaultInjector faults = new ConfirmedTransfer(_ -> true, _ -> {
             throw new IOException("No follower answers and could become the leader.");
         });

@@ -30,9 +30,9 @@ final class DrillResultsTest {
     }
 
     @Test
-    void resultsOfTwoConsolesAreThereAtTheNextStartAndADamagedOneIsNamed() throws IOException {
-        DrillRecord wrong = DrillStories.kept(1, DrillStories.wrong());
-        DrillRecord unchecked = DrillStories.kept(2, DrillStories.unchecked());
+    void loadsTheResultsOfTwoConsolesAndReportsADamagedFile() throws IOException {
+        DrillRecord wrong = DrillStories.storedRecord(1, DrillStories.withViolation());
+        DrillRecord unchecked = DrillStories.storedRecord(2, DrillStories.unchecked());
         DrillResults second = opened();
         opened().add(wrong);
         second.add(unchecked);
@@ -44,7 +44,8 @@ final class DrillResultsTest {
 
     @Test
     void aResultOfAReleaseThatDidNotCountLockedKeysStillOpens() throws IOException {
-        String stored = DrillRecordJson.text(DrillStories.kept(1, 0, 900)).replace("\"lockedKeys\":1,", "");
+        String stored =
+                DrillRecordJson.text(DrillStories.storedRecord(1, 0, 900)).replace("\"lockedKeys\":1,", "");
         assertThat(stored).doesNotContain("lockedKeys");
         Files.writeString(folder.resolve("drill-0000000000001.json"), stored);
 
@@ -58,14 +59,14 @@ final class DrillResultsTest {
     }
 
     @Test
-    void theOldestGoes() throws IOException {
+    void theOldestResultIsEvicted() throws IOException {
         for (int at = 1; at <= DrillResults.MAX_RESULTS; at++) {
             Files.writeString(
                     folder.resolve("drill-%013d.json".formatted(at)),
-                    DrillRecordJson.text(DrillStories.kept(at, 0, 900)));
+                    DrillRecordJson.text(DrillStories.storedRecord(at, 0, 900)));
         }
         DrillResults results = opened();
-        results.add(DrillStories.kept(999, 0, 900));
+        results.add(DrillStories.storedRecord(999, 0, 900));
 
         assertThat(results.all()).hasSize(DrillResults.MAX_RESULTS);
         assertThat(folder.resolve("drill-0000000000001.json")).doesNotExist();
@@ -75,7 +76,7 @@ final class DrillResultsTest {
     void aResultThatCannotBeWrittenIsStillListed() throws IOException {
         DrillResults results = new DrillResults();
         results.storeNextTo(Files.createFile(folder.resolve("file")).resolve("settings.json"));
-        results.add(DrillStories.kept(1, 0, 900));
+        results.add(DrillStories.storedRecord(1, 0, 900));
 
         assertThat(results.all()).hasSize(1);
         assertThat(results.problem()).get().asString().contains("could not be saved");
@@ -89,21 +90,21 @@ final class DrillResultsTest {
         "1000, 9000, true, false"
     })
     void aRegressionIsAMuchLongerOutageOfTheSameKind(int before, int now, boolean combined, boolean isRegression) {
-        DrillRecord earlier = DrillStories.kept(1, 0, before);
+        DrillRecord earlier = DrillStories.storedRecord(1, 0, before);
         DrillRecord later = new DrillRecord(
                 2,
                 "0.2.0",
                 earlier.setup(),
                 combined,
-                DrillStories.kept(2, 0, now).result());
+                DrillStories.storedRecord(2, 0, now).result());
 
         assertThat(later.regressedFrom(List.of(later, earlier)))
                 .isEqualTo(isRegression ? OptionalDouble.of(before) : OptionalDouble.empty());
     }
 
     @Test
-    void theGermanReportOfAKeptResultIsGermanDownToItsEvidence() {
-        opened().add(DrillStories.kept(1, DrillStories.wrong()));
+    void theGermanReportOfAStoredResultTranslatesItsEvidenceToo() {
+        opened().add(DrillStories.storedRecord(1, DrillStories.withViolation()));
         Locale before = Locale.getDefault();
         Locale.setDefault(Locale.GERMANY);
         try {
@@ -115,7 +116,8 @@ final class DrillResultsTest {
                             "drill-3 anfordern (Eigentümer 1, Wartezeit 10,000000 s",
                             "Token 812 wurde auf drill-3 vergeben")
                     .doesNotContain(" the ", "granted", "owner", "acquire", "Method", "Grants");
-            assertThat(ReportHtml.of(List.of(DrillStories.sound()), Instant.EPOCH, DrillReportFormatter.ENGLISH))
+            assertThat(ReportHtml.of(
+                            List.of(DrillStories.withoutViolations()), Instant.EPOCH, DrillReportFormatter.ENGLISH))
                     .contains("lang=\"en\"");
         } finally {
             Locale.setDefault(before);

@@ -37,7 +37,7 @@ final class DrillRunnerTest {
         "BY_HAND, false, true, drill.readonly",
         "TRANSFER, true, false, drill.production"
     })
-    void aClusterThatIsNotTheLabsIsSpared(Fault fault, boolean production, boolean readOnly, String code) {
+    void refusesUnsafeDrillsOnAnExternalCluster(Fault fault, boolean production, boolean readOnly, String code) {
         HostPort nobody = TestPorts.next();
         DrillRequest.Cluster theirs = new DrillRequest.Cluster(
                 LocalLab.NAME,

@@ -30,18 +30,18 @@ public final class DrillStories {
     }
 
     /** Returns the stored record of a leader kill on the local cluster, with an outage of this length. */
-    public static DrillRecord kept(long wallMillis, long faultNanos, int outageMillis) {
-        return kept(wallMillis, result(List.of(), "", faultNanos, outageMillis));
+    public static DrillRecord storedRecord(long wallMillis, long faultNanos, int outageMillis) {
+        return storedRecord(wallMillis, result(List.of(), "", faultNanos, outageMillis));
     }
 
     /** Wraps any result in the record that would be stored for a drill on the local cluster. */
-    public static DrillRecord kept(long wallMillis, DrillResult result) {
+    public static DrillRecord storedRecord(long wallMillis, DrillResult result) {
         return new DrillRecord(
                 wallMillis, "0.1.0", DrillRecord.Setup.of(LocalLab.NAME, 3, SteadyLoad.PLAN), false, result);
     }
 
     /** Returns the result of a leader kill without violations. */
-    public static DrillResult sound() {
+    public static DrillResult withoutViolations() {
         return result(List.of(), "");
     }
 
@@ -51,7 +51,7 @@ public final class DrillStories {
     }
 
     /** Returns the result of a drill in which a key had two holders. */
-    public static DrillResult wrong() {
+    public static DrillResult withViolation() {
         Operation first = held(1, "worker 3", 1_000_000, 4_000_000, 811);
         Operation second = held(2, "worker 7", 5_000_000, 9_000_000, 812);
         return result(

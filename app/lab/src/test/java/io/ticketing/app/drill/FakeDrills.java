@@ -7,7 +7,7 @@ import java.util.Optional;
 /** A fake drill runner, whose progress and results the test controls. Use it from one thread at a time. */
 public final class FakeDrills implements Drills {
     /** The drills that were requested. */
-    public final List<DrillRequest> orders = new ArrayList<>();
+    public final List<DrillRequest> requests = new ArrayList<>();
 
     private DrillListener listener = new DrillListener() {
         @Override
@@ -32,7 +32,7 @@ public final class FakeDrills implements Drills {
 
     @Override
     public void start(DrillRequest request, DrillListener heard) {
-        orders.add(request);
+        requests.add(request);
         listener = heard;
     }
 

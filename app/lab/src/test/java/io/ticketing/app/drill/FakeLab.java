@@ -8,7 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * gets.
  */
 public final class FakeLab implements Lab {
-    public final List<String> asked = new CopyOnWriteArrayList<>();
+    public final List<String> calls = new CopyOnWriteArrayList<>();
     public volatile LabStatus status = LabStatus.NONE;
 
     FakeLab() {}
@@ -20,16 +20,16 @@ public final class FakeLab implements Lab {
 
     @Override
     public void inject(Fault fault, int slot) {
-        asked.add(fault.label() + " " + slot);
+        calls.add(fault.label() + " " + slot);
     }
 
     @Override
     public void undo(Fault fault, int slot) {
-        asked.add("undo " + fault.label() + " " + slot);
+        calls.add("undo " + fault.label() + " " + slot);
     }
 
     @Override
     public void stop() {
-        asked.add("stop");
+        calls.add("stop");
     }
 }

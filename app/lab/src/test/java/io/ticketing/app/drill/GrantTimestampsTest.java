@@ -12,7 +12,7 @@ class GrantTimestampsTest {
     private final GrantTimestamps times = new GrantTimestamps(MAX);
 
     @Test
-    void allAreKeptAsLongAsThereAreFew() {
+    void keepsAllTimesBelowTheLimit() {
         for (long at : new long[] {5, 3, 9, 7}) {
             times.add(at);
         }
@@ -23,7 +23,7 @@ class GrantTimestampsTest {
     }
 
     @Test
-    void ofVeryManyThePausesKeepTheirEnds() {
+    void thinningKeepsTheStartAndEndOfEachPause() {
         Random random = new Random(7);
         long now = 0;
         for (int i = 0; i < 400_000; i++) {

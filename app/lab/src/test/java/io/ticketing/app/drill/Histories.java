@@ -18,7 +18,7 @@ final class Histories {
     private Histories() {}
 
     /** Merges the histories of recorders that share one clock, giving each operation a unique id. */
-    static History joined(List<History> parts) {
+    static History merge(List<History> parts) {
         List<Operation> all = new ArrayList<>();
         for (History part : parts) {
             for (Operation each : part.operations()) {
@@ -41,14 +41,14 @@ final class Histories {
     static void assertNoViolations(History history) {
         switch (HistoryChecker.STRICT.check(history)) {
             case Verdict.Broken(List<Violation> violations) ->
-                fail(violations.stream().map(Histories::words).collect(Collectors.joining("\n")));
+                fail(violations.stream().map(Histories::formatViolation).collect(Collectors.joining("\n")));
             case Verdict.GaveUp gaveUp -> fail(gaveUp.reason());
             case Verdict.Possible(int operations) ->
                 assertThat(operations).isEqualTo(history.operations().size());
         }
     }
 
-    private static String words(Violation violation) {
+    private static String formatViolation(Violation violation) {
         long origin = violation.evidence().getFirst().callNanos();
         return violation.rule().title() + ". " + violation.sentence() + "\n"
                 + violation.evidence().stream()

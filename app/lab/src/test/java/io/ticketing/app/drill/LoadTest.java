@@ -100,7 +100,7 @@ class LoadTest {
     }
 
     @Test
-    void otherwiseItGoesOnToItsNextKey() throws InterruptedException {
+    void aWorkerWithoutRetriesMovesOnToItsNextKey() throws InterruptedException {
         assertThat(firstAttempts(ONE_WORKER))
                 .extracting(Request::keys)
                 .hasSize(3)

@@ -14,9 +14,9 @@ final class ManualFailoverTest {
     private static final long SECOND = 1_000_000_000L;
 
     private final List<DrillStep> asked = new ArrayList<>();
-    private final Semaphore signs = new Semaphore(0);
+    private final Semaphore confirmations = new Semaphore(0);
     private Runnable operator = () -> {};
-    private final ManualFailover failover = new ManualFailover(step -> step.ifPresent(this::follow), signs);
+    private final ManualFailover failover = new ManualFailover(step -> step.ifPresent(this::follow), confirmations);
 
     private void follow(DrillStep step) {
         asked.add(step);
@@ -24,7 +24,7 @@ final class ManualFailoverTest {
     }
 
     @Test
-    void aStoppedLeaderIsSeenToGoAtItsLastWordAndToComeBack() throws InterruptedException {
+    void detectsAStopAtTheLeadersLastReportAndThenItsRestart() throws InterruptedException {
         failover.onStatus(2, ClusterObservations.leads(2, 1, 1).build(), SECOND);
         operator =
                 () -> failover.onStatus(0, ClusterObservations.follows(2, 1, 1).build(), 3 * SECOND);
@@ -38,10 +38,10 @@ final class ManualFailoverTest {
     }
 
     @Test
-    void whileTheLeaderLeadsOnlyTheOperatorsWordCounts() throws InterruptedException {
+    void whileTheLeaderStillLeadsOnlyAConfirmationEndsTheWait() throws InterruptedException {
         long before = System.nanoTime();
         failover.onStatus(2, ClusterObservations.leads(2, 1, 1).build(), before - SECOND);
-        operator = signs::release;
+        operator = confirmations::release;
 
         assertThat(failover.inject(Fault.BY_HAND, 2).atNanos()).isGreaterThanOrEqualTo(before);
     }

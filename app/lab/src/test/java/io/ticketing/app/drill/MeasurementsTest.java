@@ -27,7 +27,7 @@ final class MeasurementsTest {
     private long token;
 
     @Test
-    void theReportIsWhollyInTheLanguageThatIsSpokenAndEnglishForFiles() {
+    void theReportUsesTheCurrentLanguageButEnglishForFiles() {
         Locale before = Locale.getDefault();
         Locale.setDefault(Locale.GERMANY);
         try {
@@ -67,7 +67,7 @@ final class MeasurementsTest {
     }
 
     @Test
-    void aClusterThatNeverComesBackIsOutUntilTheEnd() {
+    void anOutageWithoutRecoveryLastsUntilTheEnd() {
         held("a", 900);
 
         DrillResult result = resultOfAFaultAt(1_000);
@@ -78,7 +78,7 @@ final class MeasurementsTest {
     }
 
     @Test
-    void eachContendedKeyHasItsOwnOutageAndFreshOnesCountForTheWholeOnly() {
+    void eachContendedKeyHasItsOwnOutageAndFreshKeysCountOnlyOverall() {
         held("a", 900);
         held("b", 990);
         held("drill-fresh-1-1", 1_100);
@@ -94,7 +94,7 @@ final class MeasurementsTest {
     }
 
     @Test
-    void theNextLeaderIsTheFirstThatSaysSoAfterTheFault() {
+    void theNewLeaderIsTheFirstToReportLeadershipAfterTheFault() {
         held("a", 900);
         leaders.add(new LeaderSighting(0, 1, 100 * MILLI));
         leaders.add(new LeaderSighting(2, 2, 1_640 * MILLI));
@@ -132,14 +132,14 @@ final class MeasurementsTest {
     }
 
     @Test
-    void aTokenThatComesTwiceIsFoundAndBothReportsShowIt() {
+    void aDuplicateTokenIsDetectedAndShownInBothReports() {
         held("a", 900);
         token--;
         held("a", 1_500);
 
         DrillResult result = resultOfAFaultAt(1_000);
 
-        assertThat(result.soundness()).isEqualTo(DrillVerdict.WRONG);
+        assertThat(result.verdict()).isEqualTo(DrillVerdict.WRONG);
         assertThat(result.count(Rule.TOKEN_TWICE)).isPositive();
         assertThat(ReportHtml.of(List.of(result), Instant.EPOCH, DrillReportFormatter.ENGLISH))
                 .contains("A token used twice", "token 1");
@@ -163,7 +163,7 @@ final class MeasurementsTest {
         assertThat(result.firstGrantMillis()).hasValue(390);
         assertThat(result.keyOutageMillis()).containsEntry("a", 400.0);
         assertThat(result.acquires()).containsEntry("granted", 200L);
-        assertThat(result.soundness()).isEqualTo(DrillVerdict.UNCHECKED);
+        assertThat(result.verdict()).isEqualTo(DrillVerdict.UNCHECKED);
         assertThat(DrillReportFormatter.ENGLISH.lines(result)).noneMatch(DrillReportFormatter.Line::isBad);
         assertThat(ReportHtml.of(List.of(result), Instant.EPOCH, DrillReportFormatter.ENGLISH))
                 .contains("not everything could be checked", "5; 395 later operations were not recorded")
@@ -172,16 +172,16 @@ final class MeasurementsTest {
     }
 
     @Test
-    void ofSeveralDrillsTheWorstCounts() {
-        assertThat(DrillVerdict.of(List.of(DrillStories.sound(), DrillStories.unchecked())))
+    void severalDrillsGetTheWorstVerdict() {
+        assertThat(DrillVerdict.of(List.of(DrillStories.withoutViolations(), DrillStories.unchecked())))
                 .isEqualTo(DrillVerdict.UNCHECKED);
-        assertThat(DrillVerdict.of(List.of(DrillStories.wrong(), DrillStories.unchecked())))
+        assertThat(DrillVerdict.of(List.of(DrillStories.withViolation(), DrillStories.unchecked())))
                 .isEqualTo(DrillVerdict.WRONG);
-        assertThat(DrillVerdict.of(List.of(DrillStories.sound()))).isEqualTo(DrillVerdict.SOUND);
+        assertThat(DrillVerdict.of(List.of(DrillStories.withoutViolations()))).isEqualTo(DrillVerdict.SOUND);
     }
 
     @Test
-    void anOrderThatNobodySawIsCalledUnknown() {
+    void anUnobservedQueueOrderIsReportedAsUnknown() {
         held("a", 900);
 
         assertThat(DrillReportFormatter.ENGLISH.lines(resultOfAFaultAt(1_000)))
@@ -191,7 +191,7 @@ final class MeasurementsTest {
     }
 
     @Test
-    void reportsSayTheirMethodAndItsError() {
+    void reportsStateTheirMethodAndMarginOfError() {
         held("a", 900);
         List<DrillResult> results = List.of(resultOfAFaultAt(1_000));
 
@@ -201,7 +201,7 @@ final class MeasurementsTest {
     }
 
     @Test
-    void severalRunsComeToTheirMiddleBetweenTheShortestAndTheLongest() {
+    void severalRunsAreSummarizedByMedianAndRange() {
         List<DrillResult> runs = List.of(runWithAnOutageOf(400), runWithAnOutageOf(900), runWithAnOutageOf(500));
 
         assertThat(DrillReportFormatter.ENGLISH.summary(runs))
@@ -215,7 +215,7 @@ final class MeasurementsTest {
     }
 
     @Test
-    void ofAnEvenNumberOfRunsTheMiddleLiesBetweenTheTwoInTheMiddle() {
+    void theMedianOfAnEvenNumberOfRunsLiesBetweenTheMiddleTwo() {
         assertThat(Median.of(List.of(4.0, 1.0, 2.0, 9.0))).isEqualTo(new Median(1, 3, 9));
     }
 
@@ -237,7 +237,7 @@ final class MeasurementsTest {
     }
 
     @Test
-    void whatComesAfterTheFaultIsUndoneIsAnOutageOfItsOwn() {
+    void aGapAfterTheFaultIsUndoneIsASeparateOutage() {
         for (int at : List.of(900, 1_300, 1_400, 1_500, 1_900)) {
             held("a", at);
         }
@@ -259,7 +259,7 @@ final class MeasurementsTest {
     }
 
     @Test
-    void theOutageOnceTheFaultIsUndoneContainsNothingOfTheFault() {
+    void theOutageAfterUndoingExcludesTheOutageOfTheFault() {
         held("a", 900);
         for (int at = 1_700; at <= 2_000; at += 50) {
             held("a", at);
@@ -279,7 +279,7 @@ final class MeasurementsTest {
     }
 
     @Test
-    void aKeyCountsAsLockedIfItHadNoGrantForALeaseWhileSomebodyWaited() {
+    void aKeyCountsAsLockedIfItHadWaitersButNoGrantForALease() {
         DrillResult result = runInWhichAKeyIsGrantedAgainAt(3_950);
 
         assertThat(result.keyOutageMillis().get("idle")).isGreaterThan(3_000);

@@ -34,7 +34,7 @@ class QueueProbeTest {
             CompletableFuture<AcquireOutcome> outcome = new CompletableFuture<>();
             waiting.addLast(outcome);
             if (token == 0) {
-                letNextIn();
+                grantToNextWaiter();
             }
             return outcome;
         }
@@ -44,11 +44,11 @@ class QueueProbeTest {
             if (request.fencingToken() != token) {
                 return CompletableFuture.completedFuture(new ReleaseOutcome.NotCurrent());
             }
-            letNextIn();
+            grantToNextWaiter();
             return CompletableFuture.completedFuture(new ReleaseOutcome.Released());
         }
 
-        void letNextIn() {
+        void grantToNextWaiter() {
             token++;
             if (!waiting.isEmpty()) {
                 waiting.removeLast().complete(new AcquireOutcome.Granted(token));
@@ -70,13 +70,13 @@ class QueueProbeTest {
     }
 
     @Test
-    void theOrderIsThatInWhichTheWaitersCameIn() {
+    void reportsTheOrderInWhichTheWaitersWereGranted() {
         assertThat(probe.serve()).isEqualTo(new QueueProbe.Order(ALL, ALL.reversed()));
     }
 
     @Test
-    void ofAQueueThatWasServedBeforeItWasLetInNoOrderIsTold() {
-        server.letNextIn();
+    void reportsNoOrderIfTheQueueWasServedBeforeTheRelease() {
+        server.grantToNextWaiter();
 
         assertThat(probe.serve()).isEqualTo(new QueueProbe.Order(ALL, List.of()));
     }

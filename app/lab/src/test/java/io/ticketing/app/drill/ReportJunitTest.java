@@ -20,8 +20,9 @@ final class ReportJunitTest {
         "//testcase[error]/@name, run 3",
         "//failure, -> granted"
     })
-    void eachRunIsACaseThatFailsByItsVerdictAndTakesAsLongAsItsOutage(String path, String expected) throws Exception {
-        String xml = ReportJunit.of(List.of(DrillStories.sound(), DrillStories.wrong(), DrillStories.unchecked()));
+    void eachRunIsATestCaseWithItsVerdictAndItsOutageAsDuration(String path, String expected) throws Exception {
+        String xml = ReportJunit.of(
+                List.of(DrillStories.withoutViolations(), DrillStories.withViolation(), DrillStories.unchecked()));
 
         assertThat(XPathFactory.newInstance().newXPath().evaluate(path, new InputSource(new StringReader(xml))))
                 .contains(expected);

@@ -51,7 +51,7 @@ class TokensTest {
     }
 
     @Test
-    void withBothTokensTheConsoleSeesAndAsks() {
+    void withBothTokensTheConsoleConnectsAsObserverAndClient() {
         connectWith(RIGHT);
 
         await().until(() -> store.state().link().isLive());
@@ -71,7 +71,7 @@ class TokensTest {
     }
 
     @Test
-    void typedTokensCountBeforeThoseOfTheEnvironmentAndNoneShowsItself() {
+    void typedTokensOverrideTheEnvironmentAndToStringHidesThem() {
         Tokens environment = new Tokens(ClientToken.of("from-environment"), ObserverToken.NONE);
 
         assertThat(environment.overriddenBy(Tokens.of("", "")).client()).isEqualTo(ClientToken.of("from-environment"));

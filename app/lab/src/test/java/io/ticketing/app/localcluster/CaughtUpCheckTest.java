@@ -11,7 +11,7 @@ final class CaughtUpCheckTest {
     private final CaughtUpCheck check = new CaughtUpCheck(3);
 
     @Test
-    void aClusterIsWholeOnceAllFollowOneLeaderAndHaveWhatItHadCommitted() {
+    void passesOnceAllNodesFollowOneLeaderAndHaveAppliedItsCommits() {
         leads(1, 4, 100);
         follows(0, 1, 4, 100);
         follows(2, 1, 4, 99);
@@ -23,7 +23,7 @@ final class CaughtUpCheckTest {
     }
 
     @Test
-    void whatIsCommittedMeanwhileIsNotWaitedFor() {
+    void doesNotWaitForLaterCommits() {
         leads(1, 4, 100);
         leads(1, 4, 900);
         follows(0, 1, 4, 100);
@@ -40,7 +40,7 @@ final class CaughtUpCheckTest {
     }
 
     @Test
-    void withoutLeaderNothingIsWhole() {
+    void doesNotPassWithoutALeader() {
         follows(0, -1, 4, 100);
         follows(1, -1, 4, 100);
         follows(2, -1, 4, 100);
@@ -49,7 +49,7 @@ final class CaughtUpCheckTest {
     }
 
     @Test
-    void aLeaderOfAnEarlierTermCountsNoMore() {
+    void ignoresALeaderOfAnEarlierTerm() {
         leads(0, 4, 100);
         follows(1, 0, 4, 100);
         leads(2, 5, 120);

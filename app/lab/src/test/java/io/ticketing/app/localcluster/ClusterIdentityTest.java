@@ -15,14 +15,14 @@ class ClusterIdentityTest {
     private Path directory;
 
     @Test
-    void aClusterThatIsStartedAgainOnItsDataIsStillTheSame() throws IOException {
+    void aRestartedClusterKeepsItsFingerprint() throws IOException {
         IdentityFingerprint first = ClusterIdentity.loadOrCreate(directory);
 
         assertThat(ClusterIdentity.loadOrCreate(directory)).isEqualTo(first).isNotEqualTo(ClusterIdentity.random());
     }
 
     @Test
-    void oneThatCannotBeReadIsNamedAndStays() throws IOException {
+    void anUnreadableFingerprintFileIsReportedAndKept() throws IOException {
         Path file = Files.writeString(directory.resolve("identity-fingerprint.txt"), "half");
 
         assertThatThrownBy(() -> ClusterIdentity.loadOrCreate(directory))

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class LeadershipTransfersTest {
     @Test
-    void aFailedHandOverIsExplainedInEitherLanguage(@TempDir Path folder) {
+    void aFailedTransferIsExplainedInBothLanguages(@TempDir Path folder) {
         LeadershipTransfers withoutNodes = LeadershipTransfers.forPlan(FreePorts.planOn(WireVersion.V0_3, folder));
 
         assertThatThrownBy(() -> withoutNodes.transferFrom(0))

@@ -43,13 +43,13 @@ final class ProxyNetworkTest {
     }
 
     @Test
-    void whatIsSentArrivesEitherWay() throws IOException {
+    void forwardsDataInBothDirections() throws IOException {
         try (Socket near = dial();
                 Socket far = answer()) {
             send(near, "there");
-            assertThat(hear(far, 5)).isEqualTo("there");
+            assertThat(receive(far, 5)).isEqualTo("there");
             send(far, "back");
-            assertThat(hear(near, 4)).isEqualTo("back");
+            assertThat(receive(near, 4)).isEqualTo("back");
         }
     }
 
@@ -66,32 +66,32 @@ final class ProxyNetworkTest {
             assertSilent(far);
 
             link.heal();
-            assertThat(hear(far, 6)).isEqualTo("onetwo");
-            assertThat(hear(near, 4)).isEqualTo("back");
+            assertThat(receive(far, 6)).isEqualTo("onetwo");
+            assertThat(receive(near, 4)).isEqualTo("back");
         }
     }
 
     @Test
-    void oneWayIsCutAloneAndTheOtherGoesOn() throws IOException {
+    void cuttingOneDirectionLeavesTheOtherOpen() throws IOException {
         try (Socket near = dial();
                 Socket far = answer()) {
             greet(near, far);
             link.toTarget().cut();
             send(near, "lost?");
             send(far, "heard");
-            assertThat(hear(near, 5)).isEqualTo("heard");
+            assertThat(receive(near, 5)).isEqualTo("heard");
             assertSilent(far);
 
             link.toTarget().heal();
             link.fromTarget().cut();
             send(far, "lost?");
-            assertThat(hear(far, 5)).isEqualTo("lost?");
+            assertThat(receive(far, 5)).isEqualTo("lost?");
             assertSilent(near);
         }
     }
 
     @Test
-    void aConnectionMadeDuringACutHearsNothingUntilItHeals() throws Exception {
+    void aConnectionMadeDuringACutReceivesNothingUntilItHeals() throws Exception {
         link.fromTarget().cut();
         try (Socket near = dial()) {
             send(near, "early");
@@ -99,14 +99,14 @@ final class ProxyNetworkTest {
 
             link.heal();
             try (Socket far = answer()) {
-                assertThat(hear(far, 5)).isEqualTo("early");
+                assertThat(receive(far, 5)).isEqualTo("early");
             }
         }
     }
 
     @Test
     @SuppressWarnings("try") // The test closes a socket early on purpose.
-    void anEndThatGoesDuringACutLeavesTheOtherHalfOpen() throws IOException {
+    void closingOneEndDuringACutLeavesTheOtherHalfOpen() throws IOException {
         try (Socket near = dial();
                 Socket far = answer()) {
             greet(near, far);
@@ -116,14 +116,14 @@ final class ProxyNetworkTest {
             assertSilent(far);
 
             link.heal();
-            assertThat(hear(far, 4)).isEqualTo("last");
+            assertThat(receive(far, 4)).isEqualTo("last");
             assertThat(far.getInputStream().read()).isEqualTo(-1);
         }
     }
 
     @Test
     @SuppressWarnings("try") // The test closes a socket early on purpose.
-    void anEndThatGoesTakesTheOtherAlong() throws IOException {
+    void closingOneEndClosesTheOther() throws IOException {
         try (Socket near = dial();
                 Socket far = answer()) {
             greet(near, far);
@@ -133,7 +133,7 @@ final class ProxyNetworkTest {
     }
 
     @Test
-    void nobodyAtTheEndIsToldByAnEndOfTheConnection() throws IOException {
+    void anUnreachableTargetClosesTheConnection() throws IOException {
         port = network.forward(ANY, new ProxiedLink(TestPorts.next()));
         try (Socket near = dial()) {
             assertEnded(near);
@@ -159,7 +159,7 @@ final class ProxyNetworkTest {
     }
 
     @Test
-    void anAddressThatIsTakenIsNamed() {
+    void anAddressInUseIsReported() {
         assertThatThrownBy(() -> network.forward(link.target(), link))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining(link.target().toString());
@@ -190,7 +190,7 @@ final class ProxyNetworkTest {
     /** Exchanges data, so that the connection is established before anything is cut. */
     private static void greet(Socket near, Socket far) throws IOException {
         send(near, "a");
-        assertThat(hear(far, 1)).isEqualTo("a");
+        assertThat(receive(far, 1)).isEqualTo("a");
     }
 
     private static void send(Socket socket, String text) {
@@ -205,7 +205,7 @@ final class ProxyNetworkTest {
         }
     }
 
-    private static String hear(Socket socket, int count) throws IOException {
+    private static String receive(Socket socket, int count) throws IOException {
         return new String(socket.getInputStream().readNBytes(count), StandardCharsets.US_ASCII);
     }
 

@@ -18,7 +18,7 @@ class BundledScenariosTest {
 
     @ParameterizedTest
     @MethodSource("names")
-    void everyScenarioGoesAsWritten(String name) {
+    void everyScenarioMeetsItsExpectations(String name) {
         assertThat(ScenarioFiles.read(name)).isInstanceOfSatisfying(ReadOutcome.Valid.class, read -> assertThat(
                         ScenarioRun.firstMismatch(read.scenario())
                                 .map(report -> read.scenario().locationOf(report.step()) + ": " + report.mismatch()))
@@ -26,7 +26,7 @@ class BundledScenariosTest {
     }
 
     @Test
-    void eightLessonsGoAsWrittenWithAQuestionBeforeEachStepAndASummary() {
+    void eightLessonsPassAndHaveAQuestionBeforeEachStepAndASummary() {
         assertThat(ScenarioFiles.lessons()).hasSize(8).allSatisfy(lesson -> {
             assertThat(ScenarioRun.firstMismatch(lesson)).isEmpty();
             assertThat(lesson.summary()).isNotEmpty();
@@ -37,7 +37,7 @@ class BundledScenariosTest {
     }
 
     @Test
-    void everyRowIsShownByOneAtLeast() {
+    void everyMatrixRowHasAScenario() {
         Set<MatrixRow> shown = EnumSet.noneOf(MatrixRow.class);
         ScenarioFiles.ofSpecification().forEach(scenario -> shown.addAll(scenario.rows()));
 
@@ -45,7 +45,7 @@ class BundledScenariosTest {
     }
 
     @Test
-    void everyRuleUnderTheTablesHasItsOwn() {
+    void everyAdditionalRuleOfTheMatrixHasAScenario() {
         assertThat(ScenarioFiles.names())
                 .contains(
                         "rule-fifo-on-release",
@@ -59,7 +59,7 @@ class BundledScenariosTest {
     }
 
     @Test
-    void whatTheyTellIsToldInGermanTooAndNothingElseIs() {
+    void theGermanFileTranslatesExactlyTheScenariosTexts() {
         Set<String> told = new HashSet<>();
         ScenarioFiles.all().forEach(scenario -> {
             told.addAll(List.of(scenario.title(), scenario.explanation(), scenario.summary()));

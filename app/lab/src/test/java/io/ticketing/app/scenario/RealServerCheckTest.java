@@ -24,14 +24,14 @@ class RealServerCheckTest {
     }
 
     @Test
-    void whatDependsOnTheSweepOrOnLimitsOrOnALeaderIsNotArrangedOnASingleServer() {
+    void aSingleServerCannotRunScenariosThatDependOnSweepsLimitsOrALeader() {
         assertThat(onASingleServer())
                 .contains("a1-new-key", "a2-expired-key", "a4-granted-by-expiry", "r1-hand-over", "rule-stale-token")
                 .doesNotContain("a5-full-queue", "rule-lazy-release", "rule-cluster-expire", "rule-no-fifo-on-expiry");
     }
 
     @Test
-    void theReasonIsTold() {
+    void reportsWhyAScenarioCannotRun() {
         assertThat(problem("a5-full-queue", false, 60)).contains("limits");
         assertThat(problem("rule-no-fifo-on-expiry", false, 60)).contains("late timers");
         assertThat(problem("rule-cluster-expire", false, 60)).contains("sweeps");
@@ -39,7 +39,7 @@ class RealServerCheckTest {
     }
 
     @Test
-    void aLeadersExpiryIsArrangedOnACluster() {
+    void aClusterCanRunAScenarioOfExpiryByTheLeader() {
         assertThat(problem("rule-cluster-expire", true, 60)).isEmpty();
     }
 

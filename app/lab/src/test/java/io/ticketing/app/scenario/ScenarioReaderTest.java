@@ -52,7 +52,7 @@ class ScenarioReaderTest {
                 "repeat: forever, steps: [{pass: 1}] | \"repeat\" must be a whole number from 1 to 1000, not \"forever\".",
                 "repeat: 2 | A repeat needs its own \"steps\"."
             })
-    void aWrongStepIsToldWithItsLineAndWhatIsAllowed(String step, String sentence) {
+    void anInvalidStepIsReportedWithItsLineAndTheAllowedValues(String step, String sentence) {
         assertThat(problemsOf(HEAD + FIRST + "- {" + step + "}\n"))
                 .anySatisfy(
                         problem -> assertThat(problem).startsWith("x.yaml:6: ").contains(sentence));
@@ -67,21 +67,21 @@ class ScenarioReaderTest {
                 "rows | The field \"rows\" is missing; it lists the rows",
                 "steps | The field \"steps\" is missing"
             })
-    void aMissingNameIsTold(String name, String sentence) {
+    void aMissingFieldIsReported(String name, String sentence) {
         String text = (HEAD + FIRST).replace(name + ":", "other:");
 
         assertThat(problemsOf(text)).anySatisfy(problem -> assertThat(problem).contains(sentence));
     }
 
     @Test
-    void aRowThatNoStepExpectsIsTold() {
+    void aRowThatNoStepExpectsIsReported() {
         assertThat(problemsOf((HEAD + FIRST).replace("[A1]", "[A1, R2]")))
                 .containsExactly(
                         "x.yaml:2: No step expects [R2]; remove it from \"rows\", or add a step that expects it.");
     }
 
     @Test
-    void repeatsThatMultiplyBeyondTheLimitAreToldAndNotWrittenOut() {
+    void repeatsBeyondTheLimitAreReportedAndNotExpanded() {
         String many = "- {repeat: 1000, steps: [{repeat: 1000, steps: [{pass: 1}]}]}\n";
 
         assertThat(problemsOf(HEAD + FIRST + many))
@@ -90,7 +90,7 @@ class ScenarioReaderTest {
     }
 
     @Test
-    void stepsThatContainThemselvesAreTold() {
+    void recursiveStepsAreReported() {
         assertThat(problemsOf(HEAD + FIRST + "- &again {repeat: 2, steps: [*again]}\n"))
                 .singleElement()
                 .asString()
@@ -98,13 +98,13 @@ class ScenarioReaderTest {
     }
 
     @Test
-    void everyProblemIsToldAtOnce() {
+    void allProblemsAreReportedTogether() {
         assertThat(problemsOf(HEAD + "- {acquire: k, by: bob}\n- {await: cem}\n- {pass: x}\n"))
                 .hasSizeGreaterThanOrEqualTo(3);
     }
 
     @Test
-    void whatIsNoYamlIsToldWithItsLine() {
+    void invalidYamlIsReportedWithItsLine() {
         assertThat(problemsOf("title: t\nrows: [A1\n"))
                 .singleElement()
                 .asString()
@@ -112,12 +112,12 @@ class ScenarioReaderTest {
     }
 
     @Test
-    void anEmptyFileIsTold() {
+    void anEmptyFileIsReported() {
         assertThat(problemsOf("")).singleElement().asString().startsWith("x.yaml: The file is empty");
     }
 
     @Test
-    void aFileThatIsMissingOrNoTextOrTooLongIsTold() throws IOException {
+    void aMissingBinaryOrOversizedFileIsReported() throws IOException {
         Path binary = Files.write(folder.resolve("b.yaml"), new byte[] {(byte) 0xC3, 0x28});
         Path big = Files.write(folder.resolve("c.yaml"), new byte[300 * 1_024]);
 

@@ -22,31 +22,31 @@ class ScenarioRunTest {
     }
 
     @Test
-    void anotherRowThanExpectedIsToldWithWhatCameInstead() {
+    void anUnexpectedRowIsReportedWithTheActualEffect() {
         assertThat(mismatchOf("- {acquire: k, by: ada, expect: A2 granted ada}\n"))
                 .isEqualTo("x.yaml:5: expected A2 granted ada; got A1 granted ada.");
     }
 
     @Test
-    void whatComesUnexpectedlyIsTold() {
+    void anUnexpectedEffectIsReported() {
         assertThat(mismatchOf("- {acquire: k, by: ada}\n"))
                 .isEqualTo("x.yaml:5: expected nothing; got A1 granted ada.");
     }
 
     @Test
-    void whatDoesNotComeIsTold() {
+    void aMissingEffectIsReported() {
         assertThat(mismatchOf("- {pass: 1, expect: EXPIRY expired ada}\n"))
                 .isEqualTo("x.yaml:5: expected EXPIRY expired ada; got nothing.");
     }
 
     @Test
-    void anotherKeyThanExpectedIsTold() {
+    void anUnexpectedKeyIsReported() {
         assertThat(mismatchOf("- {acquire: k, by: ada, expect: A1 granted ada other}\n"))
                 .startsWith("x.yaml:5: expected A1 granted ada other;");
     }
 
     @Test
-    void aTokenKeepsItsNameWhenTheSameIsAskedOnTheNextConnection() {
+    void aTokenKeepsItsNameWhenTheRequestIsRepeatedOnANewConnection() {
         assertThat(
                         mismatchOf(
                                 """
@@ -60,7 +60,7 @@ class ScenarioRunTest {
     }
 
     @Test
-    void awaitingWhoAskedForNothingWouldTakeForEver() {
+    void awaitingAnActorWithoutAPendingRequestIsReported() {
         assertThat(mismatchOf("- {await: ada}\n")).contains("x.yaml:5: ada has no pending request", "wait forever");
     }
 
@@ -70,18 +70,18 @@ class ScenarioRunTest {
     }
 
     @Test
-    void releasingBeforeAnyGrantIsTold() {
+    void releasingBeforeAnyGrantIsReported() {
         assertThat(mismatchOf("- {release: k, by: ada}\n")).contains("a token that has not been granted yet");
     }
 
     @Test
-    void aWriteThatIsAcceptedAgainstTheWordIsTold() {
+    void anUnexpectedlyAcceptedWriteIsReported() {
         assertThat(mismatchOf("- {write: r, by: ada, token: 3, expect: rejected}\n"))
                 .isEqualTo("x.yaml:5: expected rejected; got accepted.");
     }
 
     @Test
-    void aKeyThatLooksOtherwiseIsTold() {
+    void anUnexpectedKeyStateIsReported() {
         assertThat(mismatchOf("- {check: k, holder: ada, waiters: [ben]}\n"))
                 .isEqualTo("x.yaml:5: expected holder ada, waiters [ben]; got holder nobody, waiters [].");
     }

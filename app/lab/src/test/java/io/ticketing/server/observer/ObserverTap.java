@@ -94,7 +94,7 @@ public final class ObserverTap {
 
     private void read() {
         mirror.seriesChanged(names.series().takeChanged());
-        RowBatch batch;
+        KeyChangeBatch batch;
         do {
             batch = feed.take();
             mirror.apply(batch);

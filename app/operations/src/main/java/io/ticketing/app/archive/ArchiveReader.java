@@ -85,7 +85,7 @@ final class ArchiveReader {
             // Another console has deleted the file to free space.
             before = null;
         } catch (IOException unreadable) {
-            leaveOut(file, unreadable);
+            skipFile(file, unreadable);
         }
         return Optional.empty();
     }
@@ -96,12 +96,12 @@ final class ArchiveReader {
             cursor.skip();
             return next;
         } catch (UncheckedIOException changed) {
-            leaveOut(file, changed);
+            skipFile(file, changed);
             return Optional.empty();
         }
     }
 
-    private void leaveOut(Path file, Exception unreadable) {
+    private void skipFile(Path file, Exception unreadable) {
         problems.add(ArchiveDirectory.problem(file, unreadable));
         before = null;
     }

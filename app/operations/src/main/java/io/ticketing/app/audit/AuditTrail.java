@@ -36,7 +36,7 @@ public final class AuditTrail implements AutoCloseable {
      */
     private final List<AuditLine> unwritten = new ArrayList<>();
 
-    private boolean hasNews;
+    private boolean hasNewOutcomes;
 
     /**
      * A request that is about to be sent.
@@ -133,7 +133,7 @@ public final class AuditTrail implements AutoCloseable {
                 note(known, AuditOutcome.of(status));
             }
         });
-        writeNoted();
+        writeNewOutcomes();
     }
 
     /** Stops tracking the requests with these ids. */
@@ -147,7 +147,7 @@ public final class AuditTrail implements AutoCloseable {
         requests.forEach(entry -> listed.put(entry.id(), entry));
         followed.forEach((id, known) -> follow(known, listed.get(id)));
         followed.entrySet().removeIf(each -> each.getValue().listed && !listed.containsKey(each.getKey()));
-        writeNoted();
+        writeNewOutcomes();
     }
 
     private void follow(TrackedRequest known, @Nullable RequestEntry entry) {
@@ -173,7 +173,7 @@ public final class AuditTrail implements AutoCloseable {
         if (!outcome.equals(known.written)) {
             known.written = outcome;
             unwritten.add(known.intent.ended(clock.instant().toString(), outcome));
-            hasNews = true;
+            hasNewOutcomes = true;
         }
     }
 
@@ -181,9 +181,9 @@ public final class AuditTrail implements AutoCloseable {
      * Writes the pending outcomes, but only if there is a new one, so that a full disk is reported once per change and
      * not on every call.
      */
-    private void writeNoted() {
-        if (hasNews) {
-            hasNews = false;
+    private void writeNewOutcomes() {
+        if (hasNewOutcomes) {
+            hasNewOutcomes = false;
             writeOutcomes().ifPresent(problems);
         }
     }
@@ -202,7 +202,7 @@ public final class AuditTrail implements AutoCloseable {
     public void close() {
         followed.values().forEach(known -> unknownUnlessWritten(known, AppProblem.of("audit.ended")));
         followed.clear();
-        writeNoted();
+        writeNewOutcomes();
         var _ = writeOutcomes();
     }
 }

@@ -73,7 +73,7 @@ public final class Comparison implements AutoCloseable {
     }
 
     /** Returns the defects, such as damaged data, that were found in the second recording's file. */
-    public List<RecordingDefect> flawsOfSecond() {
+    public List<RecordingDefect> defectsOfSecond() {
         return second.defects();
     }
 

@@ -46,7 +46,7 @@ record BlockedClients(int clients, int requests, long sinceNanos, long lastWante
                 lostNanos += group.waitedNanos(grantedNanos, now.nanos());
             }
             lostNanos += grant.blockage() == null ? 0 : grant.blockage().givenUpNanos(grantedNanos);
-            for (FailedAttempts attempts : grant.failedTries().toList()) {
+            for (FailedAttempts attempts : grant.failedAttempts().toList()) {
                 if (attempts.lastNanos() >= grant.lastWantedNanos() - RECENT_NANOS) {
                     clients.add(attempts.client().current());
                 }

@@ -30,10 +30,10 @@ record BlockedGrant(
     }
 
     /** Returns the failed acquire attempts of each client that has failed since this grant began. */
-    Stream<FailedAttempts> failedTries() {
+    Stream<FailedAttempts> failedAttempts() {
         return blockage == null
                 ? Stream.empty()
-                : blockage.failedTries().stream().filter(attempts -> attempts.lastNanos() > holder.grantedNanos());
+                : blockage.failedAttempts().stream().filter(attempts -> attempts.lastNanos() > holder.grantedNanos());
     }
 
     /**

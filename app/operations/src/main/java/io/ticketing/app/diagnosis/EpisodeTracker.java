@@ -165,7 +165,7 @@ final class EpisodeTracker {
         List<Finding> now = active.values().stream()
                 .map(episode -> episode.symptom.toFinding(
                         episode.number, episode.symptom.severity(), episode.sinceNanos, OptionalLong.empty()))
-                .sorted(Finding.MAX_IMPORTANT_FIRST)
+                .sorted(Finding.BY_IMPORTANCE)
                 .toList();
         return new Diagnosis(now, List.copyOf(ended), leftOut, scope);
     }

@@ -44,7 +44,7 @@ public record Finding(
         Optional<EvidenceChart> chart) {
 
     /** Orders findings by severity, then by the time lost (most first), then by age (oldest first). */
-    public static final Comparator<Finding> MAX_IMPORTANT_FIRST = Comparator.comparing(Finding::severity)
+    public static final Comparator<Finding> BY_IMPORTANCE = Comparator.comparing(Finding::severity)
             .thenComparing(Comparator.comparingLong(Finding::lostNanos).reversed())
             .thenComparingLong(Finding::sinceNanos);
 

@@ -123,7 +123,8 @@ public final class FindingFormatter {
 
     private String formatSentence(FindingMessage message) {
         return texts.text(
-                message.name(), message.parts().stream().map(this::formatPart).toArray());
+                message.name(),
+                message.arguments().stream().map(this::formatPart).toArray());
     }
 
     private Object formatPart(Object part) {

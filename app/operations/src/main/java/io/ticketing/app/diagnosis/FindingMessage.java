@@ -7,10 +7,10 @@ import java.util.List;
  * A message that {@link FindingFormatter} formats in the current language when it is shown. Instances are immutable.
  *
  * @param name the name of the message template in this package's translation files
- * @param parts the message arguments: keys, key patterns, clients, lists of those, numbers, problems, alarms, and the
+ * @param arguments the message arguments: keys, key patterns, clients, lists of those, numbers, problems, alarms, and the
  *     records nested in this type
  */
-public record FindingMessage(String name, List<Object> parts) {
+public record FindingMessage(String name, List<Object> arguments) {
     /** A message argument that is formatted as a duration. */
     record Span(long nanos) {}
 
@@ -20,8 +20,8 @@ public record FindingMessage(String name, List<Object> parts) {
     /** A message argument that is formatted as the highest value that the alarm has measured, with its unit. */
     record Worst(Alarm alarm) {}
 
-    static FindingMessage of(String name, Object... parts) {
-        return new FindingMessage(name, List.of(parts));
+    static FindingMessage of(String name, Object... arguments) {
+        return new FindingMessage(name, List.of(arguments));
     }
 
     static Span span(long nanos) {

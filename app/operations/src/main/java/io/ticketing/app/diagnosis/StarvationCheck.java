@@ -19,7 +19,7 @@ import java.util.Map;
 final class StarvationCheck implements Check {
     private static final long MIN_DURATION_NANOS = 15 * SECOND;
     private static final int MIN_TRIES = 6;
-    private static final int MIN_HAND_OVERS = 3;
+    private static final int MIN_HANDOVERS = 3;
     private static final double MAX_FREE_SHARE = 0.1;
 
     /**
@@ -48,7 +48,7 @@ final class StarvationCheck implements Check {
     public void examine(CheckRound now) {
         Map<KeyPattern, List<Starved>> byPattern = new LinkedHashMap<>();
         for (Blockage blockage : now.observations().blockages().all()) {
-            for (FailedAttempts attempts : blockage.failedTries()) {
+            for (FailedAttempts attempts : blockage.failedAttempts()) {
                 Starved starved = new Starved(
                         blockage.key(), attempts, blockage.turnover().minus(attempts.atFirst()));
                 if (isStarved(starved, blockage, now) && !isExplained(starved, now)) {
@@ -74,7 +74,7 @@ final class StarvationCheck implements Check {
         long grants = starved.others().grants();
         boolean triesOnceARound = attempts.count() <= 2 * grants && grants <= 2 * attempts.count();
         return starved.isPassedOver()
-                ? starved.others().handovers() >= MIN_HAND_OVERS
+                ? starved.others().handovers() >= MIN_HANDOVERS
                 : !triesOnceARound && grants >= (long) GRANTS_PER_WINNER * blockage.winners();
     }
 

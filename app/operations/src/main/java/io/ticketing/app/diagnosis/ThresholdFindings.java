@@ -55,7 +55,7 @@ public final class ThresholdFindings {
                 .toList();
         return new Diagnosis(
                 Stream.concat(diagnosis.active().stream(), unexplained.apply(alarms.current()))
-                        .sorted(Finding.MAX_IMPORTANT_FIRST)
+                        .sorted(Finding.BY_IMPORTANCE)
                         .toList(),
                 Stream.concat(diagnosis.ended().stream(), unexplained.apply(ofLastHour))
                         .sorted(Comparator.comparingLong(

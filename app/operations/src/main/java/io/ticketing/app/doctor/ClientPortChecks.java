@@ -103,7 +103,7 @@ final class ClientPortChecks {
             accepted();
         }
         if (wire == WireVersion.V0_4 && request.identity().isPresent()) {
-            leaveToCluster();
+            skipRequestsForClusterNode();
         } else {
             ProbeRequests.Answer answer = new ProbeRequests(client, request.timeout()).send();
             recordAnswer(answer, wire);
@@ -115,7 +115,7 @@ final class ClientPortChecks {
      * Skips the test requests for a cluster node that uses protocol version 0.4. That version identifies the leader by
      * its position in the node list, so a client can follow a redirect only if it has the addresses of all nodes.
      */
-    private void leaveToCluster() {
+    private void skipRequestsForClusterNode() {
         if (request.addresses().size() > 1) {
             results.skipped(REQUESTS, "checked below for the whole cluster");
         } else {

@@ -76,13 +76,13 @@ public final class PortGuard implements Store.Listener {
             return;
         }
         if (!target.safeguards().readOnly()) {
-            worker.execute(() -> ask(target, endpoint));
+            worker.execute(() -> checkPorts(target, endpoint));
         } else if (before == null && !endpoint.hasDefaultObserverPort()) {
             notices.accept(PortPairing.uncheckedProblem(endpoint));
         }
     }
 
-    private void ask(Target target, Endpoint endpoint) {
+    private void checkPorts(Target target, Endpoint endpoint) {
         try {
             boolean isStillShown = store.state().target().equals(Optional.of(target));
             if (isStillShown && check.of(target, endpoint) == PortPairing.Verdict.DIFFERENT) {

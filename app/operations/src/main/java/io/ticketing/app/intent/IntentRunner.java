@@ -46,7 +46,7 @@ public final class IntentRunner implements AutoCloseable {
     private final LongSupplier nanoTime;
     private final AuditTrail audit;
     private final RequestGuard guard;
-    private final Store.Subscription following;
+    private final Store.Subscription storeSubscription;
     private @Nullable Connections connections;
     private Set<Key> watched = Set.of();
     private long lastRequestId;
@@ -68,7 +68,7 @@ public final class IntentRunner implements AutoCloseable {
         this.network = network;
         this.sandbox = sandbox;
         this.nanoTime = nanoTime;
-        this.following = store.listen((state, _) -> follow(state));
+        this.storeSubscription = store.listen((state, _) -> follow(state));
     }
 
     /**
@@ -316,7 +316,7 @@ public final class IntentRunner implements AutoCloseable {
         if (thread.isShutdown()) {
             return;
         }
-        following.close();
+        storeSubscription.close();
         thread.execute(() -> {
             closeConnections();
             audit.close();

@@ -25,7 +25,7 @@ public final class ObserveOnlyConnections implements AutoCloseable {
     private final Target target;
     private final SessionOpener network;
     private final ObserverSessions sessions = new ObserverSessions(this::observe);
-    private final Store.Subscription following;
+    private final Store.Subscription storeSubscription;
     /** Accessed only on the thread that updates the console's state. */
     private List<WantedConnections.Session> last = List.of();
 
@@ -53,7 +53,7 @@ public final class ObserveOnlyConnections implements AutoCloseable {
         this.store = store;
         this.target = target;
         this.network = network;
-        this.following = store.listen((state, _) -> follow(state));
+        this.storeSubscription = store.listen((state, _) -> follow(state));
         store.dispatch(new Action.TargetChosen(target, false));
     }
 
@@ -87,7 +87,7 @@ public final class ObserveOnlyConnections implements AutoCloseable {
     /** Closes all sessions, and waits until they are closed. */
     @Override
     public void close() {
-        following.close();
+        storeSubscription.close();
         thread.execute(sessions::close);
         thread.close();
     }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class EncryptedTokenFile implements Keyring {
     private final Path path;
     private final SecureRandom random;
-    private final Function<byte[], TokenEncryption> sealings;
+    private final Function<byte[], TokenEncryption> encryptionForSalt;
     private @Nullable Opened opened;
 
     /** The file's key and the parameters that it was derived with. */
@@ -38,10 +38,10 @@ public final class EncryptedTokenFile implements Keyring {
         this(path, random, TokenEncryption::with);
     }
 
-    EncryptedTokenFile(Path path, SecureRandom random, Function<byte[], TokenEncryption> sealings) {
+    EncryptedTokenFile(Path path, SecureRandom random, Function<byte[], TokenEncryption> encryptionForSalt) {
         this.path = path;
         this.random = random;
-        this.sealings = sealings;
+        this.encryptionForSalt = encryptionForSalt;
     }
 
     /** Returns whether the file exists. It is created when the first passphrase is entered. */
@@ -68,7 +68,7 @@ public final class EncryptedTokenFile implements Keyring {
             // Another console has created the file in the meantime.
             return openExisting(passphrase);
         }
-        TokenEncryption encryption = sealings.apply(fresh(TokenEncryption.SALT_BYTES));
+        TokenEncryption encryption = encryptionForSalt.apply(randomBytes(TokenEncryption.SALT_BYTES));
         Opened first = new Opened(encryption, encryption.deriveKey(passphrase));
         store(first, Map.of());
         return first;
@@ -127,11 +127,12 @@ public final class EncryptedTokenFile implements Keyring {
 
     private void store(Opened now, Map<String, String> tokens) throws IOException {
         byte[] plain = text(tokens).getBytes(StandardCharsets.UTF_8);
-        EncryptedBytes file = EncryptedBytes.of(now.encryption(), now.key(), fresh(TokenEncryption.NONCE_BYTES), plain);
+        EncryptedBytes file =
+                EncryptedBytes.of(now.encryption(), now.key(), randomBytes(TokenEncryption.NONCE_BYTES), plain);
         WholeFile.writeWithBackup(path, file.toBytes(), WholeFile.Readers.OWNER);
     }
 
-    private byte[] fresh(int count) {
+    private byte[] randomBytes(int count) {
         byte[] bytes = new byte[count];
         random.nextBytes(bytes);
         return bytes;

@@ -35,13 +35,13 @@ final class TimeLimitedKeyring implements Keyring {
 
     @Override
     public Optional<SecretText> read(SecretId entry) throws IOException {
-        return within(() -> ring().read(entry));
+        return within(() -> openedKeyring().read(entry));
     }
 
     @Override
     public void write(SecretId entry, SecretText secret) throws IOException {
         within(() -> {
-            ring().write(entry, secret);
+            openedKeyring().write(entry, secret);
             return entry;
         });
     }
@@ -49,7 +49,7 @@ final class TimeLimitedKeyring implements Keyring {
     @Override
     public void remove(SecretId entry) throws IOException {
         within(() -> {
-            ring().remove(entry);
+            openedKeyring().remove(entry);
             return entry;
         });
     }
@@ -57,7 +57,7 @@ final class TimeLimitedKeyring implements Keyring {
     /**
      * Returns the underlying keyring, and opens it if necessary. Only one call runs at a time, so no lock is needed.
      */
-    private Keyring ring() throws Exception {
+    private Keyring openedKeyring() throws Exception {
         Keyring opened = delegate == null ? opening.call() : delegate;
         delegate = opened;
         return opened;

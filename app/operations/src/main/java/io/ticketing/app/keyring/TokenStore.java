@@ -73,7 +73,7 @@ public final class TokenStore {
      * zeros.
      */
     public Optional<Problem> open(char[] passphrase) {
-        return tried(() -> file.open(passphrase));
+        return runCatching(() -> file.open(passphrase));
     }
 
     /**
@@ -81,7 +81,7 @@ public final class TokenStore {
      * fails.
      */
     public Optional<Problem> store(TokenStorage storage, String server, Tokens tokens) {
-        return tried(() -> {
+        return runCatching(() -> {
             write(
                     storage,
                     new SecretId(SecretName.CLIENT_TOKEN, server),
@@ -101,7 +101,7 @@ public final class TokenStore {
 
     /** Removes this server's tokens. Returns the error if that fails, in which case the tokens may still be stored. */
     public Optional<Problem> delete(TokenStorage storage, String server) {
-        return tried(() -> {
+        return runCatching(() -> {
             for (SecretName name : SecretName.values()) {
                 at(storage).remove(new SecretId(name, server));
             }
@@ -112,7 +112,7 @@ public final class TokenStore {
         void run() throws IOException;
     }
 
-    private static Optional<Problem> tried(Work work) {
+    private static Optional<Problem> runCatching(Work work) {
         try {
             work.run();
             return Optional.empty();

@@ -35,16 +35,16 @@ final class WindowsCredentials implements Keyring {
     private static final int CREDENTIAL_BYTES = 80;
 
     private final ForeignLibrary library = new ForeignLibrary("advapi32.dll");
-    private final Function read = failing("CredReadW", ADDRESS, JAVA_INT, JAVA_INT, ADDRESS);
-    private final Function write = failing("CredWriteW", ADDRESS, JAVA_INT);
-    private final Function delete = failing("CredDeleteW", ADDRESS, JAVA_INT, JAVA_INT);
+    private final Function read = functionWithLastError("CredReadW", ADDRESS, JAVA_INT, JAVA_INT, ADDRESS);
+    private final Function write = functionWithLastError("CredWriteW", ADDRESS, JAVA_INT);
+    private final Function delete = functionWithLastError("CredDeleteW", ADDRESS, JAVA_INT, JAVA_INT);
     private final Function free = library.returningNothing("CredFree", ADDRESS);
 
     /**
      * Looks up a function that reports errors through GetLastError. The error must be captured during the call, before
      * the JVM overwrites it.
      */
-    private Function failing(String name, java.lang.foreign.MemoryLayout... arguments) {
+    private Function functionWithLastError(String name, java.lang.foreign.MemoryLayout... arguments) {
         return library.function(
                 name, FunctionDescriptor.of(JAVA_INT, arguments), Linker.Option.captureCallState("GetLastError"));
     }
@@ -53,14 +53,14 @@ final class WindowsCredentials implements Keyring {
         return memory.allocateFrom(text, StandardCharsets.UTF_16LE);
     }
 
-    private static MemorySegment errorPlace(Arena memory) {
+    private static MemorySegment allocateErrorState(Arena memory) {
         return memory.allocate(Linker.Option.captureStateLayout());
     }
 
     @Override
     public Optional<SecretText> read(SecretId entry) throws IOException {
         try (Arena memory = Arena.ofConfined()) {
-            MemorySegment error = errorPlace(memory);
+            MemorySegment error = allocateErrorState(memory);
             MemorySegment found = memory.allocate(ADDRESS);
             if (read.number(error, wide(entry.title(), memory), GENERIC, 0, found) == 0) {
                 failUnlessNotFound(error);
@@ -77,7 +77,7 @@ final class WindowsCredentials implements Keyring {
     @Override
     public void write(SecretId entry, SecretText secret) throws IOException {
         try (Arena memory = Arena.ofConfined()) {
-            MemorySegment error = errorPlace(memory);
+            MemorySegment error = allocateErrorState(memory);
             byte[] utf8 = secret.reveal().getBytes(StandardCharsets.UTF_8);
             MemorySegment credential = memory.allocate(CREDENTIAL_BYTES, ADDRESS.byteAlignment());
             credential.set(JAVA_INT, TYPE, GENERIC);
@@ -95,7 +95,7 @@ final class WindowsCredentials implements Keyring {
     @Override
     public void remove(SecretId entry) throws IOException {
         try (Arena memory = Arena.ofConfined()) {
-            MemorySegment error = errorPlace(memory);
+            MemorySegment error = allocateErrorState(memory);
             if (delete.number(error, wide(entry.title(), memory), GENERIC, 0) == 0) {
                 failUnlessNotFound(error);
             }

@@ -81,8 +81,8 @@ public final class LogFile {
         appender.setName(NAME);
         appender.setFile(folder.resolve(NAME).toString());
         appender.setEncoder(encoder(context));
-        appender.setTriggeringPolicy(fullFiles(context));
-        appender.setRollingPolicy(numbers(context, folder, appender));
+        appender.setTriggeringPolicy(sizeTrigger(context));
+        appender.setRollingPolicy(numberedRollingPolicy(context, folder, appender));
         appender.start();
         return appender;
     }
@@ -95,7 +95,7 @@ public final class LogFile {
         return encoder;
     }
 
-    private static SizeBasedTriggeringPolicy<ILoggingEvent> fullFiles(LoggerContext context) {
+    private static SizeBasedTriggeringPolicy<ILoggingEvent> sizeTrigger(LoggerContext context) {
         SizeBasedTriggeringPolicy<ILoggingEvent> policy = new SizeBasedTriggeringPolicy<>();
         policy.setContext(context);
         policy.setMaxFileSize(FileSize.valueOf("1MB"));
@@ -104,7 +104,7 @@ public final class LogFile {
         return policy;
     }
 
-    private static FixedWindowRollingPolicy numbers(
+    private static FixedWindowRollingPolicy numberedRollingPolicy(
             LoggerContext context, Path folder, RollingFileAppender<ILoggingEvent> appender) {
         FixedWindowRollingPolicy policy = new FixedWindowRollingPolicy();
         policy.setContext(context);

@@ -56,7 +56,7 @@ final class KnownNodes {
         }
         before.forEach(told -> entries.add(new SignalEntry(atNanos, told.node(), told.signal())));
         nodes.keySet().stream()
-                .sorted(Comparator.comparing(leadership::wasLedBy))
+                .sorted(Comparator.comparing(leadership::isLatestLeader))
                 .forEach(address -> known(address)
                         .signals()
                         .forEach(signal -> entries.add(new SignalEntry(atNanos, address, signal))));

@@ -62,7 +62,7 @@ final class LeadershipReports {
         }
         claims.values().stream()
                 .max(Comparator.comparingLong(StatisticsReport::term))
-                .ifPresent(this::ledBy);
+                .ifPresent(this::recordLeader);
         recentReports(now.node()).add(now.signal());
         recentReports.keySet().stream()
                 .filter(other -> !other.equals(now.node()))
@@ -73,7 +73,7 @@ final class LeadershipReports {
      * Records the current leader. On a change, the old leader's last report is kept too, because it shows how long
      * there was no leader.
      */
-    private void ledBy(StatisticsReport next) {
+    private void recordLeader(StatisticsReport next) {
         StatisticsReport before = leader;
         leader = next;
         if (before == null || !before.isSameTermAs(next)) {
@@ -101,7 +101,7 @@ final class LeadershipReports {
      * Returns whether this node is the most recent leader. While it leads, earlier leaders that still claim to lead are
      * ignored.
      */
-    boolean wasLedBy(HostPort node) {
+    boolean isLatestLeader(HostPort node) {
         return leader != null && leader.node().equals(node);
     }
 

@@ -30,12 +30,12 @@ public final class RecordingCursor {
     /** Returns the next entry without advancing, or empty at the end. */
     public Optional<SignalEntry> peek() {
         while (at == read.size() && nextBlock < recording.blocks()) {
-            readOn();
+            readNextBlock();
         }
         return at == read.size() ? Optional.empty() : Optional.of(read.get(at));
     }
 
-    private void readOn() {
+    private void readNextBlock() {
         boolean isFirst = nextBlock == firstBlock;
         boolean repeats = recording.isFullState(nextBlock);
         isAfterDamage = !isFirst && (isAfterDamage || recording.hasDamageBefore(nextBlock));

@@ -40,7 +40,7 @@ record RecordingIndex(
     }
 
     static RecordingIndex of(FileChannel file, Path path) throws IOException {
-        ByteBuffer head = head(file, path);
+        ByteBuffer head = readHeaderBytes(file, path);
         RecordingFormat format = format(head.getInt(), path);
         RecordingHeader header = header(head, path);
         List<BlockLocation> blocks = new ArrayList<>();
@@ -71,7 +71,7 @@ record RecordingIndex(
     }
 
     /** Returns the bytes of the header, positioned after the magic number. */
-    private static ByteBuffer head(FileChannel file, Path path) throws IOException {
+    private static ByteBuffer readHeaderBytes(FileChannel file, Path path) throws IOException {
         if (file.size() < RecordingHeader.BYTES) {
             throw new InvalidRecordingException(AppProblem.of("recording.short", path));
         }

@@ -83,7 +83,7 @@ public final class SignalBuffer {
             held.add(entry);
             weight += weightOf(entry.signal());
             if (weight > limit) {
-                shed();
+                replaceWithCurrentState();
             }
         }
     }
@@ -100,7 +100,7 @@ public final class SignalBuffer {
      * Replaces the buffered updates with the current state. That state does not count towards the limit, because a
      * server with many keys would otherwise overflow the buffer again and again.
      */
-    private void shed() {
+    private void replaceWithCurrentState() {
         long now = nanoTime.getAsLong();
         Map<HostPort, Long> lost = new HashMap<>();
         for (SignalEntry entry : held) {

@@ -94,7 +94,7 @@ public final class RecordingAssessor {
         }
         collectedNanos = untilNanos;
         ended.values().stream()
-                .sorted(Finding.MAX_IMPORTANT_FIRST)
+                .sorted(Finding.BY_IMPORTANCE)
                 .skip(MAX_ENDED)
                 .forEach(finding -> leftOut.add(finding.number()));
         ended.keySet().removeIf(leftOut::contains);

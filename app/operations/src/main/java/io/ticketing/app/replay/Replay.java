@@ -235,7 +235,7 @@ public final class Replay implements Player, AutoCloseable {
     private void run(ReplayListener listener) {
         try {
             while (!Thread.currentThread().isInterrupted()) {
-                boolean hasArrived = turn(listener);
+                boolean hasArrived = runIteration(listener);
                 long restMillis = clock.isPlaying() ? TURN_MILLIS : IDLE_MILLIS;
                 Runnable task = tasks.poll(hasArrived ? restMillis : 0, TimeUnit.MILLISECONDS);
                 while (task != null) {
@@ -272,7 +272,7 @@ public final class Replay implements Player, AutoCloseable {
      * Moves the replay's state towards the playback position, updates the views, and returns whether the state has
      * reached that position.
      */
-    private boolean turn(ReplayListener listener) throws InterruptedException {
+    private boolean runIteration(ReplayListener listener) throws InterruptedException {
         try {
             boolean hasArrived = advance();
             listener.show();
@@ -315,14 +315,14 @@ public final class Replay implements Player, AutoCloseable {
             needsHistory = true;
         }
         catchUp.follow(seeker.nowNanos());
-        catchUp.take().ifPresent(this::learn);
+        catchUp.take().ifPresent(this::adoptCatchUpResult);
         if (hasArrived && needsHistory) {
             needsHistory = false;
             catchUp.readBefore(sinceNanos, seeker.nowNanos());
         }
     }
 
-    private void learn(InsightCatchUp.CatchUpResult result) {
+    private void adoptCatchUpResult(InsightCatchUp.CatchUpResult result) {
         ReplayInsights next = result.at(seeker.nowNanos());
         next.refresh(seeker.nowNanos());
         insights = next;

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public record Profile(
         String name,
         String folder,
-        ConnectionSettings settings,
+        ConnectionSettings access,
         ProfileMarks marks,
         TokenStorage tokens,
         @Nullable Instant used,
@@ -31,8 +31,8 @@ public record Profile(
     /** Applies the defaults of a new profile for the values that are missing in the file. */
     @SuppressWarnings("ConstantValue")
     public Profile {
-        if ((name == null || name.isBlank()) && settings != null) {
-            name = settings.client();
+        if ((name == null || name.isBlank()) && access != null) {
+            name = access.client();
         }
         folder = folder == null ? "" : folder;
         marks = marks == null ? ProfileMarks.NONE : marks;
@@ -49,15 +49,15 @@ public record Profile(
      * be invalid. Invalid observer addresses are replaced by the defaults.
      */
     public Optional<Target> target() {
-        ConnectForm form = new ConnectForm(client(), settings.observer(), name);
-        return form.target().or(form.byConvention()::target).map(target -> target.with(TlsText.parse(settings.tls()))
-                .with(settings.wireVersion())
+        ConnectForm form = new ConnectForm(client(), access.observer(), name);
+        return form.target().or(form.byConvention()::target).map(target -> target.with(TlsText.parse(access.tls()))
+                .with(access.wireVersion())
                 .with(marks.safeguards()));
     }
 
     /** Returns the client addresses as text. */
     public String client() {
-        return settings.client();
+        return access.client();
     }
 
     /** Returns the parsed client addresses, or an empty list if they were edited to be invalid. */
@@ -91,7 +91,7 @@ public record Profile(
         }
         String addresses = named.stream().map(HostPort::toString).collect(Collectors.joining(", "));
         ConnectionSettings reached =
-                new ConnectionSettings(addresses, observersOf(addresses), settings.tls(), settings.wire());
+                new ConnectionSettings(addresses, observersOf(addresses), access.tls(), access.wire());
         return new Profile(addresses, folder, reached, marks, tokens, null, null);
     }
 
@@ -106,7 +106,7 @@ public record Profile(
     /** Returns whether the file that this profile came from contained all required fields. */
     @SuppressWarnings("ConstantValue")
     boolean isComplete() {
-        return settings != null && settings.client() != null;
+        return access != null && access.client() != null;
     }
 
     /**
@@ -115,7 +115,7 @@ public record Profile(
      */
     Profile forExport() {
         return new Profile(
-                name, folder, settings, marks, tokens == TokenStorage.NONE ? tokens : TokenStorage.ASKED, null, null);
+                name, folder, access, marks, tokens == TokenStorage.NONE ? tokens : TokenStorage.ASKED, null, null);
     }
 
     /**
@@ -123,7 +123,7 @@ public record Profile(
      * insecure TLS.
      */
     Profile asImported() {
-        return new Profile(name, folder, settings.withTlsVerification(), marks, tokens, null, null).forExport();
+        return new Profile(name, folder, access.withTlsVerification(), marks, tokens, null, null).forExport();
     }
 
     /**
@@ -134,7 +134,7 @@ public record Profile(
         return new Profile(
                 ours.name,
                 folder,
-                settings.importedOver(ours.settings),
+                access.importedOver(ours.access),
                 marks.withSafeguardsOf(ours.marks),
                 ours.tokens,
                 ours.used,
@@ -147,7 +147,7 @@ public record Profile(
      * be chosen when a user names those addresses.
      */
     Profile importedBeside(Profile ours) {
-        return new Profile(name, folder, settings.importedOver(ours.settings), marks, tokens, used, layout);
+        return new Profile(name, folder, access.importedOver(ours.access), marks, tokens, used, layout);
     }
 
     /**
@@ -158,7 +158,7 @@ public record Profile(
         return new Profile(
                 name,
                 folder,
-                settings,
+                access,
                 marks,
                 tokens,
                 used == null ? earlier.used : used,
@@ -171,20 +171,20 @@ public record Profile(
     }
 
     Profile with(ProfileMarks other) {
-        return new Profile(name, folder, settings, other, tokens, used, layout);
+        return new Profile(name, folder, access, other, tokens, used, layout);
     }
 
     /** Returns a copy with another storage for its tokens. */
     public Profile with(TokenStorage storage) {
-        return new Profile(name, folder, settings, marks, storage, used, layout);
+        return new Profile(name, folder, access, marks, storage, used, layout);
     }
 
     /** Returns a copy that was last connected to at this time. */
     public Profile usedAt(Instant now) {
-        return new Profile(name, folder, settings, marks, tokens, now, layout);
+        return new Profile(name, folder, access, marks, tokens, now, layout);
     }
 
     Profile with(Layout next) {
-        return new Profile(name, folder, settings, marks, tokens, used, next);
+        return new Profile(name, folder, access, marks, tokens, used, next);
     }
 }

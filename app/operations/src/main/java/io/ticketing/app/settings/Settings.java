@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * @param profiles the saved servers
  * @param theme the light, dark or system theme
  * @param layout the layout for servers whose profile has none of its own
- * @param settings the language, the zoom level and the animation setting
+ * @param comfort the language, the zoom level and the animation setting
  * @param history how many events are kept in memory and on disk
  * @param alarms the thresholds that raise alarms
  * @param names where the service and host names for each server's keys and clients come from
@@ -22,7 +22,7 @@ public record Settings(
         Profiles profiles,
         Theme theme,
         Layout layout,
-        DisplaySettings settings,
+        DisplaySettings comfort,
         EventLimits history,
         AlarmSettings alarms,
         List<NameSource> names) {
@@ -144,7 +144,7 @@ public record Settings(
         profiles = profiles == null ? Profiles.NONE : profiles;
         theme = theme == null ? Theme.SYSTEM : theme;
         layout = layout == null ? Layout.DEFAULT : layout;
-        settings = settings == null ? DisplaySettings.DEFAULT : settings;
+        comfort = comfort == null ? DisplaySettings.DEFAULT : comfort;
         history = history == null ? EventLimits.DEFAULT : history;
         alarms = alarms == null ? AlarmSettings.DEFAULT : alarms;
         names = names == null
@@ -153,7 +153,7 @@ public record Settings(
     }
 
     public Settings with(Profiles next) {
-        return new Settings(version, next, theme, layout, settings, history, alarms, names);
+        return new Settings(version, next, theme, layout, comfort, history, alarms, names);
     }
 
     /** Returns this server's own layout, or the global layout if it has none. */
@@ -164,7 +164,7 @@ public record Settings(
 
     /** Returns a copy with this change to the global layout. */
     public Settings withLayoutChange(UnaryOperator<Layout> change) {
-        return new Settings(version, profiles, theme, change.apply(layout), settings, history, alarms, names);
+        return new Settings(version, profiles, theme, change.apply(layout), comfort, history, alarms, names);
     }
 
     /** Returns a copy with this change to the server's layout, or to the global layout if the server is not saved. */
@@ -176,7 +176,7 @@ public record Settings(
     }
 
     public Settings withTheme(Theme next) {
-        return new Settings(version, profiles, next, layout, settings, history, alarms, names);
+        return new Settings(version, profiles, next, layout, comfort, history, alarms, names);
     }
 
     public Settings withComfort(DisplaySettings next) {
@@ -184,11 +184,11 @@ public record Settings(
     }
 
     public Settings withHistory(EventLimits next) {
-        return new Settings(version, profiles, theme, layout, settings, next, alarms, names);
+        return new Settings(version, profiles, theme, layout, comfort, next, alarms, names);
     }
 
     public Settings withAlarms(AlarmSettings next) {
-        return new Settings(version, profiles, theme, layout, settings, history, next, names);
+        return new Settings(version, profiles, theme, layout, comfort, history, next, names);
     }
 
     /**
@@ -210,6 +210,6 @@ public record Settings(
         List<NameSource> next = Stream.concat(
                         Stream.of(change.apply(was)), names.stream().filter(other -> !other.equals(was)))
                 .toList();
-        return new Settings(version, profiles, theme, layout, settings, history, alarms, next);
+        return new Settings(version, profiles, theme, layout, comfort, history, alarms, next);
     }
 }

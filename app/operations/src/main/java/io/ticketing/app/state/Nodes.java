@@ -195,7 +195,7 @@ public record Nodes(
      * Updates which node leads according to the nodes' latest reports. A new leader becomes the node that supplies the
      * keys and events.
      */
-    Nodes settled(long nowNanos) {
+    Nodes withUpdatedLeader(long nowNanos) {
         if (!isCluster()) {
             return this;
         }

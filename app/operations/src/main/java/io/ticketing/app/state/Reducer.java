@@ -189,7 +189,7 @@ final class Reducer {
 
     private Step signal(ConsoleState state, NodeState node, Signal signal) {
         Nodes nodes = nodeReducer.after(state.nodes(), node, signal, nanoTime.getAsLong());
-        Nodes settled = nodes.settled(nanoTime.getAsLong());
+        Nodes settled = nodes.withUpdatedLeader(nanoTime.getAsLong());
         Changes changes = nodes.isSource(node.id())
                 ? state.earlier().newIn(changes(settled, signal), node.facts())
                 : Changes.NONE;

@@ -166,7 +166,7 @@ final class ReplicaComparison {
         List<ReplicaRow> rows = new ArrayList<>();
         addRows(rows, differing.keySet(), ReplicaRow.Difference.REAL, now);
         addRows(rows, differing.keySet(), ReplicaRow.Difference.LAG, now);
-        addRows(rows, someAlike(), ReplicaRow.Difference.NONE, now);
+        addRows(rows, sampleOfMatchingKeys(), ReplicaRow.Difference.NONE, now);
         return new ReplicaState(
                 of,
                 true,
@@ -182,7 +182,7 @@ final class ReplicaComparison {
      * Returns a sorted sample of the keys that are equal on the follower and the leader. Sorting a million keys would
      * block all state updates for seconds.
      */
-    private List<Key> someAlike() {
+    private List<Key> sampleOfMatchingKeys() {
         return here.keySet().stream()
                 .filter(key -> !differing.containsKey(key))
                 .limit(ReplicaState.MAX_ROWS)

@@ -90,7 +90,7 @@ public record RequestEntry(
     /**
      * Returns the requests to the server that this entry represents: the releases of a batch, or else the entry itself.
      */
-    public List<RequestEntry> parts() {
+    public List<RequestEntry> singleRequests() {
         return status instanceof RequestStatus.Batch batch ? batch.releases() : List.of(this);
     }
 

@@ -20,7 +20,7 @@ final class RequestReducer {
      * The limit on single requests in the whole list. It is needed because one entry, a force release of several locks,
      * can contain many requests.
      */
-    private static final int MAX_PARTS = 100_000;
+    private static final int MAX_SINGLE_REQUESTS = 100_000;
 
     private RequestReducer() {}
 
@@ -29,8 +29,8 @@ final class RequestReducer {
         next.add(entry);
         int parts = 0;
         for (RequestEntry earlier : requests) {
-            parts += earlier.parts().size();
-            if (next.size() < MAX_ENTRIES && parts <= MAX_PARTS) {
+            parts += earlier.singleRequests().size();
+            if (next.size() < MAX_ENTRIES && parts <= MAX_SINGLE_REQUESTS) {
                 next.add(earlier);
             }
         }

@@ -78,16 +78,16 @@ class ArchiveTest {
     }
 
     private Archive.SearchResult find(Predicate<EventLine> wanted, int max) {
-        return new ArchiveSearch(question(wanted), max, () -> true).run(directory);
+        return new ArchiveSearch(matching(wanted), max, () -> true).run(directory);
     }
 
-    private static Archive.ArchiveQuery question(Predicate<EventLine> wanted) {
+    private static Archive.ArchiveQuery matching(Predicate<EventLine> wanted) {
         return new Archive.ArchiveQuery(HostPort::host, wanted, Long.MIN_VALUE, Long.MAX_VALUE);
     }
 
     private List<EventLine> read(Predicate<EventLine> wanted) throws IOException {
         List<EventLine> lines = new ArrayList<>();
-        new ArchiveReader(question(wanted), lines::add, () -> {})
+        new ArchiveReader(matching(wanted), lines::add, () -> {})
                 .readAll(directory)
                 .forEach(problem -> problems.add(problem.toString()));
         return lines;
@@ -110,7 +110,7 @@ class ArchiveTest {
     }
 
     @Test
-    void eventsOutlastARestartAndTheTimeBetweenIsNotPassedOver() {
+    void eventsSurviveARestartAndEachSessionStartIsMarked() {
         ArchiveWriter first = files(LIMIT);
         report(first, NODE, 1, 2);
         report(first, NODE, 3);
@@ -123,7 +123,7 @@ class ArchiveTest {
     }
 
     @Test
-    void whatIsMissingIsAGapOfItsSizeWhateverTheReason() {
+    void gapsNodeChangesAndRestartsGetMarkers() {
         ArchiveWriter files = files(LIMIT);
         report(files, NODE, 1, 2);
         report(files, NODE, 20);
@@ -136,7 +136,7 @@ class ArchiveTest {
     }
 
     @Test
-    void fromTheBeginningOnTheSameIsReadAsFromTheEndBack() throws IOException {
+    void readingForwardsAndSearchingBackwardsReturnTheSameLines() throws IOException {
         for (int start = 0; start < 3; start++) {
             ArchiveWriter files = files(20_000);
             for (long i = 1; i <= 30; i++) {
@@ -154,7 +154,7 @@ class ArchiveTest {
     }
 
     @Test
-    void theNewestAreFoundFirstAndNoMoreThanWanted() {
+    void aSearchReturnsTheNewestMatchesUpToTheLimit() {
         ArchiveWriter files = files(LIMIT);
         for (long i = 1; i <= 50; i++) {
             report(files, NODE, i);
@@ -173,7 +173,7 @@ class ArchiveTest {
     }
 
     @Test
-    void aDamagedEndCostsWhatStoodThereAndNoMore() throws IOException {
+    void aTruncatedFileLosesOnlyItsLastBlock() throws IOException {
         ArchiveWriter files = files(LIMIT);
         report(files, NODE, 1);
         report(files, NODE, 2);
@@ -205,7 +205,7 @@ class ArchiveTest {
     }
 
     @Test
-    void nothingIsReadThatHappenedLongAfterWhatIsWanted() throws IOException {
+    void readingStopsAMinuteAfterTheTimeRange() throws IOException {
         for (int start = 0; start < 3; start++) {
             ArchiveWriter files = files(LIMIT);
             for (long i = 0; i < 300; i++) {
@@ -225,7 +225,7 @@ class ArchiveTest {
     }
 
     @Test
-    void whoeverWantsNoMoreIsAskedAlsoWhereNothingFits() {
+    void readingCanBeCancelledWhileNothingMatches() {
         ArchiveWriter files = files(LIMIT);
         report(files, NODE, 1);
         report(files, NODE, 2);
@@ -234,7 +234,7 @@ class ArchiveTest {
         Predicate<EventLine> nothing = line -> !seen.add(line);
 
         assertThatIOException()
-                .isThrownBy(() -> new ArchiveReader(question(nothing), _ -> {}, () -> {
+                .isThrownBy(() -> new ArchiveReader(matching(nothing), _ -> {}, () -> {
                             if (!seen.isEmpty()) {
                                 throw new IOException("enough");
                             }
@@ -281,7 +281,7 @@ class ArchiveTest {
     }
 
     @Test
-    void nothingIsKeptUnlessWanted() throws IOException {
+    void aLimitOfZeroWritesNoFiles() throws IOException {
         ArchiveWriter files = files(0);
         report(files, NODE, 1);
         files.end();
@@ -291,7 +291,7 @@ class ArchiveTest {
     }
 
     @Test
-    void theFileThatALongRunningConsoleWritesOutlastsThoseOfLaterOnesThatHaveEnded() throws IOException {
+    void shrinkingDeletesTheLeastRecentlyModifiedFileFirst() throws IOException {
         Path running = Files.write(directory.newSessionFile(1_000), new byte[100]);
         Path ended = Files.write(directory.newSessionFile(2_000), new byte[100]);
         Files.setLastModifiedTime(ended, FileTime.fromMillis(3_000));
@@ -302,7 +302,7 @@ class ArchiveTest {
     }
 
     @Test
-    void outagesAreKeptInTheirPlacesAndARestartBeginsTheNumbersAnew() throws IOException {
+    void outagesAreStoredInOrderAndARestartResetsSequenceNumbers() throws IOException {
         ArchiveWriter files = files(LIMIT);
         report(files, NODE, 1, 2);
         report(files, AppProblem.of("outage.lost", "n1"));

@@ -45,7 +45,7 @@ class AuditFileTest {
     }
 
     @Test
-    void whatIsAddedIsReadInOrderOneJsonObjectALine() throws IOException {
+    void appendedLinesAreReadBackInOrder() throws IOException {
         assertThat(file().append(line("a", "holder \"hangs\"\nfor good"))).isEmpty();
         assertThat(file().append(line("b", ""))).isEmpty();
 
@@ -79,7 +79,7 @@ class AuditFileTest {
     }
 
     @Test
-    void aLineThatIsHalfWrittenStaysAndTheNextOneBeginsAnew() throws IOException {
+    void anIncompleteLineIsKeptAndTheNextEntryStartsANewLine() throws IOException {
         assertThat(file().append(line("a", ""))).isEmpty();
         Files.writeString(path(), Files.readString(path()) + "{\"id\":\"tor");
         assertThat(file().append(line("b", ""))).isEmpty();
@@ -109,12 +109,12 @@ class AuditFileTest {
     }
 
     @Test
-    void withoutAFileNothingWasDone() throws IOException {
+    void aMissingFileIsReadAsEmpty() throws IOException {
         assertThat(file().read()).isEqualTo(AuditFile.Trail.NONE);
     }
 
     @Test
-    void onlyItsUserMayReadIt() throws IOException {
+    void onlyTheOwnerCanReadTheFile() throws IOException {
         assumeTrue(
                 folder.getFileSystem().supportedFileAttributeViews().contains("posix"),
                 "this system has no POSIX permissions");

@@ -75,7 +75,7 @@ class AuditTrailTest {
     }
 
     @Test
-    void theOutcomeIsWrittenAsSoonAsItIsKnownAndAgainWhenMoreIs() {
+    void anOutcomeIsLoggedEachTimeItChanges() {
         begin();
         trail.follow(List.of(forced(new RequestStatus.Released(new NextHolder.NotYetKnown()))));
         trail.follow(List.of(forced(new RequestStatus.Released(new NextHolder.NotYetKnown()))));
@@ -87,7 +87,7 @@ class AuditTrailTest {
     }
 
     @Test
-    void aLostReplyIsUnknownUntilTheStateTells() {
+    void aLostReplyIsLoggedAsUnknownAndLaterWithTheKeysState() {
         begin();
         trail.follow(List.of(forced(new RequestStatus.Unknown(Problem.verbatim("No reply came.")))));
         trail.follow(List.of(forced(new RequestStatus.StillHeld())));
@@ -96,7 +96,7 @@ class AuditTrailTest {
     }
 
     @Test
-    void whatStillRunsWhenTheConsoleEndsIsUnknown() {
+    void aRequestStillRunningAtExitIsLoggedAsUnknown() {
         begin();
         trail.follow(List.of(forced(new RequestStatus.Running())));
         trail.close();
@@ -106,7 +106,7 @@ class AuditTrailTest {
     }
 
     @Test
-    void whatFellOutOfTheListWithoutAnOutcomeIsUnknown() {
+    void aRequestRemovedFromTheListWithoutAnOutcomeIsLoggedAsUnknown() {
         begin();
         trail.follow(List.of());
         assertThat(written).as("not listed yet").hasSize(1);
@@ -117,7 +117,7 @@ class AuditTrailTest {
     }
 
     @Test
-    void whatCannotBeWrittenMustNotBeSent() {
+    void beginReturnsAnErrorIfTheRequestCannotBeLogged() {
         disk = Optional.of("The disk is full.");
 
         assertThat(begin()).hasValueSatisfying(why -> assertThat(why).contains("The disk is full."));

@@ -47,7 +47,7 @@ class ComparisonTest {
     }
 
     @Test
-    void figuresAreCountedOverTheWholeAndForEachKey() throws IOException {
+    void totalsAreCountedOverallAndForEachKey() throws IOException {
         Path calm = record("calm", 0, new EventScript(0).granted(1, 1, "a").released(MatrixRow.R2, 1, 1, 200, "a"));
         Path busy = record(
                 "busy",
@@ -79,7 +79,7 @@ class ComparisonTest {
 
     /** When monitoring starts, a server also sends the earlier events that it still has. They must not be counted. */
     @Test
-    void whatHappenedOrWasMissedBeforeTheBeginningDoesNotCount() throws IOException {
+    void eventsFromBeforeTheRecordingAreNotCounted() throws IOException {
         Path file = folder.resolve("late");
         long start = 100 * SECOND;
         EventScript happened = new EventScript(start - 50 * SECOND);
@@ -101,7 +101,7 @@ class ComparisonTest {
     }
 
     @Test
-    void keysAreComparedAtTheSameDistanceFromTheBeginnings() throws IOException {
+    void keysAreComparedAtTheSameOffsetFromEachStart() throws IOException {
         Path one = record("one", 50 * SECOND, new EventScript(0), held("same", 1), held("taken", 2), held("gone", 3));
         Path other = record(
                 "other",

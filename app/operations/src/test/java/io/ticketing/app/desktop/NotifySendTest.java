@@ -18,7 +18,7 @@ class NotifySendTest {
     @TempDir
     private Path folder;
 
-    private final BlockingQueue<Runnable> handedBack = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Runnable> fallbacks = new LinkedBlockingQueue<>();
 
     private Path command(String script) throws IOException {
         Path shell = Path.of("/bin/sh");
@@ -28,24 +28,24 @@ class NotifySendTest {
     }
 
     @Test
-    void theDesktopGetsTheTextWithoutMarksOfItsOwn() throws Exception {
+    void markupAndBackslashesAreEscaped() throws Exception {
         Path written = folder.resolve("written");
         Path command = command("printf '%s\\n' \"$@\" > " + written + ".part && mv " + written + ".part " + written);
-        new NotifySend(command.toString(), handedBack::add).show("prod-eu", "Alarm: <b>a&b \\074", () -> {});
+        new NotifySend(command.toString(), fallbacks::add).show("prod-eu", "Alarm: <b>a&b \\074", () -> {});
         await().until(() -> Files.exists(written));
 
         await().untilAsserted(() ->
                 assertThat(Files.readAllLines(written)).endsWith("--", "prod-eu", "Alarm: &lt;b&gt;a&amp;b \\\\074"));
-        assertThat(handedBack).isEmpty();
+        assertThat(fallbacks).isEmpty();
     }
 
     @Test
-    void aDesktopThatCannotShowItHandsItBack() throws Exception {
+    void theFallbackRunsIfTheCommandFailsOrIsMissing() throws Exception {
         Path refusing = command("exit 1");
-        new NotifySend(refusing.toString(), handedBack::add).show("t", "refused", () -> {});
-        assertThat(handedBack.poll(1, TimeUnit.MINUTES)).isNotNull();
+        new NotifySend(refusing.toString(), fallbacks::add).show("t", "refused", () -> {});
+        assertThat(fallbacks.poll(1, TimeUnit.MINUTES)).isNotNull();
 
-        new NotifySend(folder.resolve("missing").toString(), handedBack::add).show("t", "missing", () -> {});
-        assertThat(handedBack.poll(1, TimeUnit.MINUTES)).isNotNull();
+        new NotifySend(folder.resolve("missing").toString(), fallbacks::add).show("t", "missing", () -> {});
+        assertThat(fallbacks.poll(1, TimeUnit.MINUTES)).isNotNull();
     }
 }

@@ -22,7 +22,7 @@ class ClusterAgreementTest {
     }
 
     @Test
-    void allNameTheOneThatLeads() {
+    void nodesThatReportTheSameLeaderAgree() {
         ClusterAgreement agreement = new ClusterAgreement(
                 List.of(node("a:1", Role.ROLE_FOLLOWER, 1, 4, 10, 7), node("b:1", Role.ROLE_LEADER, 1, 4, 10, 7)));
         assertThat(agreement.agreesOnLeader()).isTrue();
@@ -30,7 +30,7 @@ class ClusterAgreementTest {
     }
 
     @Test
-    void whoDiffersIsQuoted() {
+    void aDisagreementListsEachNodesLeaderAndTerm() {
         ClusterAgreement agreement = new ClusterAgreement(
                 List.of(node("a:1", Role.ROLE_CANDIDATE, -1, 5, 10, 7), node("b:1", Role.ROLE_LEADER, 1, 4, 10, 7)));
         assertThat(agreement.agreesOnLeader()).isFalse();
@@ -39,7 +39,7 @@ class ClusterAgreementTest {
     }
 
     @Test
-    void followersAgreeOnALeaderThatCouldNotBeAskedButNotOnNobody() {
+    void followersAloneAgreeOnlyIfTheyKnowALeader() {
         assertThat(new ClusterAgreement(List.of(
                                 node("a:1", Role.ROLE_FOLLOWER, 2, 4, 10, 7),
                                 node("b:1", Role.ROLE_FOLLOWER, 2, 4, 10, 7)))
@@ -53,14 +53,14 @@ class ClusterAgreementTest {
     }
 
     @Test
-    void twoThatClaimToLeadDoNotAgree() {
+    void twoLeadersDoNotAgree() {
         ClusterAgreement agreement = new ClusterAgreement(
                 List.of(node("a:1", Role.ROLE_LEADER, 1, 4, 10, 7), node("b:1", Role.ROLE_LEADER, 1, 4, 10, 7)));
         assertThat(agreement.agreesOnLeader()).isFalse();
     }
 
     @Test
-    void statesDifferOnlyWhereTheIndexIsTheSame() {
+    void checksumsAreComparedOnlyAtTheSameIndex() {
         ClusterAgreement.QueriedNode first = node("a:1", Role.ROLE_LEADER, 0, 4, 10, 7);
         assertThat(new ClusterAgreement(List.of(first, node("b:1", Role.ROLE_FOLLOWER, 0, 4, 9, 8))).isDiverged())
                 .isFalse();
@@ -69,7 +69,7 @@ class ClusterAgreementTest {
     }
 
     @Test
-    void theLagIsThatOfTheLast() {
+    void theLagIsMeasuredToTheSlowestNode() {
         ClusterAgreement agreement = new ClusterAgreement(
                 List.of(node("a:1", Role.ROLE_LEADER, 0, 4, 10, 7), node("b:1", Role.ROLE_FOLLOWER, 0, 4, 4, 8)));
         assertThat(agreement.lag()).isEqualTo(6);

@@ -29,11 +29,11 @@ class NodeListCheckTest {
 
     private static CheckResult compared(List<Welcome> welcomes, String... typed) {
         DoctorResultBuilder notes = new DoctorResultBuilder(DoctorResult.CLUSTER);
-        new NodeListCheck(welcomes, question(typed).clients()).compare(notes);
+        new NodeListCheck(welcomes, requestFor(typed).clients()).compare(notes);
         return notes.build().steps().getFirst();
     }
 
-    private static DoctorRequest question(String... typed) {
+    private static DoctorRequest requestFor(String... typed) {
         return new DoctorRequest(
                 List.of(typed),
                 List.of(),
@@ -45,7 +45,7 @@ class NodeListCheckTest {
     }
 
     @Test
-    void aPortThatWasLeftOutIsTheUsualOne() {
+    void anAddressWithoutAPortUsesTheDefaultPort() {
         assertThat(compared(List.of(NODE, NODE), "db7", " db8:5225", "db9").verdict())
                 .isEqualTo(CheckStatus.PASSED);
     }

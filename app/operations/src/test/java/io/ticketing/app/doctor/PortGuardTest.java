@@ -40,7 +40,7 @@ class PortGuardTest {
     }
 
     @Test
-    void aCheckThatCannotTellHindersNothingAndIsNotRepeated() {
+    void anInconclusiveCheckKeepsTheConnectionAndIsNotRepeated() {
         connect(CROSSED, PortPairing.Verdict.UNKNOWN);
         work.remove().run();
         store.dispatch(new Action.Observed(CROSSED, Observations.shows()));
@@ -59,7 +59,7 @@ class PortGuardTest {
     }
 
     @Test
-    void nothingIsSentToAReadOnlyServerAndTheDoubtIsTold() {
+    void aReadOnlyServerIsNotCheckedAndANoticeIsShown() {
         connect(CROSSED.with(new Safeguards(false, true)), PortPairing.Verdict.DIFFERENT);
 
         assertThat(work).isEmpty();

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 class DrawingBuilderTest {
     @Test
-    void aTextThatIsCutIsKnownWholeAtItsPlace() {
+    void theFullTextOfATruncatedTextIsFoundByPosition() {
         DrawingBuilder builder = new DrawingBuilder(200, 100, 10);
         builder.text(10, 20, "settlement/customer-1002", ThemeColour.TEXT, 60);
         builder.text(10, 40, "short", ThemeColour.TEXT, 60);

@@ -41,7 +41,7 @@ class LineChartTest {
     }
 
     @Test
-    void whatIsNotKnownIsAGapAndNotZero() {
+    void unknownValuesLeaveAGapInTheLine() {
         LineChart chart = draw(second -> second > 900 && second < 2_700 ? Double.NaN : 3);
 
         assertThat(line()).hasSize(100).allMatch(part -> part.toX() <= 132 || part.fromX() >= 332);
@@ -50,7 +50,7 @@ class LineChartTest {
     }
 
     @Test
-    void markersOutsideOrOnTopOfTheirLikeAreLeftOut() {
+    void outOfRangeMarkersAndOverlappingDuplicatesAreOmitted() {
         draw(
                 _ -> 0.0,
                 new LineChart.Marker(-1, "a", ThemeColour.ALARM),

@@ -24,7 +24,7 @@ class SvgTest {
     private final DrawingBuilder builder = new DrawingBuilder(200, 100, 12);
 
     @AfterEach
-    void speakAsBefore() {
+    void restoreLocale() {
         Locale.setDefault(ORIGINAL_LOCALE);
     }
 
@@ -53,7 +53,7 @@ class SvgTest {
     }
 
     @Test
-    void eachMarkIsAnElementInTheSameOrder() throws Exception {
+    void eachShapeBecomesAnElementInTheSameOrder() throws Exception {
         builder.box(1, 2, 3, 4, ThemeColour.HELD, 0.85);
         builder.outline(1, 2, 3, 4, ThemeColour.MUTED, true);
         builder.line(0, 0, 10.5, 10, ThemeColour.LINE, 2);
@@ -68,7 +68,7 @@ class SvgTest {
     }
 
     @Test
-    void whateverAKeyIsCalledTheFileIsWellFormed() throws Exception {
+    void specialCharactersInTextKeepTheFileWellFormed() throws Exception {
         String name = "</text><script>&amp;\"'\u0000\u0007\uFFFE 😀 ]]>";
         builder.text(0, 0, name, ThemeColour.TEXT);
 
@@ -98,7 +98,7 @@ class SvgTest {
     }
 
     @Test
-    void aTextThatHasNoRoomIsCutBetweenItsLetters() {
+    void aLongTextIsTruncatedBetweenCodePoints() {
         builder.text(0, 0, "😀😀😀😀😀😀😀😀", ThemeColour.TEXT, 30);
 
         assertThat(builder.build().elements()).singleElement().satisfies(element -> assertThat(

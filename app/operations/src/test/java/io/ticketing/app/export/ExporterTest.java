@@ -33,7 +33,7 @@ class ExporterTest {
     }
 
     @Test
-    void aTableReplacesTheFileOfThatNameWhole() throws IOException {
+    void anExportReplacesAnExistingFile() throws IOException {
         Path file = folder.resolve("keys.csv");
         Files.writeString(file, "before");
 
@@ -44,17 +44,17 @@ class ExporterTest {
     }
 
     @Test
-    void itTellsHowFarItIsAndLeavesNothingWhenItIsStopped() throws IOException {
+    void progressIsReportedAndCancellingLeavesNoFile() throws IOException {
         Path file = folder.resolve("keys.csv");
         Reader reader = new Reader(ROWS / 2L);
 
         assertThat(exporter.write(MANY, TableFormat.CSV, file, reader)).isEqualTo(new ExportOutcome.Cancelled(file));
-        assertThat(reader.told).startsWith(0L, 10_000L).endsWith(ROWS / 2L);
+        assertThat(reader.reportedRows).startsWith(0L, 10_000L).endsWith(ROWS / 2L);
         assertThat(filesThere()).isEmpty();
     }
 
     @Test
-    void itIsStoppedAlsoWhileNoRowComes() {
+    void anExportCanBeCancelledWhileItSearchesForARow() {
         Path file = folder.resolve("keys.csv");
         Sheet<String> searching = sheet(consumer -> {
             consumer.checkCancelled();
@@ -66,7 +66,7 @@ class ExporterTest {
     }
 
     @Test
-    void whatCouldNotBeHadIsToldWithTheOutcome() {
+    void unavailableRowsAreReportedInTheOutcome() {
         Path file = folder.resolve("keys.csv");
         Sheet<String> partly = sheet(consumer -> {
             consumer.leaveOut(Problem.verbatim("a.rec cannot be read"));
@@ -78,7 +78,7 @@ class ExporterTest {
     }
 
     @Test
-    void twoThatWriteTheSameFileAtOnceLeaveAWholeOne() throws IOException {
+    void concurrentExportsToOneFileLeaveACompleteFile() throws IOException {
         Path file = folder.resolve("keys.csv");
         Sheet<String> slow = sheet(consumer -> {
             consumer.accept("a");
@@ -99,26 +99,26 @@ class ExporterTest {
 
     /** Cancels the export once a given number of rows has been written. */
     private static final class Reader implements ExportListener {
-        private final List<Long> told = new ArrayList<>();
-        private final long enough;
+        private final List<Long> reportedRows = new ArrayList<>();
+        private final long cancelAtRows;
 
-        Reader(long enough) {
-            this.enough = enough;
+        Reader(long cancelAtRows) {
+            this.cancelAtRows = cancelAtRows;
         }
 
         @Override
         public void rowsWritten(long rows) {
-            told.add(rows);
+            reportedRows.add(rows);
         }
 
         @Override
         public boolean shouldContinue() {
-            return enough > 0 && (told.isEmpty() || told.getLast() < enough);
+            return cancelAtRows > 0 && (reportedRows.isEmpty() || reportedRows.getLast() < cancelAtRows);
         }
     }
 
     @Test
-    void onAFullDiskWhatWasThereStaysAndNothingElseIsLeft() throws IOException {
+    void aFullDiskKeepsTheOldFileAndLeavesNoTemporaryFile() throws IOException {
         Path file = folder.resolve("keys.csv");
         Files.writeString(file, "before");
         Sheet<String> tooMuch = sheet(consumer -> {
@@ -133,7 +133,7 @@ class ExporterTest {
     }
 
     @Test
-    void onAReadOnlyDiskTheReasonIsTold() throws IOException {
+    void aReadOnlyDiskIsReported() throws IOException {
         Path file = folder.resolve("keys.jsonl");
         Sheet<String> refused = sheet(_ -> {
             throw new FileSystemException(file.toString(), null, "Read-only file system");
@@ -145,14 +145,14 @@ class ExporterTest {
     }
 
     @Test
-    void aFolderThatIsNotThereIsTold() {
+    void aMissingDirectoryIsReported() {
         Path file = folder.resolve("gone").resolve("keys.csv");
         assertThat(exporter.write(MANY, TableFormat.CSV, file, ExportListener.SILENT))
                 .isEqualTo(new ExportOutcome.Failed(file, Problem.verbatim("the folder does not exist")));
     }
 
     @Test
-    void whereAFolderHasThatNameItIsLeft() throws IOException {
+    void aDirectoryWithTheSameNameIsNotReplaced() throws IOException {
         Path file = Files.createDirectory(folder.resolve("keys.csv"));
         Files.writeString(file.resolve("inside"), "x");
         assertThat(exporter.write(MANY, TableFormat.CSV, file, ExportListener.SILENT))
@@ -162,7 +162,7 @@ class ExporterTest {
     }
 
     @Test
-    void aLinkGoesOnLeadingToTheFile() throws IOException {
+    void anExportWritesThroughASymbolicLink() throws IOException {
         Path real = Files.writeString(folder.resolve("real.csv"), "before");
         Path link = Files.createSymbolicLink(folder.resolve("link.csv"), real);
         exporter.write(MANY, TableFormat.CSV, link, ExportListener.SILENT);

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FormulaEscaperTest {
     @ParameterizedTest
     @ValueSource(strings = {"=1", "x;=1+1;", "Ida,@desk;+49", "a; =1,\"-2", "Ida's, '@desk", ";=;=", ""})
-    void whatWasEscapedIsReadBackAsItWas(String text) {
+    void unescapingRestoresTheOriginalText(String text) {
         assertThat(FormulaEscaper.unescaped(FormulaEscaper.escaped(text))).isEqualTo(text);
     }
 }

@@ -15,7 +15,7 @@ class KeyAndEventSheetTest {
     private static final long WALL_MILLIS = 1_764_590_400_000L;
 
     @Test
-    void aKeySaysWhoHoldsItAndUntilWhen() {
+    void aKeyRowContainsTheHolderAndTheEndOfTheLease() {
         Sheet<?> sheet = KeyColumns.ALL.sheet(
                 List.of(Observed.held("@a", -1, 40 * SECOND, List.of(Observed.waiter(9, 18 * SECOND)))),
                 new ClockMapping(20 * SECOND, WALL_MILLIS));

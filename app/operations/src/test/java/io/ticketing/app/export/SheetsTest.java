@@ -43,13 +43,13 @@ class SheetsTest {
     }
 
     @Test
-    void linesEndAsTheRfcHasItAndTheFirstNamesTheColumns() throws IOException {
+    void csvHasAHeaderAndCrLfLineEndings() throws IOException {
         assertThat(csv("UTC", new Cell.Text("a"), Cell.NOTHING))
                 .isEqualTo("value,\"second, \"\"quoted\"\"\"\r\na,2\r\n,2\r\n");
     }
 
     @Test
-    void whatHasCommasQuotesOrLinesIsQuoted() throws IOException {
+    void textsWithCommasQuotesOrLineBreaksAreQuoted() throws IOException {
         assertThat(field(new Cell.Text("a,b"))).isEqualTo("\"a,b\"");
         assertThat(field(new Cell.Text("say \"x\""))).isEqualTo("\"say \"\"x\"\"\"");
         assertThat(field(new Cell.Text(" a "))).isEqualTo("\" a \"");
@@ -58,7 +58,7 @@ class SheetsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"=1+1", "+1", "-1", "@SUM(A1)", "\tx", "\rx"})
-    void noSpreadsheetComputesAText(String text) throws IOException {
+    void textsThatLookLikeFormulasAreEscaped(String text) throws IOException {
         String quoted = text.startsWith("\t") || text.startsWith("\r") ? "\"'" + text + "\"" : "'" + text;
         assertThat(csv("UTC", new Cell.Text(text))).contains("\n" + quoted + ",2\r\n");
         assertThat(csv("UTC", new Cell.Texts(List.of(text, "b")))).contains("'" + text + " b");
@@ -81,7 +81,7 @@ class SheetsTest {
     }
 
     @Test
-    void aNegativeNumberIsANumber() throws IOException {
+    void negativeNumbersAreNotEscaped() throws IOException {
         assertThat(field(new Cell.Whole(-12))).isEqualTo("-12");
         assertThat(field(new Cell.Fraction(-0.5))).isEqualTo("-0.5");
     }
@@ -111,7 +111,7 @@ class SheetsTest {
     }
 
     @Test
-    void jsonIsAnObjectALineWithoutWhatIsNothing() throws IOException {
+    void jsonHasOneObjectPerLineAndOmitsEmptyCells() throws IOException {
         assertThat(json(
                                 new Cell.Text("=1 \"x\"\n"),
                                 Cell.NOTHING,

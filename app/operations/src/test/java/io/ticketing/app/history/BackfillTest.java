@@ -52,7 +52,7 @@ class BackfillTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void closingWaitsForTheReaderAlsoOfAServerThatWasLeft(boolean isLeft) throws IOException {
+    void closeAlsoWaitsForTheReaderOfAnEarlierConnection(boolean isLeft) throws IOException {
         connect(true);
         try (Socket _ = silent.accept()) {
             Thread reader = readers().getFirst();

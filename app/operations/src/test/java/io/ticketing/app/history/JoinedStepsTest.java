@@ -23,8 +23,8 @@ class JoinedStepsTest {
     private static final Target TARGET = Target.at(new HostPort("db7", 5225));
 
     private final Steps steps = new Steps(() -> 1);
-    private final List<Changes> told = new ArrayList<>();
-    private final JoinedSteps joined = new JoinedSteps(step -> told.add(step.changes()));
+    private final List<Changes> deliveredChanges = new ArrayList<>();
+    private final JoinedSteps joined = new JoinedSteps(step -> deliveredChanges.add(step.changes()));
 
     @BeforeEach
     void connect() {
@@ -56,10 +56,10 @@ class JoinedStepsTest {
     void whereverTheLiveEventsBeginEachIsDeliveredOnceOrCountedAsMissed(long firstLive, long firstNew, long missed) {
         joined.addLive(events(firstLive, 9, 0));
 
-        assertThat(told.getLast().events())
+        assertThat(deliveredChanges.getLast().events())
                 .extracting(ReportedEvent::sequence)
                 .isEqualTo(LongStream.rangeClosed(firstNew, 9).boxed().toList());
-        assertThat(told.getLast().missedEvents()).isEqualTo(missed);
+        assertThat(deliveredChanges.getLast().missedEvents()).isEqualTo(missed);
     }
 
     @Test
@@ -67,11 +67,11 @@ class JoinedStepsTest {
         welcome("second");
         joined.addLive(events(1, 2, 0));
 
-        assertThat(told.getLast().events()).hasSize(2);
+        assertThat(deliveredChanges.getLast().events()).hasSize(2);
     }
 
     @Test
-    void eventsOfTheHistoryThatComeLiveAfterItWasReadAreNotToldAgain() {
+    void liveEventsAlreadyInTheHistoryAreNotDeliveredAgain() {
         steps.reduce(new Action.HistoryRead(() -> true, joined.earlier(), List.of()));
 
         Changes late = events(4, 7, 3).changes();
@@ -81,7 +81,7 @@ class JoinedStepsTest {
     }
 
     @Test
-    void theHistoryOfAServerThatWasLeftChangesNothing() {
+    void historyArrivingAfterDisconnectIsIgnored() {
         steps.reduce(new Action.HistoryRead(() -> false, joined.earlier(), List.of()));
 
         assertThat(events(4, 7, 0).changes().events()).hasSize(4);

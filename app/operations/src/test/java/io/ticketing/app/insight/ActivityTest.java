@@ -42,7 +42,7 @@ class ActivityTest {
     }
 
     @Test
-    void aBurstInTheFirstMomentThatIsKnownIsNoEnormousRate() {
+    void aBurstAtTheStartOfObservationDoesNotInflateTheRate() {
         locks.script.after(5 * SECOND - SECOND / 100);
         locks.hold(1, "a").hold(2, "b").after(7);
 
@@ -77,7 +77,7 @@ class ActivityTest {
     }
 
     @Test
-    void missedEventsAndASilentServerAreUnknownTime() {
+    void periodsWithMissedEventsOrASilentServerHaveNoValues() {
         locks.hold(1, "a").after(5).hold(1, "b");
         see();
         insight.accept(TestChanges.events(9, locks.after(5).hold(1, "c").script.take()), locks.script.now);

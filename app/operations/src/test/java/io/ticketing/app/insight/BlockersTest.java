@@ -20,7 +20,7 @@ class BlockersTest {
     private final InsightFixture insight = new InsightFixture();
 
     @Test
-    void aClientIsOneRowWhateverKeysItHoldsAndCausesWhatIsWaitedBehindItsVictims() {
+    void aClientIsListedOnceForAllItsKeysAndBlamedForIndirectWaits() {
         locks.hold(11, "a")
                 .hold(12, "b")
                 .hold(2, "c")
@@ -102,7 +102,7 @@ class BlockersTest {
     }
 
     @Test
-    void aConvoyIsOneEpisodeAtItsKeyAndOutranksAHolderWithOneWaiter() {
+    void aConvoyIsListedOnceUnderItsKeyAndOutranksAHolderWithOneWaiter() {
         locks.hold(8, "slow").queue(9, "slow").hold(1, "hot");
         for (long who = 2; who <= 5; who++) {
             locks.queue(who, "hot");
@@ -144,7 +144,7 @@ class BlockersTest {
     }
 
     @Test
-    void victimsThatMoveAmongTheKeysOfOneHolderAreOneEpisodeThatDoesNotGrow() {
+    void waitersMovingAmongOneHoldersKeysCountAsOneSteadyBlockage() {
         for (int shard = 0; shard < 200; shard++) {
             locks.hold(1, "shard:" + shard);
         }
@@ -167,7 +167,7 @@ class BlockersTest {
     }
 
     @Test
-    void aroundACycleNobodyIsItsOwnVictim() {
+    void noClientInACycleCountsAsBlockedByItself() {
         locks.hold(1, "a").hold(2, "b").queue(1, "b").queue(2, "a").after(5);
         assertThat(blockers().worst()).extracting(Blocker::waiting).containsExactly(1, 1);
     }
@@ -182,7 +182,7 @@ class BlockersTest {
     }
 
     @Test
-    void waitersWhoseEventsWereNotSeenCountForWhatIsCertain() {
+    void unseenWaitersCountOnlyTheirKnownWaitTime() {
         locks.hold(1, "k")
                 .queue(2, "k")
                 .after(50)
@@ -217,7 +217,7 @@ class BlockersTest {
     }
 
     @Test
-    void whereEverybodyWaitsForEverybodySomeTreesAreWholeAndTheOthersCounted() {
+    void whenAllClientsWaitForEachOtherSomeAreListedAndTheRestCounted() {
         for (long i = 0; i <= 1_000; i++) {
             locks.hold(100 + 10 * i, "k" + i);
         }

@@ -30,7 +30,7 @@ class EventBacklogTest {
     }
 
     @Test
-    void whereTooManyEventsWaitTheyAreCountedAsMissedAndKeysAreKept() throws InterruptedException {
+    void onOverflowEventsAreCountedAsMissedAndKeysAreKept() throws InterruptedException {
         backlog.add(ConsoleState.EMPTY, TestChanges.delta(held("a", 1, 0)));
         for (int i = 0; i < 11; i++) {
             backlog.add(
@@ -48,7 +48,7 @@ class EventBacklogTest {
     }
 
     @Test
-    void aGapStaysInItsPlace() throws InterruptedException {
+    void missedEventsKeepTheirPositionInTheOrder() throws InterruptedException {
         backlog.add(
                 ConsoleState.EMPTY, TestChanges.events(script.granted(1, 5, "a").take()));
         backlog.add(
@@ -58,7 +58,7 @@ class EventBacklogTest {
     }
 
     @Test
-    void aNewServerMakesWhatWaitsWorthless() throws InterruptedException {
+    void aNewServerDiscardsTheBacklog() throws InterruptedException {
         backlog.add(
                 ConsoleState.EMPTY, TestChanges.events(script.granted(1, 5, "a").take()));
         backlog.add(ConsoleState.EMPTY, TestChanges.newServer());
@@ -71,7 +71,7 @@ class EventBacklogTest {
     }
 
     @Test
-    void whatCameBeforeARestartIsKeptApartFromWhatCameAfterIt() throws InterruptedException {
+    void updatesAreNotMergedAcrossARestart() throws InterruptedException {
         backlog.add(
                 ConsoleState.EMPTY, TestChanges.events(script.granted(1, 5, "a").take()));
         backlog.add(ConsoleState.EMPTY, new Changes(false, true, List.of(), List.of(), List.of(), 0, ""));

@@ -62,7 +62,7 @@ class FairnessTest {
     }
 
     @Test
-    void whoLeftTheQueueIsNotOvertaken() {
+    void aWaiterThatLeftTheQueueIsNotOvertaken() {
         script.granted(1, 5, "k").queued(2, "k").queued(3, "k").queued(4, "k");
         script.timedOut(2, 20_000, "k").dropped(3, 100, "k");
         script.released(MatrixRow.R1, 1, 5, 0, "k").handed(MatrixRow.R1, 4, 6, 5, 0, "k");
@@ -70,7 +70,7 @@ class FairnessTest {
     }
 
     @Test
-    void afterAGapNobodyIsAccusedByWhatMayHaveEndedInIt() {
+    void waitsThatMayHaveEndedDuringMissedEventsCauseNoViolation() {
         script.granted(1, 5, "k").queued(2, "k");
         see();
         script.queued(3, "k").released(MatrixRow.R1, 1, 5, 0, "k").handed(MatrixRow.R1, 3, 6, 5, 0, "k");
@@ -105,7 +105,7 @@ class FairnessTest {
     }
 
     @Test
-    void anAccusationIsTakenBackWhenTheFiguresShowThatItsGrantWasOfANewTerm() {
+    void aViolationIsWithdrawnWhenItsGrantBelongsToANewTerm() {
         insight.leads(1, 1, script.now);
         script.granted(1, 5, "k").queued(2, "k").after(9 * SECOND);
         script.queued(3, "k").released(MatrixRow.R1, 1, 5, 0, "k").handed(MatrixRow.R1, 3, 6, 5, 0, "k");
@@ -117,7 +117,7 @@ class FairnessTest {
     }
 
     @Test
-    void waitersThatALeaderTellsOfItsEarlierTermsAccuseNobody() {
+    void waitersFromEarlierTermsCauseNoViolation() {
         script.granted(1, 5, "k").queued(2, "k").after(9 * SECOND);
         insight.leads(1, 2, script.now);
         script.queued(3, "k").released(MatrixRow.R1, 1, 5, 0, "k").handed(MatrixRow.R1, 3, 6, 5, 0, "k");

@@ -58,7 +58,7 @@ final class FedInsight {
         }
         for (Signal signal : List.of(
                 ClusterObservations.connected(slot),
-                ClusterObservations.says(
+                ClusterObservations.statisticsSignal(
                         ClusterObservations.leads(slot, term, 1).setLeaderClaimMillis(0), atNanos),
                 new Signal.Snapshot(List.of(), 0, atNanos))) {
             store.dispatch(new Action.Observed(cluster, ClusterObservations.observer(slot), signal));

@@ -33,7 +33,7 @@ class HeatMapTest {
     }
 
     @Test
-    void aHundredThousandKeysOfAnHourArePrefixesBesideTheHotKeyAndNoWaitingIsLost() {
+    void manyKeysAreGroupedByPrefixExceptTheHotKeyWithoutLosingWaitTime() {
         locks.hold(1, "order:hot").queue(2, "order:hot").after(500).timeOut("order:hot");
         for (int i = 0; i < 100_000; i++) {
             String key = (i % 2 == 0 ? "order:" : "user:") + i;
@@ -58,7 +58,7 @@ class HeatMapTest {
 
     @ParameterizedTest
     @CsvSource({"shop:order:17:lines, shop:order:", "job/nightly, job/", "key17, key", "17, ''", "plain, ''"})
-    void aPrefixEndsBeforeWhatVaries(String key, String prefix) {
+    void aPrefixEndsBeforeTheVaryingPartOfTheKey(String key, String prefix) {
         assertThat(HeatCounter.prefixOf(Key.of(key))).isEqualTo(prefix);
     }
 

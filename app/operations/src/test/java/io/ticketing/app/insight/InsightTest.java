@@ -44,7 +44,7 @@ class InsightTest {
     }
 
     @Test
-    void aTrendHasNothingToSayOfTheTimeBeforeTheFirstEvent() {
+    void aTrendOmitsTheTimeBeforeTheFirstEvent() {
         script.granted(1, 5, "k").queued(2, "k").after(60 * SECOND).queued(3, "k");
         script.released(MatrixRow.R1, 1, 5, 60_000, "k").handed(MatrixRow.R1, 2, 6, 5, 60_000, "k");
         see();
@@ -58,7 +58,7 @@ class InsightTest {
     }
 
     @Test
-    void percentilesAreOfTheWindowThatIsLookedAt() {
+    void percentilesCoverTheSelectedWindow() {
         waits(2, 9_000);
         script.after(120 * SECOND);
         for (int i = 0; i < 20; i++) {
@@ -78,7 +78,7 @@ class InsightTest {
     }
 
     @Test
-    void whatIsOlderThanTheWindowIsForgotten() {
+    void eventsOlderThanTheWindowAreDropped() {
         script.timedOut(2, 0, "k").busy(2, "k");
         see();
         assertThat(key("k").timeouts()).isEqualTo(1);
@@ -110,7 +110,7 @@ class InsightTest {
     }
 
     @Test
-    void theSameFiguresAreKeptOfOwnersConnectionsAndMachines() {
+    void theSameStatisticsAreKeptForOwnersConnectionsAndHosts() {
         script.granted(1, 5, "k").queued(71, "k").queued(72, "k");
         see();
         query = query.withGrouping(Grouping.OWNER);
@@ -125,7 +125,7 @@ class InsightTest {
     }
 
     @Test
-    void theOwnersThatOneClientCountsUpAreOne() {
+    void theOwnerIdsOfOneClientAreCountedTogether() {
         long client = 0x5EED_1234_0000_0000L;
         for (int i = 1; i <= 5; i++) {
             script.granted(client + i, i, "k" + i).expired(client + i, i, 100, "k" + i);
@@ -140,7 +140,7 @@ class InsightTest {
     }
 
     @Test
-    void aKeyIsWaitedForAsItsStateTellsEvenWithoutAnyEvent() {
+    void waitersAreTakenFromTheKeyStateWithoutAnyEvent() {
         List<ObservedWaiter> queue = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
             queue.add(waiter(100 + i, START - 7 * SECOND));
@@ -180,7 +180,7 @@ class InsightTest {
     }
 
     @Test
-    void moreKeysThanThereIsRoomForTakeThePlaceOfTheCalmestAndAreCounted() {
+    void keysBeyondTheLimitEvictTheIdlestAndEvictionsAreCounted() {
         FedInsight small = new FedInsight(new InsightLimits(10, 10, 100, 100, 100, 10));
         for (int i = 0; i < 15; i++) {
             script.timedOut(2, 0, "k" + i);
@@ -193,7 +193,7 @@ class InsightTest {
     }
 
     @Test
-    void eventsOfLongAgoGoIntoTheirOwnTime() {
+    void oldEventsAreCountedAtTheirOwnTime() {
         script.timedOut(2, 0, "k");
         script.after(200 * SECOND).timedOut(2, 0, "k");
         see();

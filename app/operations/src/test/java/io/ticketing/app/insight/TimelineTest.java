@@ -44,7 +44,7 @@ class TimelineTest {
     }
 
     @Test
-    void whatLastsReachesToNow() {
+    void openSpansExtendToNow() {
         script.granted(1, 5, "k").queued(2, "k");
         see();
         script.after(SECOND);
@@ -54,7 +54,7 @@ class TimelineTest {
     }
 
     @Test
-    void anEndWhoseBeginningWasNotSeenSaysHowLongItWas() {
+    void aSpanWithAnUnseenStartTakesItsDurationFromTheEndEvent() {
         script.released(MatrixRow.R2, 1, 5, 700, "k");
         LockSpan span = line().spans().getFirst();
         assertThat(span.beginSeen()).isFalse();
@@ -62,7 +62,7 @@ class TimelineTest {
     }
 
     @Test
-    void aClockThatJumpsByAnHourMovesNoBarAndIsTold() {
+    void aClockJumpMovesNoBarAndIsReported() {
         script.granted(1, 5, "k");
         see();
         script.setClock(3_600_000).after(SECOND).released(MatrixRow.R2, 1, 5, 1_000, "k");
@@ -74,7 +74,7 @@ class TimelineTest {
     }
 
     @Test
-    void anotherNodeHasAnotherClockThatNobodySet() {
+    void aNewLeadersDifferentClockIsNotAJump() {
         script.granted(1, 5, "k");
         see();
         insight.leads(2, 2, script.now);
@@ -92,7 +92,7 @@ class TimelineTest {
     }
 
     @Test
-    void whatEndedInAGapReachesToTheEndOfTheGapAndNoFurther() {
+    void aSpanThatEndedDuringMissedEventsEndsWithTheGap() {
         script.granted(1, 5, "k");
         see();
         insight.accept(TestChanges.snapshot(), script.now);
@@ -105,7 +105,7 @@ class TimelineTest {
     }
 
     @Test
-    void whatWasMissedBeforeTheFirstEventIsNoGap() {
+    void eventsMissedBeforeTheFirstEventAreNotAGap() {
         script.granted(1, 5, "k");
         insight.accept(TestChanges.events(17, script.take()), script.now);
         assertThat(line().gaps()).isEmpty();
@@ -135,7 +135,7 @@ class TimelineTest {
     }
 
     @Test
-    void whatIsToldLateAfterALostConnectionIsNotTakenForMissed() {
+    void lateEventsAfterAReconnectAreNotTreatedAsMissed() {
         script.granted(1, 5, "k").queued(2, "k");
         see();
         var meanwhile = script.after(10 * SECOND)
@@ -159,7 +159,7 @@ class TimelineTest {
     }
 
     @Test
-    void whileTheServerIsNotHeardNothingIsSaidToHaveEnded() {
+    void noSpanEndsWhileTheServerIsUnreachable() {
         script.granted(1, 5, "k").queued(2, "k");
         see();
         insight.accept(TestChanges.snapshot(), script.now);
@@ -174,7 +174,7 @@ class TimelineTest {
     }
 
     @Test
-    void whatEndedWhileThisMachineSleptMayStillBeTold() {
+    void endEventsMayStillArriveAfterThisMachineSlept() {
         script.granted(1, 5, "k");
         see();
         insight.accept(TestChanges.snapshot(), script.now);
@@ -213,7 +213,7 @@ class TimelineTest {
     }
 
     @Test
-    void theOneThatIsLookedAtKeepsWhatOthersPushOut() {
+    void theFocusedTimelineKeepsSpansEvictedFromTheSharedList() {
         script.granted(1, 5, "k").released(MatrixRow.R2, 1, 5, 0, "k");
         assertThat(line().spans()).hasSize(1);
         for (int i = 0; i < 60; i++) {

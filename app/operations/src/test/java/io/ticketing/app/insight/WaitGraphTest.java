@@ -26,7 +26,7 @@ class WaitGraphTest {
     private final FedInsight insight = new FedInsight(InsightLimits.DEFAULT);
 
     @Test
-    void whoWaitsIsLinkedToWhoHolds() {
+    void aWaiterIsLinkedToTheHolder() {
         holds("a", 1, 5, 30);
         script.queued(2, "a");
         WaitGraph graph = graph();
@@ -39,7 +39,7 @@ class WaitGraphTest {
     }
 
     @Test
-    void aCycleThatStandsIsFoundWithinASecondWithTheLeaseThatEndsItSoonest() {
+    void aPersistentCycleIsFoundWithinASecondWithItsEarliestExpiry() {
         holds("a", 1, 5, 30);
         holds("b", 2, 6, 9);
         script.queued(1, "b").queued(2, "a");
@@ -52,7 +52,7 @@ class WaitGraphTest {
     }
 
     @Test
-    void aCycleThatHasStoodForAWhileIsFoundAtTheFirstLook() {
+    void anOldCycleIsFoundInTheFirstSnapshot() {
         holds("a", 1, 5, 30);
         holds("b", 2, 6, 30);
         insight.accept(TestChanges.events(script.queued(1, "b").queued(2, "a").take()), script.now);
@@ -62,7 +62,7 @@ class WaitGraphTest {
     }
 
     @Test
-    void ownersThatShareOnlyConnectionsArePossiblyOneAndNotCertainly() {
+    void aCycleThroughSharedConnectionsIsUncertain() {
         holds("a", 71, 5, 30);
         holds("b", 81, 6, 30);
         script.queued(72, "b").queued(82, "a");
@@ -118,7 +118,7 @@ class WaitGraphTest {
     }
 
     @Test
-    void ownersThatSomebodyNumberedByHandAreNoSeries() {
+    void smallOwnerIdsAreNotGroupedIntoOneClient() {
         hold("a", 71, 101, 5, 30);
         hold("b", 81, 102, 6, 30);
         script.queued(72, "b").queued(82, "a");
@@ -140,7 +140,7 @@ class WaitGraphTest {
     }
 
     @Test
-    void waitsOfLongAgoAndHoldersOfNowAreNoCircle() {
+    void staleWaitsAndCurrentHoldersFormNoCycle() {
         holds("a", 1, 5, 30);
         holds("b", 2, 6, 30);
         var late = script.queued(1, "b").queued(2, "a").take();
@@ -165,7 +165,7 @@ class WaitGraphTest {
     }
 
     @Test
-    void anOwnerThatWaitsForItsOwnKeyIsOne() {
+    void anOwnerWaitingForItsOwnKeyIsADeadlock() {
         holds("a", 1, 5, 30);
         script.queued(1, "a");
         graph();

@@ -51,18 +51,18 @@ class EncryptedTokenFileTest {
         return read.orElseThrow().reveal();
     }
 
-    private String kindOfOpening(String passphrase) {
+    private String errorCodeOfOpening(String passphrase) {
         return FakeKeyring.codeOf(() -> FakeKeyring.file(path).open(passphrase.toCharArray()));
     }
 
     @Test
-    void whatWasKeptIsFoundInTheNextSession() throws IOException {
+    void storedTokensAreFoundAfterReopening() throws IOException {
         assertThat(secret(opened("right").read(CLIENT))).isEqualTo(SECRET);
         assertThat(secret(opened("right").read(OBSERVER))).isEqualTo("another");
     }
 
     @Test
-    void whatWasForgottenIsGone() throws IOException {
+    void removingATokenKeepsTheOthers() throws IOException {
         EncryptedTokenFile file = opened("right");
 
         file.remove(CLIENT);
@@ -80,26 +80,26 @@ class EncryptedTokenFileTest {
     }
 
     @Test
-    void aWrongPassphraseIsToldApartFromADamagedFile() throws IOException {
-        assertThat(kindOfOpening("wrong")).isEqualTo("keyring.passphrase");
+    void aWrongPassphraseIsDistinguishedFromADamagedFile() throws IOException {
+        assertThat(errorCodeOfOpening("wrong")).isEqualTo("keyring.passphrase");
 
         byte[] whole = Files.readAllBytes(path);
         for (int at = 0; at < whole.length; at++) {
             byte[] damaged = whole.clone();
             damaged[at] ^= 1;
             Files.write(path, damaged);
-            assertThat(kindOfOpening("right"))
+            assertThat(errorCodeOfOpening("right"))
                     .as("a bit changed at byte %d", at)
                     .isEqualTo("keyring.damaged");
         }
     }
 
     @Test
-    void aFileThatWasCutIsDamagedWhereverItEnds() throws IOException {
+    void aFileTruncatedAtAnyLengthIsReportedAsDamaged() throws IOException {
         byte[] whole = Files.readAllBytes(path);
         for (int length = 0; length < whole.length; length++) {
             Files.write(path, Arrays.copyOf(whole, length));
-            assertThat(kindOfOpening("right")).as("%d bytes of it", length).isEqualTo("keyring.damaged");
+            assertThat(errorCodeOfOpening("right")).as("%d bytes of it", length).isEqualTo("keyring.damaged");
         }
     }
 
@@ -114,7 +114,7 @@ class EncryptedTokenFileTest {
     }
 
     @Test
-    void aFileUnderAnotherPassphraseThatTookItsPlaceAsksForIt() throws IOException {
+    void aReplacedFileMustBeUnlockedAgain() throws IOException {
         EncryptedTokenFile file = opened("right");
         Files.delete(path);
         opened("other").write(CLIENT, SecretText.of("new"));
@@ -124,7 +124,7 @@ class EncryptedTokenFileTest {
     }
 
     @Test
-    void neitherTheFileNorItsBackupShowsATokenOrWhoseItIs() throws IOException {
+    void neitherTheFileNorItsBackupRevealsTokensOrServers() throws IOException {
         for (Path file : new Path[] {path, WholeFile.backupOf(path)}) {
             assertThat(new String(Files.readAllBytes(file), StandardCharsets.ISO_8859_1))
                     .doesNotContain("s3cret", "db7", "right");
@@ -150,7 +150,7 @@ class EncryptedTokenFileTest {
 
     /** Identical files would reveal that nothing changed, and a reused nonce would break AES-GCM. */
     @Test
-    void noTwoFilesAreSealedAlike() throws IOException {
+    void theSameTokensAreEncryptedDifferentlyEachTime() throws IOException {
         EncryptedTokenFile file = opened("right");
         byte[] before = Files.readAllBytes(path);
         file.remove(OBSERVER);
@@ -161,7 +161,7 @@ class EncryptedTokenFileTest {
 
     /** Uses the real RFC 9106 parameters of {@link TokenEncryption}. The other tests use cheap ones. */
     @Test
-    void aRealFileCostsWhoeverGuessesTimeAndMemory() throws IOException {
+    void theDefaultKeyDerivationWorksAndUses64Mebibytes() throws IOException {
         path = folder.resolve("real.sealed");
         EncryptedTokenFile real = new EncryptedTokenFile(path, new SecureRandom());
 
@@ -172,7 +172,7 @@ class EncryptedTokenFileTest {
     }
 
     @Test
-    void aHeaderThatAsksForMoreMemoryThanAnybodyHasIsNotFollowed() throws IOException {
+    void keyDerivationParametersOutsideTheLimitsAreRejected() throws IOException {
         byte[] salt = new byte[TokenEncryption.SALT_BYTES];
         assertThat(new TokenEncryption(Integer.MAX_VALUE, 3, 4, salt).isWithinLimits())
                 .isFalse();
@@ -184,7 +184,7 @@ class EncryptedTokenFileTest {
     }
 
     @Test
-    void tokensThatConsolesKeepAtTheSameMomentAllArrive() throws IOException {
+    void concurrentWritesLoseNoToken() throws IOException {
         List<SecretId> entries = IntStream.range(1, 9)
                 .mapToObj(port -> new SecretId(SecretName.CLIENT_TOKEN, "db8:" + port))
                 .toList();

@@ -27,7 +27,7 @@ class SecretServiceTest {
     private Path home;
 
     @BeforeEach
-    void isThereOne() {
+    void assumeKeyringIsInstalled() {
         NEEDED.forEach(program -> assumeTrue(isInstalled(program), program + " is not installed"));
         assumeTrue(hasLibrary(), LIBRARY + " is not installed");
     }
@@ -79,13 +79,13 @@ class SecretServiceTest {
     }
 
     @Test
-    void whatIsKeptIsFoundReplacedAndForgotten() throws Exception {
+    void aSecretCanBeStoredReplacedAndRemoved() throws Exception {
         assertThat(probe("read", "first ünï", "read", "second", "read", "forget", "read"))
                 .containsExactly("NOTHING", "kept", "first ünï", "kept", "second", "forgotten", "NOTHING");
     }
 
     @Test
-    void aLockedOneThatNobodyUnlocksSaysSo() throws Exception {
+    void aLockedKeyringIsReported() throws Exception {
         assertThat(probe("first", "lock", "read", "second"))
                 .containsExactly("kept", "locked", "keyring.locked", "keyring.locked");
     }

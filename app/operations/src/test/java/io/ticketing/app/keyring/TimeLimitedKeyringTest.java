@@ -37,7 +37,7 @@ class TimeLimitedKeyringTest {
     }
 
     @Test
-    void oneThatDoesNotAnswerIsGivenUpAndNotAskedAgainUntilItDoes() {
+    void aHangingCallTimesOutAndLaterCallsFailUntilItReturns() {
         Stuck stuck = new Stuck();
         Keyring patient = new TimeLimitedKeyring(() -> stuck, Duration.ofMillis(30));
 
@@ -48,7 +48,7 @@ class TimeLimitedKeyringTest {
     }
 
     @Test
-    void oneThatFailsInAWayNobodyExpectedRefuses() {
+    void anUnexpectedExceptionIsReportedAsARefusal() {
         Keyring patient = new TimeLimitedKeyring(Stuck::new, Duration.ofSeconds(10));
 
         assertThat(FakeKeyring.codeOf(() -> patient.write(ENTRY, SecretText.of("x"))))

@@ -24,7 +24,7 @@ class LogFileTest {
     }
 
     @Test
-    void whatIsSaidAtTheLevelIsWrittenWithItsErrorAndTheRestIsNot() throws Exception {
+    void onlyMessagesAtOrAboveTheLevelAreWrittenWithStackTraces() throws Exception {
         LogFile.open(folder, Level.INFO);
         LOG.info("one thing");
         LOG.debug("another thing");
@@ -37,7 +37,7 @@ class LogFileTest {
     }
 
     @Test
-    void fullFilesMakeRoomAndTheOldestGoes() throws Exception {
+    void fullFilesAreRotatedAndThreeAreKept() throws Exception {
         LogFile.open(folder, Level.INFO);
         String line = "x".repeat(64 * 1024);
         for (int i = 0; i < 160; i++) {
@@ -52,7 +52,7 @@ class LogFileTest {
     }
 
     @Test
-    void aFolderThatCannotBeMadeIsNoReasonNotToWork() throws Exception {
+    void anUnusableLogDirectoryDoesNotCauseAFailure() throws Exception {
         Path file = Files.writeString(folder.resolve("file"), "");
         LogFile.open(file.resolve("below"), Level.INFO);
         LOG.info("nowhere");

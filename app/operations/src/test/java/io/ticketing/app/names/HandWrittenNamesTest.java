@@ -92,7 +92,7 @@ class HandWrittenNamesTest {
             yml ¦ names: #our own~- #the first~  service: one~  prefix: #two of them~  - a~  - b ¦ a=one + b=one
             yml ¦ - {service: one, key: a, team: &t T}~- service: two~  key: b:~  team: *t ¦ a=one · T + b:=two · T
             """)
-    void aFormIsReadWithoutAWarning(String ending, String lines, String rows) throws IOException {
+    void commonLayoutsAreReadWithoutWarnings(String ending, String lines, String rows) throws IOException {
         NamesFile.Content content = read(ending, lines);
         assertThat(summary(content)).isEqualTo(rows);
         assertThat(content.warnings()).isEmpty();
@@ -158,7 +158,7 @@ class HandWrittenNamesTest {
             yml ¦ - service: one~  key: a~Last changed in May ¦ a=one ¦ Line 3: This is not a YAML
             yml ¦ "Locks" of the shop~- {service: one, key: a} ¦ a=one ¦ Line 1: This is not a YAML
             """)
-    void aDoubtfulLineGetsAWarningAndCostsNoOtherRow(String ending, String lines, String rows, String warning)
+    void aSuspiciousLineGetsAWarningAndOtherRowsAreKept(String ending, String lines, String rows, String warning)
             throws IOException {
         NamesFile.Content content = read(ending, lines);
         assertThat(summary(content)).isEqualTo(rows);
@@ -166,7 +166,7 @@ class HandWrittenNamesTest {
     }
 
     @Test
-    void aRunbookWithoutASchemeIsALinkAndAFileIsNone() throws IOException {
+    void aRunbookWithoutASchemeBecomesALinkButAFileUrlDoesNot() throws IOException {
         assertThat(read("csv", "key,service,runbook~a,one,wiki.example.org/a~b,two,file:///b")
                         .rows())
                 .extracting(
@@ -185,7 +185,7 @@ class HandWrittenNamesTest {
     }
 
     @Test
-    void aWorkbookIsRefusedWithTheWayOut() {
+    void aWorkbookIsRefusedWithAdviceToSaveItAsCsv() {
         assertThatThrownBy(() -> read("xlsx", "PK\3\4")).hasMessageContaining("Save the sheet as CSV");
     }
 

@@ -31,7 +31,7 @@ class NameLookupTest {
     }
 
     @Test
-    void theLongestPrefixAndTheNarrowestRangeCount() {
+    void theLongestPrefixAndTheNarrowestRangeWin() {
         names.use(new NameTable(List.of(row("pay", "10.0.0.0/8", "wide"), row("pay:eu", "10.0.3.0/24", "narrow"))));
         assertThat(Stream.of("pay:eu:1", "pay:us", "pa").map(Key::of).map(names::key))
                 .containsExactly("pay:eu:1 (narrow)", "pay:us (wide)", "pa");
@@ -48,14 +48,14 @@ class NameLookupTest {
         "fe80::/64, [fe80::1%eth9]:80, [fe81::1]:80",
         "::1, 0:0:0:0:0:0:0:1:4000, 0.0.0.1:4000"
     })
-    void aRangeEndsWhereItSays(String range, String inside, String outside) {
+    void aRangeMatchesOnlyAddressesWithinItsBounds(String range, String inside, String outside) {
         names.use(new NameTable(List.of(row("", range, "billing"))));
         assertThat(names.ofAddress(inside)).isPresent();
         assertThat(names.ofAddress(outside)).isEmpty();
     }
 
     @Test
-    void aHostIsLookedUpOnlyWhenAllowedInTheBackgroundAndOnceInAWhile() {
+    void reverseLookupsAreOptInAsynchronousAndCached() {
         assertThat(names.hostName("10.0.3.7:1")).isEmpty();
         assertThat(lookups).isEmpty();
         names.allowLookup(true);
@@ -93,7 +93,7 @@ class NameLookupTest {
     }
 
     @Test
-    void anExportKeepsItsFieldsAndHasNamesBehindThem() {
+    void nameFieldsAreAppendedToTheFieldsOfAnExport() {
         Exportable keys = new Exportable.Table(
                 "keys", () -> KeyColumns.ALL.sheet(List.of(Observed.held("pay:1", 7, 0)), new ClockMapping(0, 0)));
         Exportable named = NamedFields.addTo(List.of(keys), names).getFirst();

@@ -67,7 +67,7 @@ class NamesFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"new/names.csv", "new/names.yaml"})
-    void whatIsWrittenIsReadAndCanBeChangedAgain(String name) {
+    void writtenRowsAreReadBackAndCanBeChanged(String name) {
         NameRow odd = new NameRow(
                 "=a:,b;=*<c\\,", "::1", new Service("null", "\"A\" #1", "+49 30 1", "https://wiki.example/a#b"));
         NamesFile file = new NamesFile(folder.resolve(name));

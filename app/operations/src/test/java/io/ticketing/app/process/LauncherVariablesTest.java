@@ -7,24 +7,24 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class LauncherVariablesTest {
-    private static Map<String, String> handedOn(Map<String, String> ours) {
+    private static Map<String, String> childEnvironment(Map<String, String> ours) {
         Map<String, String> environment = new HashMap<>(ours);
         LauncherVariables.removeFrom(environment);
         return environment;
     }
 
     @Test
-    void theLibraryPathIsAgainWhatItWasBeforeTheLauncher() {
-        assertThat(handedOn(Map.of("_JPACKAGE_LAUNCHER", "1", "LD_LIBRARY_PATH", ":/t/lib/app")))
+    void theOriginalLibraryPathIsRestored() {
+        assertThat(childEnvironment(Map.of("_JPACKAGE_LAUNCHER", "1", "LD_LIBRARY_PATH", ":/t/lib/app")))
                 .isEmpty();
-        assertThat(handedOn(Map.of("_JPACKAGE_LAUNCHER", "1", "LD_LIBRARY_PATH", "/own:/t/lib/app")))
+        assertThat(childEnvironment(Map.of("_JPACKAGE_LAUNCHER", "1", "LD_LIBRARY_PATH", "/own:/t/lib/app")))
                 .isEqualTo(Map.of("LD_LIBRARY_PATH", "/own"));
     }
 
     @Test
-    void withoutALauncherTheLibraryPathIsTheUsers() {
+    void withoutALauncherTheLibraryPathIsUnchanged() {
         Map<String, String> own = Map.of("LD_LIBRARY_PATH", "/own/lib/app");
 
-        assertThat(handedOn(own)).isEqualTo(own);
+        assertThat(childEnvironment(own)).isEqualTo(own);
     }
 }

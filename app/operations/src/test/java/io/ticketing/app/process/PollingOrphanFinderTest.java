@@ -9,7 +9,7 @@ import org.junit.jupiter.api.condition.OS;
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the program is a shell script")
 class PollingOrphanFinderTest {
     @Test
-    void aStepThatWasSeenIsFoundAfterItsScriptHasEnded() throws Exception {
+    void aChildThatWasSeenIsFoundAfterItsParentHasEnded() throws Exception {
         Process script = new ProcessBuilder("sh", "-c", "trap '' TERM; sleep 600 & trap - TERM; echo $!; wait").start();
         ProcessHandle step = ProcessHandle.of(
                         Long.parseLong(script.inputReader().readLine()))

@@ -35,18 +35,18 @@ class BackgroundRecorderTest {
             new BackgroundRecorder(() -> nowNanos, () -> Instant.ofEpochMilli(1_764_590_400_000L), disk, 20);
 
     @BeforeEach
-    void name() {
+    void chooseFile() {
         file = folder.resolve("a.rec");
     }
 
     @Test
-    void aRecordingBeginsWithWhatTheConsoleKnewBefore() throws IOException {
-        look(SERVER);
-        hear(snapshot("before"));
+    void aRecordingStartsWithTheCurrentState() throws IOException {
+        openSession(SERVER);
+        receive(snapshot("before"));
         nowNanos += 60 * SECOND;
         recorder.begin(file, LIMIT);
         nowNanos += SECOND;
-        hear(new Signal.Heard());
+        receive(new Signal.Heard());
         recorder.end(new RecordingStatus.Reason.Stopped());
 
         assertThat(keysAtTheBeginning()).containsExactly("before");
@@ -58,8 +58,8 @@ class BackgroundRecorderTest {
     }
 
     @Test
-    void whileTheDiskIsFullWhatComesIsKeptAndWrittenLater() throws IOException {
-        look(SERVER);
+    void eventsAreBufferedWhileTheDiskIsFull() throws IOException {
+        openSession(SERVER);
         recorder.begin(file, LIMIT);
         disk.isFull = true;
         emitEverySecond(1, 5);
@@ -76,12 +76,12 @@ class BackgroundRecorderTest {
     /** If the recorder's thread died silently, the recording would appear to continue. */
     @Test
     void anUnexpectedErrorEndsTheRecordingAndIsReported() throws IOException {
-        look(SERVER);
+        openSession(SERVER);
         recorder.begin(file, LIMIT);
         disk.fullFor = _ -> {
             throw new IllegalStateException("a bug");
         };
-        hear(new Signal.Heard());
+        receive(new Signal.Heard());
         recorder.stepOrEnd();
         nowNanos += 2 * SECOND;
         recorder.stepOrEnd();
@@ -95,9 +95,9 @@ class BackgroundRecorderTest {
 
     @Test
     void anUnexpectedErrorWhileStoppingIsReported() {
-        look(SERVER);
+        openSession(SERVER);
         recorder.begin(file, LIMIT);
-        hear(new Signal.Heard());
+        receive(new Signal.Heard());
         disk.fullFor = _ -> {
             throw new IllegalStateException("a bug");
         };
@@ -112,11 +112,11 @@ class BackgroundRecorderTest {
 
     @Test
     void anOverflowCountsEventsAsMissedAndKeepsTheKeysCorrect() throws IOException {
-        look(SERVER);
-        hear(snapshot("first"));
+        openSession(SERVER);
+        receive(snapshot("first"));
         recorder.begin(file, LIMIT);
         disk.isFull = true;
-        hear(snapshot("second"));
+        receive(snapshot("second"));
         emitEverySecond(1, 30);
         disk.isFull = false;
         emitEverySecond(31, 2);
@@ -135,11 +135,11 @@ class BackgroundRecorderTest {
     }
 
     @Test
-    void aRecordingEndsWhenTheConsoleTurnsToAnotherServer() throws IOException {
-        look(SERVER);
-        hear(snapshot("ours"));
+    void aRecordingEndsWhenTheConsoleConnectsToAnotherServer() throws IOException {
+        openSession(SERVER);
+        receive(snapshot("ours"));
         recorder.begin(file, LIMIT);
-        look(OTHER);
+        openSession(OTHER);
         recorder.tap().onSignal(OTHER, OTHER.observer(), snapshot("theirs"));
         recorder.step();
 
@@ -151,8 +151,8 @@ class BackgroundRecorderTest {
 
     @Test
     void aLimitTooSmallForTheKeysEndsTheRecordingAndSuggestsALargerOne() {
-        look(SERVER);
-        hear(snapshot("k".repeat(40)));
+        openSession(SERVER);
+        receive(snapshot("k".repeat(40)));
         recorder.begin(file, 200);
         emitEverySecond(1, 3);
 
@@ -165,8 +165,8 @@ class BackgroundRecorderTest {
     }
 
     @Test
-    void aFileThatIsThereIsNamedAndLeftAsItIs() throws IOException {
-        look(SERVER);
+    void anExistingFileIsReportedAndNotOverwritten() throws IOException {
+        openSession(SERVER);
         Files.writeString(file, "mine");
         recorder.begin(file, LIMIT);
 
@@ -176,7 +176,7 @@ class BackgroundRecorderTest {
 
     @Test
     void aDiskThatIsFullFromTheBeginningLeavesNoFile() {
-        look(SERVER);
+        openSession(SERVER);
         disk.isFull = true;
         recorder.begin(file, LIMIT);
 
@@ -193,17 +193,17 @@ class BackgroundRecorderTest {
         assertThat(file).doesNotExist();
     }
 
-    private void look(Target target) {
+    private void openSession(Target target) {
         recorder.tap().opened(target, target.observer());
     }
 
-    private void hear(Signal signal) {
+    private void receive(Signal signal) {
         recorder.tap().onSignal(SERVER, SERVER.observer(), signal);
     }
 
     private void emitEverySecond(int first, int count) {
         for (int i = first; i < first + count; i++) {
-            hear(new Signal.Events(List.of(Observed.granted(i, "k", i)), 0));
+            receive(new Signal.Events(List.of(Observed.granted(i, "k", i)), 0));
             nowNanos += SECOND + 1;
             recorder.step();
         }

@@ -83,7 +83,7 @@ class NodeHistoryTest {
     }
 
     @Test
-    void segmentsThatFollowOnAreOneRunOnTheLocalClock() throws IOException {
+    void consecutiveSegmentsAreJoinedAndShiftedToTheLocalClock() throws IOException {
         assertThat(read(segment(0, false), segment(2, false)))
                 .containsExactly(gap(0), all(1_000), delta(1_001), delta(1_002), delta(1_003), delta(1_004));
     }

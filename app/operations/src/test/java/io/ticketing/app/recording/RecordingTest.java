@@ -40,7 +40,7 @@ class RecordingTest {
     private long wallMillis = 1_764_590_400_000L;
 
     @BeforeEach
-    void name() {
+    void chooseFile() {
         file = folder.resolve("a.rec");
     }
 
@@ -69,7 +69,7 @@ class RecordingTest {
     }
 
     @Test
-    void aFileThatIsThereIsNotTouched() throws IOException {
+    void anExistingFileIsNotOverwritten() throws IOException {
         Files.writeString(file, "mine");
 
         assertThatThrownBy(() -> recorder(LIMIT)).isInstanceOf(FileAlreadyExistsException.class);
@@ -93,7 +93,7 @@ class RecordingTest {
     }
 
     @Test
-    void aHalfCopiedRecordingSaysWhereItEndsAndDoesNotGuessWhatIsMissing() throws IOException {
+    void theTruncationWarningStatesWhereTheRecordingEnds() throws IOException {
         List<Long> ends = recordSeconds(12);
         Files.write(file, Arrays.copyOf(Files.readAllBytes(file), ends.get(3).intValue() + 9));
 
@@ -101,7 +101,7 @@ class RecordingTest {
     }
 
     @Test
-    void aRecordingThatIsCutInItsHeaderIsNone() throws IOException {
+    void aFileWithATruncatedHeaderIsRejected() throws IOException {
         recordSeconds(1);
         byte[] whole = Files.readAllBytes(file);
         for (int length = 0; length < RecordingHeader.BYTES; length++) {
@@ -114,7 +114,7 @@ class RecordingTest {
     }
 
     @Test
-    void aDamagedByteCostsItsBlockAndNoOther() throws IOException {
+    void aDamagedByteLosesOnlyItsOwnBlock() throws IOException {
         recordSeconds(4);
         byte[] whole = Files.readAllBytes(file);
         for (int at = RecordingHeader.BYTES; at < whole.length; at++) {
@@ -128,7 +128,7 @@ class RecordingTest {
     }
 
     @Test
-    void anotherVersionAndAnotherFileAreNamed() throws IOException {
+    void anUnknownVersionAndAnUnrelatedFileAreRejected() throws IOException {
         recordSeconds(1);
         byte[] newer = Files.readAllBytes(file);
         newer[Long.BYTES + Integer.BYTES - 1] = 99;
@@ -203,7 +203,7 @@ class RecordingTest {
     }
 
     @Test
-    void atAnyTimeTheKeysAreThoseOfThen() throws IOException {
+    void seekingReturnsTheKeysAtThatTime() throws IOException {
         try (Recorder recorder = recorder(LIMIT)) {
             recorder.accept(NODE, snapshot("first"));
             for (int i = 0; i < 100; i++) {
@@ -221,7 +221,7 @@ class RecordingTest {
     }
 
     @Test
-    void whatAFullDiskDidNotTakeIsWrittenOnceItHasRoom() throws IOException {
+    void pendingEntriesAreWrittenOnceTheDiskHasSpace() throws IOException {
         FailingDisk disk = new FailingDisk();
         Recorder recorder = new Recorder(file, LIMIT, () -> nowNanos, () -> Instant.ofEpochMilli(wallMillis), disk);
         recordOneSecond(recorder, "a");
@@ -239,7 +239,7 @@ class RecordingTest {
      * This is the worst moment for a full disk: the old file is closed, and the new file cannot even hold its header.
      */
     @Test
-    void aDiskThatIsFullBetweenTwoFilesLosesNeither() throws IOException {
+    void aFullDiskDuringRotationLosesNeitherFile() throws IOException {
         FailingDisk disk = new FailingDisk();
         Recorder recorder = new Recorder(file, 400, () -> nowNanos, () -> Instant.ofEpochMilli(wallMillis), disk);
         recordOneSecond(recorder, "a");
@@ -265,7 +265,7 @@ class RecordingTest {
     }
 
     @Test
-    void aFileThatChangesWhileItIsOpenIsNotReadOn() throws IOException {
+    void readingFailsIfTheOpenFileHasChanged() throws IOException {
         recordSeconds(3);
         try (Recording recording = Recording.open(file)) {
             byte[] other = Files.readAllBytes(file);
@@ -280,7 +280,7 @@ class RecordingTest {
 
     /** The damaged blocks may have changed any key. */
     @Test
-    void afterDamageTheKeysAreCertainAgainFromTheNextBlockThatRepeatsAll() throws IOException {
+    void afterDamageTheNextFullStateBlockIsRead() throws IOException {
         List<Long> ends = recordSeconds(40);
         byte[] damaged = Files.readAllBytes(file);
         damaged[ends.get(5).intValue() - 1] ^= 1;

@@ -123,7 +123,7 @@ class ForceReleaserTest {
         "1, true, false, 1, name of the key",
         "20001, false, false, '', can be released at once"
     })
-    void marksAndTheLimitForbidTheWholeOrder(
+    void safeguardsAndTheSizeLimitForbidTheWholeRequest(
             int locks, boolean production, boolean readOnly, String typed, String why) {
         List<ReleaseResult> results = release(locks, new Safeguards(production, readOnly), typed);
 

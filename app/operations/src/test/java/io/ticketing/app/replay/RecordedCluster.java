@@ -110,16 +110,16 @@ final class RecordedCluster implements AutoCloseable {
     /** Connects to all nodes, with the first node as leader. */
     void begin() throws IOException {
         for (int slot = 0; slot < 3; slot++) {
-            hear(slot, ClusterObservations.connected(slot));
+            receive(slot, ClusterObservations.connected(slot));
         }
         lead(0);
     }
 
     private void lead(int slot) throws IOException {
         leader = slot;
-        hear(slot, ClusterObservations.says(ClusterObservations.leads(slot, term, token), nowNanos));
+        receive(slot, ClusterObservations.statisticsSignal(ClusterObservations.leads(slot, term, token), nowNanos));
         nowNanos += STEP_NANOS;
-        hear(slot, new Signal.Snapshot(List.copyOf(held.values()), held.size(), nowNanos));
+        receive(slot, new Signal.Snapshot(List.copyOf(held.values()), held.size(), nowNanos));
     }
 
     /** Advances the time and simulates a random change. */
@@ -130,7 +130,7 @@ final class RecordedCluster implements AutoCloseable {
         if (what < 60) {
             changeKey("k" + random.nextInt(8));
         } else if (what < 95) {
-            tellFigures(random.nextInt(3));
+            sendStatistics(random.nextInt(3));
         } else {
             changeLeader();
         }
@@ -141,8 +141,8 @@ final class RecordedCluster implements AutoCloseable {
         if (before != null && before.holder() != null) {
             long ended = before.holder().fencingToken();
             script.released(MatrixRow.R2, 1 + ended % 9, ended, 5, key);
-            hear(leader, new Signal.Events(script.take(), random.nextInt(40) == 0 ? 3 : 0));
-            hear(leader, new Signal.Delta(List.of(), List.of(Key.of(key)), held.size(), token, nowNanos));
+            receive(leader, new Signal.Events(script.take(), random.nextInt(40) == 0 ? 3 : 0));
+            receive(leader, new Signal.Delta(List.of(), List.of(Key.of(key)), held.size(), token, nowNanos));
         } else {
             token++;
             ReportedKey now = Observed.held(key, token, nowNanos + 30 * Observed.SECOND);
@@ -151,33 +151,33 @@ final class RecordedCluster implements AutoCloseable {
             if (random.nextBoolean()) {
                 script.queued(10 + token % 80, key);
             }
-            hear(leader, new Signal.Events(script.take(), 0));
-            hear(leader, new Signal.Delta(List.of(now), List.of(), held.size(), token, nowNanos));
+            receive(leader, new Signal.Events(script.take(), 0));
+            receive(leader, new Signal.Delta(List.of(now), List.of(), held.size(), token, nowNanos));
         }
     }
 
-    private void tellFigures(int slot) throws IOException {
+    private void sendStatistics(int slot) throws IOException {
         var figures = slot == leader
                 ? ClusterObservations.leads(slot, term, token)
                 : ClusterObservations.follows(leader, term, token);
         if (slot == 2 && nowNanos > DAMAGED_NANOS) {
             figures.setStateChecksum(666);
         }
-        hear(slot, ClusterObservations.says(figures, nowNanos));
+        receive(slot, ClusterObservations.statisticsSignal(figures, nowNanos));
     }
 
     private void changeLeader() throws IOException {
         int old = leader;
-        hear(old, ClusterObservations.lost(old, nowNanos));
+        receive(old, ClusterObservations.lost(old, nowNanos));
         nowNanos += STEP_NANOS;
         term++;
         lead((old + 1) % 3);
         nowNanos += STEP_NANOS;
-        hear(old, new Signal.Connecting(ClusterObservations.observer(old), 1));
-        hear(old, ClusterObservations.connected(old));
+        receive(old, new Signal.Connecting(ClusterObservations.observer(old), 1));
+        receive(old, ClusterObservations.connected(old));
     }
 
-    private void hear(int slot, Signal signal) throws IOException {
+    private void receive(int slot, Signal signal) throws IOException {
         HostPort node = ClusterObservations.observer(slot);
         recorder.accept(node, signal);
         watched.store.dispatch(new Action.Observed(target, node, signal));

@@ -66,7 +66,7 @@ class RecordingFuzzTest extends FuzzTarget {
                         format,
                         1,
                         ClusterObservations.connected(0),
-                        ClusterObservations.says(ClusterObservations.leads(0, 1, 1), SECOND),
+                        ClusterObservations.statisticsSignal(ClusterObservations.leads(0, 1, 1), SECOND),
                         new Signal.Snapshot(List.of(key), 1, SECOND));
         String events = plainBody(format, 2, new Signal.Events(script.take(), 1));
         String rest = plainBody(
@@ -74,7 +74,7 @@ class RecordingFuzzTest extends FuzzTarget {
                 3,
                 new Signal.Delta(List.of(), List.of(key.key()), 0, 2, 3 * SECOND),
                 new Signal.RoundTrip(5, 6),
-                ClusterObservations.says(ClusterObservations.follows(1, 2, 2), 3 * SECOND),
+                ClusterObservations.statisticsSignal(ClusterObservations.follows(1, 2, 2), 3 * SECOND),
                 ClusterObservations.lost(0, 3 * SECOND));
         return List.of(
                 bytes(first + BETWEEN + events),

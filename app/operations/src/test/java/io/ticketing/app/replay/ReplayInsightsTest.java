@@ -39,14 +39,14 @@ class ReplayInsightsTest {
     /** As in a live console, a hold that ended during the outage is reported only after the connection is back. */
     @Test
     void nothingIsShownAsEndedWhileTheServerIsUnreachable() {
-        hear(new Signal.Events(new EventScript(now).granted(1, 5, "k").take(), 0));
-        hear(new Signal.Snapshot(List.of(), 0, now));
+        receive(new Signal.Events(new EventScript(now).granted(1, 5, "k").take(), 0));
+        receive(new Signal.Snapshot(List.of(), 0, now));
         pass(1);
-        hear(new Signal.Lost(SERVER.observer(), Problem.verbatim("gone"), now));
+        receive(new Signal.Lost(SERVER.observer(), Problem.verbatim("gone"), now));
         pass(20);
         assertThat(outcomes()).containsExactly(LockSpan.SpanOutcome.LASTS);
 
-        hear(new Signal.Snapshot(List.of(), 0, now));
+        receive(new Signal.Snapshot(List.of(), 0, now));
         pass(5);
         assertThat(outcomes()).containsExactly(LockSpan.SpanOutcome.NOT_SEEN);
     }
@@ -54,12 +54,12 @@ class ReplayInsightsTest {
     @Test
     void aTimeWithoutHistoryIsUnknownInTheChartsAndNoHoldLastsThroughIt() {
         long stopped = now;
-        hear(new Signal.Snapshot(List.of(), 0, now));
-        hear(new Signal.Events(new EventScript(now).granted(1, 5, "k").take(), 0));
+        receive(new Signal.Snapshot(List.of(), 0, now));
+        receive(new Signal.Events(new EventScript(now).granted(1, 5, "k").take(), 0));
         now += SECOND;
-        hear(new Signal.Lost(SERVER.observer(), Link.NO_HISTORY, now));
+        receive(new Signal.Lost(SERVER.observer(), Link.NO_HISTORY, now));
         now += 90 * SECOND;
-        hear(new Signal.Snapshot(List.of(), 0, now));
+        receive(new Signal.Snapshot(List.of(), 0, now));
         pass(1);
 
         Series held = insights.insight().activity().held();
@@ -70,16 +70,16 @@ class ReplayInsightsTest {
 
     @Test
     void aHistoryOfOnlyContendedKeysChartsTheServersCountAlsoForTheTimeBefore() {
-        hear(new Signal.Snapshot(List.of(Observed.held("k", 5, now + 60 * SECOND)), 1, now));
+        receive(new Signal.Snapshot(List.of(Observed.held("k", 5, now + 60 * SECOND)), 1, now));
         reportHeld(1, 5);
         assertThat(insights.insight().leftOut().keys()).isZero();
 
-        hear(new Signal.Delta(List.of(), List.of(Key.of("k")), 200_000, 1, now));
+        receive(new Signal.Delta(List.of(), List.of(Key.of("k")), 200_000, 1, now));
         reportHeld(200_000, 5);
         reportHeld(150_000, 5);
         assertThat(insights.insight().leftOut().keys()).isEqualTo(200_000);
 
-        hear(new Signal.Delta(List.of(), List.of(), 0, 2, now));
+        receive(new Signal.Delta(List.of(), List.of(), 0, 2, now));
         reportHeld(0, 5);
         assertThat(insights.insight().leftOut().keys()).isZero();
         assertThat(insights.insight().activity().held().values()).endsWith(Double.NaN, 1.0, 200_000.0, 150_000.0, 0.0);
@@ -87,8 +87,8 @@ class ReplayInsightsTest {
 
     @Test
     void aHoldDoesNotEndBecauseTheHistoryOmitsItsKey() {
-        hear(new Signal.Events(new EventScript(now).granted(1, 5, "k").take(), 0));
-        hear(new Signal.Snapshot(List.of(), 200_000, now));
+        receive(new Signal.Events(new EventScript(now).granted(1, 5, "k").take(), 0));
+        receive(new Signal.Snapshot(List.of(), 200_000, now));
         pass(20);
 
         assertThat(outcomes()).containsExactly(LockSpan.SpanOutcome.LASTS);
@@ -96,12 +96,12 @@ class ReplayInsightsTest {
 
     private void reportHeld(int keys, int seconds) {
         for (int i = 0; i < seconds; i++) {
-            hear(new Signal.Figures(NodeFigures.newBuilder().setHeld(keys).build(), now));
+            receive(new Signal.Figures(NodeFigures.newBuilder().setHeld(keys).build(), now));
             pass(1);
         }
     }
 
-    private void hear(Signal signal) {
+    private void receive(Signal signal) {
         store.dispatch(new Action.Observed(SERVER, SERVER.observer(), signal));
     }
 

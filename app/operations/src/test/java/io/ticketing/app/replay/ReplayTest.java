@@ -87,7 +87,7 @@ class ReplayTest {
     }
 
     @Test
-    void stepsStandWhereAnEventAndWhatItChangedAreSeen() {
+    void steppingPausesWhereAnEventAndItsEffectAreVisible() {
         replay.moveTo(5 * SECOND + SECOND / 2);
         awaitKey("k5", 5 * SECOND + SECOND / 2);
         replay.toNextEvent();
@@ -106,7 +106,7 @@ class ReplayTest {
      * Second 70 of the recording is first shown from the last full snapshot in the file, which is ten seconds older.
      */
     @Test
-    void whatTakesLongToReadFollowsInTheBackground() throws IOException {
+    void earlierDataIsReadInTheBackground() throws IOException {
         try (Replay quick = new Replay(Recording.open(folder.resolve("a.rec")), real::get, 0)) {
             AtomicReference<ReplayStatus> atOnce = new AtomicReference<>();
             quick.moveTo(70 * SECOND);
@@ -140,7 +140,7 @@ class ReplayTest {
     }
 
     @Test
-    void aCatchUpEndsAndTellsWhenTheFileIsGoneUnderIt() throws IOException {
+    void aCatchUpStopsAndReportsAnUnreadableFile() throws IOException {
         Recording recording = Recording.open(folder.resolve("a.rec"));
         try (recording;
                 InsightCatchUp catchUp =
@@ -155,7 +155,7 @@ class ReplayTest {
     }
 
     @Test
-    void whatIsShownStaysWhenTheFileIsGoneUnderIt() throws IOException {
+    void theShownStateStaysWhenTheFileBecomesUnreadable() throws IOException {
         replay.moveTo(70 * SECOND);
         await().until(() -> replay.status().shownNanos() == 70 * SECOND);
         Files.write(folder.resolve("a.rec"), new byte[40]);

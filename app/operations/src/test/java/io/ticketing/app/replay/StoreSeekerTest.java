@@ -24,7 +24,7 @@ class StoreSeekerTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void whereverOneGoesAllIsAsItWasSeenThen(long seed) throws IOException {
+    void seekingRestoresWhatWasSeenLive(long seed) throws IOException {
         List<Seen> live = record(seed);
         Collections.shuffle(live, new Random(seed));
         try (Recording recording = Recording.open(folder.resolve("a.rec"))) {
@@ -57,7 +57,7 @@ class StoreSeekerTest {
     /** A replay that starts in the middle of a recording lacks only the earlier events. */
     @ParameterizedTest
     @ValueSource(longs = {4, 5})
-    void fromABlockThatRepeatsAllKeysAndNodesAreTheSame(long seed) throws IOException {
+    void startingFromAFullStateBlockGivesTheSameKeysAndNodes(long seed) throws IOException {
         List<Seen> live = record(seed);
         Collections.reverse(live);
         try (Recording recording = Recording.open(folder.resolve("a.rec"))) {

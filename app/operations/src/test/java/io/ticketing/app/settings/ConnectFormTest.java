@@ -49,7 +49,7 @@ class ConnectFormTest {
     }
 
     @Test
-    void aPortAloneIsOneOfAnIpv6HostToo() {
+    void aBareObserverPortAlsoWorksWithAnIpv6Host() {
         assertThat(form("[::1]:6000", "9000").target().orElseThrow().observer()).isEqualTo(new HostPort("::1", 9000));
     }
 
@@ -61,14 +61,14 @@ class ConnectFormTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"host:", "host:abc", "host:70000", "host:-1", "[::1", "[::1]5225", "[]:5225"})
-    void anAddressThatCannotBeReadSaysWhy(String typed) {
+    void anInvalidAddressHasAnErrorMessage(String typed) {
         assertThat(form(typed, "").addressProblem()).hasValueSatisfying(problem -> assertThat(problem)
                 .satisfies(bad -> assertThat(bad.toString()).endsWith(".")));
         assertThat(form(typed, "").target()).isEmpty();
     }
 
     @Test
-    void aHostNameWithASpaceIsNone() {
+    void aHostNameWithASpaceIsInvalid() {
         assertThat(form("lock server:5225", "").addressProblem())
                 .contains(Problem.verbatim(
                         "A host name cannot contain a space; write HOST:PORT, and separate addresses with commas."));
@@ -83,7 +83,7 @@ class ConnectFormTest {
     }
 
     @Test
-    void whereTheConventionLeadsBeyondTheLastPortTheObserverMustBeGiven() {
+    void theObserverPortIsRequiredIfItsDefaultIsOutOfRange() {
         assertThat(form("host:65500", "").observerProblem()).contains(AppProblem.of("observer.range"));
         assertThat(form("host:65500", "").observerByConvention()).isEmpty();
         assertThat(form("host:65500", "9000").target().orElseThrow().observer()).hasToString("host:9000");
@@ -91,7 +91,7 @@ class ConnectFormTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"99999", "host:x", "999999999999"})
-    void anObserverAddressThatCannotBeReadSaysWhy(String typed) {
+    void anInvalidObserverAddressHasAnErrorMessage(String typed) {
         assertThat(form("host:5225", typed).observerProblem())
                 .hasValueSatisfying(problem -> assertThat(problem.code()).startsWith("address."));
     }
@@ -129,13 +129,13 @@ class ConnectFormTest {
     }
 
     @Test
-    void observersOfAListAreOneForEachAddress() {
+    void eachClientAddressNeedsOneObserverAddress() {
         assertThat(form("a,b,c", "x:1, y:1").observerProblem()).contains(AppProblem.of("observer.count", 3));
         assertThat(form("a", "x:1, y:1").observerProblem()).contains(AppProblem.of("observer.count", 1));
     }
 
     @Test
-    void anAddressTwiceIsAMistake() {
+    void aDuplicateAddressIsInvalid() {
         assertThat(form("a, b, a:5225", "").addressProblem())
                 .contains(AppProblem.of("address.twice", new HostPort("a", 5225)));
         assertThat(form("a:1, a:2", "9000").observerProblem())

@@ -25,7 +25,7 @@ class LinkTargetTest {
     }
 
     @Test
-    void theNameOfAProfileLeadsToIt() {
+    void aProfileNameResolvesToThatProfile() {
         assertThat(of("PROD-EU", "off", false)).hasValueSatisfying(target -> {
             assertThat(target.observerText()).isEqualTo("db7:6000");
             assertThat(target.tls()).isEqualTo(new ClientTls.SystemRoots());
@@ -44,7 +44,7 @@ class LinkTargetTest {
     }
 
     @Test
-    void anUnknownServerIsAsTheLinkSays() {
+    void anUnsavedServerUsesTheSettingsInTheLink() {
         assertThat(of("[::1]:7000", "system", false)).hasValueSatisfying(target -> {
             assertThat(target.clientText()).isEqualTo("[::1]:7000");
             assertThat(target.tls()).isEqualTo(new ClientTls.SystemRoots());
@@ -52,7 +52,7 @@ class LinkTargetTest {
     }
 
     @Test
-    void whatIsNoAddressLeadsNowhere() {
+    void anInvalidAddressGivesNoTarget() {
         assertThat(of("a:70000", "off", false)).isEmpty();
         assertThat(of("a:0", "off", false)).isEmpty();
         assertThat(of("a b", "off", false)).isEmpty();

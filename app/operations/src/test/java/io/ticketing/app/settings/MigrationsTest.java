@@ -68,7 +68,7 @@ class MigrationsTest {
     }
 
     @Test
-    void whatVersion2KnewIsStillKnown() throws IOException {
+    void allSettingsOfVersion2AreMigrated() throws IOException {
         Profile prod = server(
                 "prod-eu",
                 new ConnectionSettings(
@@ -112,7 +112,7 @@ class MigrationsTest {
     }
 
     @Test
-    void whatWasMigratedIsWrittenAsThisVersionAndReadTheSame() throws IOException {
+    void migratedSettingsAreSavedInTheCurrentVersionAndReadBack() throws IOException {
         Settings settings = load(VERSION_2).settings();
         SettingsFile file = new SettingsFile(folder.resolve("console.json"));
 
@@ -122,7 +122,7 @@ class MigrationsTest {
     }
 
     @Test
-    void profilesThatAnOlderVersionHandedOnComeInToo() {
+    void profilesExportedByAnOlderVersionCanBeImported() {
         String old = "{\"version\":2,\"profiles\":[{\"name\":\"x\",\"client\":\"a:1\",\"observer\":\"a:2\","
                 + "\"tls\":\"system\",\"production\":true,\"readOnly\":false}]}";
 
@@ -134,7 +134,7 @@ class MigrationsTest {
     }
 
     @Test
-    void versionsThatNeverWereAreNotGuessedAt() throws IOException {
+    void unknownVersionsAreUnreadable() throws IOException {
         for (String version : List.of("0", "-1", "4", "99", "\"two\"", "null", "{}")) {
             assertThat(load("{\"version\":" + version + ",\"servers\":[]}"))
                     .as("version %s", version)

@@ -28,12 +28,12 @@ class ProfileExchangeTest {
     }
 
     @Test
-    void whatIsHandedOnIsReadAgain() {
+    void exportedProfilesAreReadBack() {
         assertThat(ProfileExchange.read(ProfileExchange.write(List.of(PROD)))).isEqualTo(new Read.Found(List.of(PROD)));
     }
 
     @Test
-    void whereOnesTokensAreAndHowOneWorksIsNotHandedOn() {
+    void anExportOmitsTokenStorageLastUseAndLayout() {
         Profile mine = PROD.with(TokenStorage.KEY_RING)
                 .usedAt(Instant.EPOCH)
                 .with(Layout.DEFAULT.with(new Layout.Filter("customer:4711", false, false, false)));
@@ -45,12 +45,12 @@ class ProfileExchangeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "[]", "null", "{\"version\":2}", "{\"version\":99,\"profiles\":[]}", "\u0000PNG"})
-    void anotherFileIsNotRead(String text) {
+    void anUnrelatedOrNewerFileIsRejected(String text) {
         assertThat(read(text)).isInstanceOf(Read.Unreadable.class);
     }
 
     @Test
-    void aProfileThatTrustsAnybodyComesInAsOneThatDoesNot() {
+    void insecureTlsIsImportedAsVerifiedTls() {
         byte[] file = ProfileExchange.write(List.of(profile("x", "insecure", ProfileMarks.NONE)));
 
         assertThat(ProfileExchange.read(file))
@@ -58,7 +58,7 @@ class ProfileExchangeTest {
     }
 
     @Test
-    void anImportTakesNeitherNameNorCareNorTokensNorLayoutAway() {
+    void anImportKeepsTheLocalNameSafeguardsTokensAndLayout() {
         Layout mine = Layout.DEFAULT.withSplit("events", 0.5);
         Profiles before = Profiles.NONE.with(PROD.with(TokenStorage.KEY_RING).with(mine));
         Profile renamed = profile("renamed", "off", new ProfileMarks(ProfileMarks.Colour.BLUE, false, true));
@@ -78,8 +78,7 @@ class ProfileExchangeTest {
         "insecure, system, system",
         "off, ca:theirs.pem, ca:theirs.pem"
     })
-    void anImportSendsTheTokensOfASavedServerNowhereElseAndNoLessSafely(
-            String ours, @Nullable String theirs, String kept) {
+    void anImportCannotChangeObserverAddressesOrWeakenTls(String ours, @Nullable String theirs, String kept) {
         ConnectionSettings elsewhere = new ConnectionSettings("a:1", "other:2", theirs, "0.3");
         Profile handedOn = new Profile("prod", "", elsewhere, ProfileMarks.NONE, TokenStorage.NONE, null, null);
 
@@ -87,12 +86,12 @@ class ProfileExchangeTest {
                 Profiles.NONE.with(profile("prod", ours, ProfileMarks.NONE)).withImported(List.of(handedOn));
 
         assertThat(after.all())
-                .extracting(Profile::settings)
+                .extracting(Profile::access)
                 .containsExactly(new ConnectionSettings("a:1", "a:2", kept, "0.3"));
     }
 
     @Test
-    void anImportedNodeOfOurClusterIsReachedAsTheClusterIs() {
+    void anImportedNodeOfASavedClusterUsesTheClustersSettings() {
         ConnectionSettings cluster = new ConnectionSettings("a:1, b:1, c:1", "a:2, b:2, c:2", "system", "0.4");
         ConnectionSettings node = new ConnectionSettings("b:1", "other:2", "off", "0.4");
         Profiles ours =
@@ -101,18 +100,18 @@ class ProfileExchangeTest {
         Profiles after = ours.withImported(
                 List.of(new Profile("b", "", node, ProfileMarks.NONE, TokenStorage.NONE, null, null)));
 
-        assertThat(after.at("b:1").map(Profile::settings))
+        assertThat(after.at("b:1").map(Profile::access))
                 .contains(new ConnectionSettings("b:1", "b:2", "system", "0.4"));
     }
 
     @Test
-    void aNameLeadsToOurServerAfterAnotherOfThatNameWasImported() {
+    void aNameStillResolvesToTheLocalProfileAfterAnImport() {
         assertThat(Profiles.NONE.with(PROD).withImported(namedProd(1)).named("prod"))
                 .contains(PROD);
     }
 
     @Test
-    void moreThanAConsoleKeepsAreRefusedAndNoneIsLeftOutUnseen() {
+    void anImportBeyondTheProfileLimitIsRefused() {
         Profiles ours = Profiles.NONE.with(PROD);
 
         assertThat(ours.hasRoomFor(namedProd(Profiles.MAX - 1))).isTrue();
@@ -147,7 +146,7 @@ class ProfileExchangeTest {
                 "{profiles: [{access: {}, marks: {readOnly: 'ja'}}]} | The value of \"profiles/1/marks/readOnly\" is not valid.",
                 "{profiles: [{} {}]} | The file is not valid JSON at line 1, column 16."
             })
-    void aMistakeIsToldWithItsPlace(String text, String sentence) {
+    void anErrorIsReportedWithItsLocation(String text, String sentence) {
         assertThat(read(text)).isEqualTo(new Read.Unreadable(Problem.verbatim(sentence)));
     }
 }

@@ -68,7 +68,7 @@ class ProfileLinkTest {
     }
 
     @Test
-    void aLinkMaySayMore() {
+    void optionalParametersAreParsed() {
         reads(
                 "ticketing://db7:5225?observer=db7:5325&name=orders%20%26%20stock&tls=system&readonly=yes",
                 new ProfileLink(
@@ -90,7 +90,7 @@ class ProfileLinkTest {
                 "ticketing://db7:5225?production=no",
                 "ticketing://db7%ZZ",
             })
-    void whatIsNoLinkOrSaysTooMuchIsRefused(String text) {
+    void malformedLinksAndForbiddenParametersAreRefused(String text) {
         assertThat(ProfileLink.parse(text)).isInstanceOf(Parsed.Bad.class);
     }
 
@@ -103,13 +103,13 @@ class ProfileLinkTest {
     }
 
     @Test
-    void anEndlessLinkIsRefused() {
+    void anOverlongLinkIsRefused() {
         assertThat(ProfileLink.parse("ticketing://" + "a".repeat(5_000))).isInstanceOf(Parsed.Bad.class);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"at=yesterday", "at=+999999999-01-01T00:00:00Z", "key="})
-    void aMomentOrAKeyThatIsNoneIsRefused(String part) {
+    void anInvalidTimeOrKeyIsRefused(String part) {
         assertThat(ProfileLink.parse("ticketing://db7?" + part)).isInstanceOf(ProfileLink.Parsed.Bad.class);
     }
 }

@@ -28,7 +28,7 @@ class ProfilesTest {
     }
 
     @Test
-    void aProfileLeadsToWhatWasSaved() {
+    void aProfileRestoresTheSavedTarget() {
         Target target = target("prod", 1).with(new ClientTls.SystemRoots()).with(Optional.of(WireVersion.V0_4));
         ProfileMarks marks = new ProfileMarks(ProfileMarks.Colour.RED, true, true);
 
@@ -37,14 +37,14 @@ class ProfilesTest {
 
     @ParameterizedTest
     @CsvSource({"[::1]:6000, ::1", "::1, ::1", "lock.example:7, lock.example"})
-    void addressesOfAnyKindLeadSomewhere(String client, String host) {
+    void hostNamesAndIpv6AddressesGiveATarget(String client, String host) {
         assertThat(withAddress(client).target().map(found -> found.client().host()))
                 .contains(host);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "db7:0", "db7:70000", "db 7:1", "[::1", "db7:x"})
-    void addressesThatSomebodyEditedIntoNoneLeadNowhere(String client) {
+    void invalidClientAddressesGiveNoTarget(String client) {
         assertThat(withAddress(client).target()).isEmpty();
     }
 
@@ -90,14 +90,14 @@ class ProfilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"b:1", "a:1, b:1, d:1"})
-    void someNodesOfAClusterOrNewOnesAreReachedAndMarkedLikeIt(String typed) {
+    void addressesThatOverlapAClusterGetItsSettingsAndMarks(String typed) {
         Profiles saved = new Profiles(List.of(cluster("a:1, b:1, c:1", "system", true, true)));
 
         assertThat(saved.settingsFor(addresses(typed))).contains(cluster(typed, "system", true, true));
     }
 
     @Test
-    void aServerHasTheCareOfAllThatAreSavedWithOneOfItsAddresses() {
+    void aServerGetsTheSafeguardsOfAllProfilesThatShareAnAddress() {
         Profile alone = cluster("a:1", "off", false, true);
         Profiles saved = new Profiles(List.of(cluster("a:1, b:1, c:1", "system", true, false), alone));
 
@@ -108,7 +108,7 @@ class ProfilesTest {
     }
 
     @Test
-    void observerAddressesThatSomebodyEditedIntoNoneAreTheConventions() {
+    void invalidObserverAddressesFallBackToTheDefaults() {
         Profile edited = new Profile(
                 "n",
                 "",
@@ -122,7 +122,7 @@ class ProfilesTest {
     }
 
     @Test
-    void onlyObserverAddressesBesideTheConventionAreWrittenOut() {
+    void theFormShowsOnlyNonDefaultObserverAddresses() {
         assertThat(new ConnectionSettings("a:1, b:1", "a:101, b:101", "off", "").observerForForm())
                 .isEmpty();
         assertThat(new ConnectionSettings("a:1, b:1", "a:101, b:102", "off", "").observerForForm())
@@ -130,7 +130,7 @@ class ProfilesTest {
     }
 
     @Test
-    void ofEachAddressThereIsOneWhichKeepsWhenItWasUsedAndHowItWasArranged() {
+    void replacingAProfileKeepsItsLastUseAndLayout() {
         Layout layout = Layout.DEFAULT.withSplit("events", 0.4);
         Profile old = profile("a", 1).usedAt(Instant.EPOCH).with(layout);
 
@@ -139,7 +139,7 @@ class ProfilesTest {
     }
 
     @Test
-    void aServerWhoseAddressesChangeStaysTheSameServer() {
+    void changingTheAddressesReplacesTheProfileAndKeepsItsLastUse() {
         Profiles before =
                 Profiles.NONE.with(profile("a", 1).usedAt(Instant.EPOCH)).with(profile("b", 2));
 
@@ -148,7 +148,7 @@ class ProfilesTest {
     }
 
     @Test
-    void thoseUsedLastAreRecentAndOthersAreNot() {
+    void recentListsUsedProfilesNewestFirst() {
         Profiles profiles = Profiles.NONE
                 .with(profile("old", 1).usedAt(Instant.ofEpochSecond(1)))
                 .with(profile("new", 2).usedAt(Instant.ofEpochSecond(3)))
@@ -160,7 +160,7 @@ class ProfilesTest {
     }
 
     @Test
-    void whatIsOverTheLimitGoesAndThatIsWhatWasUsedLongestAgo() {
+    void theLeastRecentlyUsedProfileIsDroppedAtTheLimit() {
         List<Profile> many = new ArrayList<>(IntStream.rangeClosed(1, Profiles.MAX)
                 .mapToObj(port -> profile("s" + port, port).usedAt(Instant.ofEpochSecond(port)))
                 .toList());
@@ -173,7 +173,7 @@ class ProfilesTest {
     }
 
     @Test
-    void eachServerIsArrangedByItselfAndTheRestTogether() {
+    void savedServersHaveTheirOwnLayoutAndOthersShareOne() {
         Target saved = target("a", 1);
         Target other = target("b", 2);
         Filter orders = new Filter("order:", false, false, false);

@@ -65,12 +65,12 @@ class SettingsFileTest {
     }
 
     @Test
-    void withoutAFileTheFirstSettingsHold() {
+    void withoutAFileTheDefaultsApply() {
         assertThat(file().load()).isEqualTo(new SettingsFile.Loaded.Read(Settings.DEFAULT));
     }
 
     @Test
-    void whatWasWrittenIsReadAgain() {
+    void savedSettingsAreReadBack() {
         assertThat(file().save(SOME)).isEmpty();
         assertThat(file().load()).isEqualTo(new SettingsFile.Loaded.Read(SOME));
     }
@@ -82,14 +82,14 @@ class SettingsFileTest {
     }
 
     @Test
-    void theFileBeforeIsKeptAsABackupAndNothingElseIsLeftBehind() throws IOException {
+    void savingKeepsABackupAndLeavesNoTemporaryFile() throws IOException {
         assertThat(file().save(Settings.DEFAULT)).isEmpty();
         assertThat(file().save(SOME)).isEmpty();
         assertThat(names()).containsExactly("console.json", "console.json.backup", "console.json.lock");
     }
 
     @Test
-    void aDamagedFileStandsAsideAndTheBackupIsUsed() throws IOException {
+    void aDamagedFileIsRenamedAndTheBackupIsUsed() throws IOException {
         assertThat(file().save(SOME)).isEmpty();
         assertThat(file().save(SOME.withTheme(Theme.LIGHT))).isEmpty();
         write("{ \"version\" : 1, \"serv");
@@ -105,7 +105,7 @@ class SettingsFileTest {
     }
 
     @Test
-    void aDamagedFileWithoutBackupBeginsAnewAndSaysSo() throws IOException {
+    void aDamagedFileWithoutABackupIsReportedAndTheDefaultsApply() throws IOException {
         for (String damaged :
                 List.of("", "null", "[]", "{\"version\":{}}", "\u0000\u0000\u0000", "{\"theme\":\"PINK\"}")) {
             write(damaged);
@@ -139,7 +139,7 @@ class SettingsFileTest {
     }
 
     @Test
-    void whatAHandEditedFileLeavesOutIsAsAtTheFirstStart() throws IOException {
+    void missingValuesGetTheirDefaults() throws IOException {
         write("{\"version\":3,\"profiles\":[{\"name\":\"only a name\"},null,{\"access\":{}},"
                 + "{\"name\":\"a\",\"access\":{\"client\":\"h:1\"}}],\"layout\":{\"filter\":{}},\"later\":true}");
         assertThat(file().load())
@@ -154,7 +154,7 @@ class SettingsFileTest {
     }
 
     @Test
-    void whatIsSetAsideNeverTakesThePlaceOfWhatWasSetAsideBefore() throws IOException {
+    void eachDamagedFileIsRenamedToAnUnusedName() throws IOException {
         for (String damaged : List.of("first", "second", "third")) {
             write(damaged);
             assertThat(file().load()).isInstanceOf(SettingsFile.Loaded.Unreadable.class);
@@ -165,7 +165,7 @@ class SettingsFileTest {
     }
 
     @Test
-    void aFullDiskLeavesTheOldFileWholeAndSaysWhy() throws IOException {
+    void aFullDiskIsReportedAndKeepsTheOldFile() throws IOException {
         assumeTrue(Files.isWritable(Path.of("/dev/full")), "this system has no /dev/full to stand for a full disk");
         assertThat(file().save(SOME)).isEmpty();
         Files.createSymbolicLink(path().resolveSibling("console.json.partial"), Path.of("/dev/full"));
@@ -177,7 +177,7 @@ class SettingsFileTest {
     }
 
     @Test
-    void aPlaceThatCannotBeWrittenIsToldAndDoesNoHarm() throws IOException {
+    void anUnwritablePathIsReported() throws IOException {
         Files.writeString(folder.resolve("ticketing"), "a file where the folder should be");
         assertThat(file().save(SOME))
                 .hasValueSatisfying(sentence -> assertThat(sentence.toString()).contains("could not be written"));
@@ -185,7 +185,7 @@ class SettingsFileTest {
     }
 
     @Test
-    void theKeeperWritesWhatIsStillUnwrittenWhenItCloses() {
+    void theStoreWritesPendingChangesOnClose() {
         try (SettingsStore store = new SettingsStore(file(), Settings.DEFAULT, _ -> {})) {
             store.change(now -> now.withTheme(Theme.DARK));
             store.change(now -> now.withLayoutChange(layout -> layout.withColumn("KEY", new Column(true, 300))));
@@ -197,7 +197,7 @@ class SettingsFileTest {
     }
 
     @Test
-    void theKeeperTellsWhatCouldNotBeWritten() throws IOException {
+    void theStoreReportsAFailedWrite() throws IOException {
         Files.writeString(folder.resolve("ticketing"), "a file where the folder should be");
         BlockingQueue<String> told = new LinkedBlockingQueue<>();
         try (SettingsStore store =
@@ -208,7 +208,7 @@ class SettingsFileTest {
     }
 
     @Test
-    void theKeeperWritesNothingWhenNothingChanged() {
+    void theStoreWritesNothingWhenNothingChanged() {
         try (SettingsStore store = new SettingsStore(file(), SOME, _ -> {})) {
             store.change(now -> now.withTheme(Theme.DARK));
         }
@@ -223,6 +223,6 @@ class SettingsFileTest {
 
         assertThat(read.used()).isEqualTo("2026-12-17T06:00:00Z");
         assertThat(read.target().orElseThrow().tls()).isEqualTo(new ClientTls.Off());
-        assertThat(read.settings().wireVersion()).contains(WireVersion.V0_4);
+        assertThat(read.access().wireVersion()).contains(WireVersion.V0_4);
     }
 }

@@ -20,12 +20,12 @@ final class TlsTextTest {
 
     @ParameterizedTest
     @MethodSource("choices")
-    void whatIsKeptIsReadAgain(ClientTls choice) {
+    void aFormattedModeIsParsedBack(ClientTls choice) {
         assertThat(TlsText.parse(TlsText.of(choice))).isEqualTo(choice);
     }
 
     @Test
-    void whatIsMissingIsNoTlsAndASlipNeverIs() {
+    void aMissingValueTurnsTlsOffButATypoDoesNot() {
         assertThat(TlsText.parse(null)).isEqualTo(new ClientTls.Off());
         assertThat(TlsText.parse("maybe")).isEqualTo(new ClientTls.SystemRoots());
         assertThat(TlsText.parse("ca: ")).isEqualTo(new ClientTls.SystemRoots());

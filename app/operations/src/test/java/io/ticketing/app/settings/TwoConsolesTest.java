@@ -50,7 +50,7 @@ class TwoConsolesTest {
     }
 
     @Test
-    void anotherLookLeavesWhatTheOtherSavedAndForgot() {
+    void aThemeChangeKeepsTheOtherConsolesProfileChanges() {
         Profiles next = Profiles.NONE.with(server(2).with(PRODUCTION));
         inAConsole(now -> now.with(next));
         inAConsole(now -> now.withTheme(Settings.Theme.DARK));
@@ -69,7 +69,7 @@ class TwoConsolesTest {
     }
 
     @Test
-    void thresholdsOfBothStay() {
+    void thresholdsFromBothConsolesAreMerged() {
         inAConsole(now -> now.withAlarms(now.alarms().withEverywhere(List.of("node-down", "waiters>1"))));
         inAConsole(now -> now.withAlarms(now.alarms().withEverywhere(List.of("node-down", "wait>1s"))));
 
@@ -77,7 +77,7 @@ class TwoConsolesTest {
     }
 
     @Test
-    void savesAtTheSameMomentAllArrive() throws IOException {
+    void concurrentSavesLoseNoProfile() throws IOException {
         try (ExecutorService consoles = Executors.newFixedThreadPool(8)) {
             IntStream.rangeClosed(2, 9).forEach(port -> consoles.execute(() -> inAConsole(saving(server(port)))));
         }
@@ -86,7 +86,7 @@ class TwoConsolesTest {
     }
 
     @Test
-    void aConsoleShowsTheServersOfTheOtherAndKeepsItsOwnLook() {
+    void aConsolePicksUpTheOthersServersButKeepsItsOwnTheme() {
         UnaryOperator<Settings> marking = saving(OLD.with(PRODUCTION));
         inAConsole(now -> marking.apply(now).withTheme(Settings.Theme.DARK));
         List<Settings> shown = new ArrayList<>();

@@ -126,7 +126,7 @@ public final class ClusterObservations {
                 .setClock(figures.getClock().toBuilder().setMonotonicNanos(serverNanos));
     }
 
-    public static Signal says(NodeFigures.Builder figures, long nowNanos) {
+    public static Signal statisticsSignal(NodeFigures.Builder figures, long nowNanos) {
         return new Signal.Figures(figures.build(), nowNanos);
     }
 }

@@ -10,7 +10,7 @@ import static io.ticketing.app.state.ClusterObservations.follows;
 import static io.ticketing.app.state.ClusterObservations.leads;
 import static io.ticketing.app.state.ClusterObservations.lost;
 import static io.ticketing.app.state.ClusterObservations.observer;
-import static io.ticketing.app.state.ClusterObservations.says;
+import static io.ticketing.app.state.ClusterObservations.statisticsSignal;
 import static io.ticketing.app.state.ClusterObservations.welcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -82,7 +82,7 @@ class ClusterReducerTest {
     }
 
     @Test
-    void ofTwoThatSayTheyLeadTheOneWithTheHigherTermCounts() {
+    void ofTwoClaimedLeadersTheHigherTermWins() {
         clusterLedBy(0);
         figures(2, leads(2, 7, 10));
         assertThat(state.nodes().leader().orElseThrow().name()).isEqualTo("n2");
@@ -126,7 +126,7 @@ class ClusterReducerTest {
     }
 
     @Test
-    void whenNoNodeAnswersThatIsSaidWithItsReason() {
+    void theReasonIsReportedWhenNoNodeAnswers() {
         clusterLedBy(0);
         observe(0, lost(0, now));
         observe(1, lost(1, now));
@@ -164,7 +164,7 @@ class ClusterReducerTest {
     }
 
     @Test
-    void whereTheAddressIsNotTheNodesOwnTheWireThatIsSpokenDecides() {
+    void forAnUnadvertisedAddressTheProtocolVersionSelectsTheAddresses() {
         HostPort name = new HostPort("node.example", 5225);
         choose(Target.at(name));
         reduce(new Action.ClientChanged(target(), new ConnectionState.Connected(name, WireVersion.V0_3, 0)));
@@ -177,7 +177,7 @@ class ClusterReducerTest {
     }
 
     @Test
-    void whatTheWireHasDecidedStaysWhileTheClientConnectsAnew() {
+    void theSelectedAddressesStayWhileTheClientReconnects() {
         HostPort tunnel = new HostPort("localhost", 7001);
         choose(Target.at(tunnel));
         reduce(new Action.Observed(target(), new Signal.Connected(target().observer(), welcome(1))));
@@ -207,7 +207,7 @@ class ClusterReducerTest {
     }
 
     @Test
-    void aListInAnotherOrderIsPutInOrderByWhatTheNodesSay() {
+    void enteredNodesAreSortedByTheirReportedSlots() {
         choose(new Target(
                 "mixed", List.of(Endpoint.at(client(2)), Endpoint.at(client(0)), Endpoint.at(client(1))), Tokens.NONE));
         observe(2, connected(2));
@@ -226,7 +226,7 @@ class ClusterReducerTest {
     }
 
     @Test
-    void aNodeOfAnotherClusterIsRefusedAndSaysNothingMore() {
+    void aNodeOfAnotherClusterIsRefusedAndThenIgnored() {
         choose(cluster());
         observe(0, connected(0));
         Welcome other = welcome(1).toBuilder()
@@ -309,7 +309,7 @@ class ClusterReducerTest {
     // ---- requests during a change of leader
 
     @Test
-    void aLostReplyHasTheStateReadAgainAndItTellsThatTheLockIsOurs() {
+    void aLostReplyTriggersASnapshotThatShowsTheLockIsOurs() {
         clusterLedBy(0);
         observe(0, snapshot());
         startAcquire();
@@ -340,7 +340,7 @@ class ClusterReducerTest {
     }
 
     @Test
-    void aLostReplyToAReleaseIsToldByWhatTheNewLeaderHolds() {
+    void aLostReleaseReplyIsResolvedFromTheNewLeadersKeys() {
         clusterLedBy(0);
         observe(0, snapshot(held("k", 5, now + 60 * SECOND)));
         reduce(new Action.RequestStarted(
@@ -394,7 +394,7 @@ class ClusterReducerTest {
     }
 
     @Test
-    void anAcknowledgedDifferenceIsNotToldAnewWhileItLasts() {
+    void anAcknowledgedDivergenceIsNotReportedAgainWhileItLasts() {
         clusterLedBy(0);
         for (int index = 40; index < 43; index++) {
             figures(1, follows(0, 5, index));
@@ -407,7 +407,7 @@ class ClusterReducerTest {
     }
 
     @Test
-    void unequalChecksumsAtUnequalIndexesAreNone() {
+    void differentChecksumsAtDifferentIndexesAreNoDivergence() {
         clusterLedBy(0);
         figures(1, follows(0, 5, 40));
         figures(2, follows(0, 5, 41));
@@ -448,7 +448,7 @@ class ClusterReducerTest {
     }
 
     private void figures(int slot, NodeFigures.Builder figures) {
-        observe(slot, says(figures, now));
+        observe(slot, statisticsSignal(figures, now));
     }
 
     private Signal snapshot(ReportedKey... keys) {

@@ -54,7 +54,7 @@ public final class Observations {
         return new Signal.Snapshot(List.of(keys), keys.length, 0);
     }
 
-    public static Signal tells(ReportedEvent... events) {
+    public static Signal eventsSignal(ReportedEvent... events) {
         return new Signal.Events(List.of(events), 0);
     }
 

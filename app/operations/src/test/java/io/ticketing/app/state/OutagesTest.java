@@ -8,7 +8,7 @@ import static io.ticketing.app.state.ClusterObservations.follows;
 import static io.ticketing.app.state.ClusterObservations.leads;
 import static io.ticketing.app.state.ClusterObservations.lost;
 import static io.ticketing.app.state.ClusterObservations.observer;
-import static io.ticketing.app.state.ClusterObservations.says;
+import static io.ticketing.app.state.ClusterObservations.statisticsSignal;
 import static io.ticketing.app.state.ClusterObservations.welcome;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -33,7 +33,7 @@ class OutagesTest {
     private final Store store = Store.onCallingThread(() -> now);
 
     @Test
-    void aRestartIsToldOnceHoweverOftenConnectingFailed() {
+    void aRestartIsReportedOnceHoweverOftenConnectingFailed() {
         single("first", false);
         single(new Signal.Lost(SINGLE.observer(), Problem.verbatim("Closed."), now));
         single(new Signal.Connecting(SINGLE.observer(), 1));
@@ -48,7 +48,7 @@ class OutagesTest {
     }
 
     @Test
-    void aServerThatKeepsItsLocksIsNotSaidToHaveLostThem() {
+    void aServerThatKeepsItsLocksIsNotReportedToHaveLostThem() {
         single("first", true);
         single("second", true);
 
@@ -65,7 +65,7 @@ class OutagesTest {
     }
 
     @Test
-    void aLeaderThatOnlyThisConsoleCannotReachIsNotSaidToBeMissing() {
+    void aLeaderThatOnlyThisConsoleCannotReachIsNotReportedMissing() {
         ledByTheFirstNode();
         node(0, lost(0, now));
         node(2, lost(2, now));
@@ -78,12 +78,12 @@ class OutagesTest {
     void anElectionALostMajorityAndTheNextLeaderEachGetOneLine() {
         ledByTheFirstNode();
         node(0, lost(0, now));
-        node(1, says(figures(Role.ROLE_CANDIDATE, -1, 6, 10), now));
+        node(1, statisticsSignal(figures(Role.ROLE_CANDIDATE, -1, 6, 10), now));
         node(2, lost(2, now));
-        node(1, says(figures(Role.ROLE_CANDIDATE, -1, 7, 10), now));
+        node(1, statisticsSignal(figures(Role.ROLE_CANDIDATE, -1, 7, 10), now));
         assertThat(store.state().nodes().missingLeader()).contains(new MissingLeader.NoMajority(1, 3));
         node(2, new Signal.Connected(observer(2), welcome(2, "again")));
-        node(1, says(leads(1, 8, 10), now));
+        node(1, statisticsSignal(leads(1, 8, 10), now));
 
         assertThat(lines())
                 .containsExactly(
@@ -103,7 +103,7 @@ class OutagesTest {
     void nodesThatHaveNotBeenTriedYetAreNoLostMajority() {
         store.dispatch(new Action.TargetChosen(cluster(), false));
         node(1, connected(1));
-        node(1, says(figures(Role.ROLE_CANDIDATE, -1, 6, 10), now));
+        node(1, statisticsSignal(figures(Role.ROLE_CANDIDATE, -1, 6, 10), now));
 
         assertThat(store.state().nodes().missingLeader()).contains(new MissingLeader.Undecided());
         assertThat(lines()).isEmpty();
@@ -113,7 +113,7 @@ class OutagesTest {
     void anInheritedHolderKeepsTheAddressOfItsGrantEvenIfTheLeaderNamesAnotherHost() {
         ledByTheFirstNode();
         node(0, Observations.snapshot(heldFrom(5, "10.0.4.10:4000")));
-        node(1, says(leads(1, 6, 10), now));
+        node(1, statisticsSignal(leads(1, 6, 10), now));
 
         node(1, Observations.snapshot(heldFrom(5, "")));
         assertThat(lastAddress()).contains("10.0.4.10:4000");
@@ -182,7 +182,7 @@ class OutagesTest {
         store.dispatch(new Action.TargetChosen(cluster(), false));
         for (int slot = 0; slot < 3; slot++) {
             node(slot, connected(slot));
-            node(slot, says(slot == 0 ? leads(0, 5, 10) : follows(0, 5, 10), now));
+            node(slot, statisticsSignal(slot == 0 ? leads(0, 5, 10) : follows(0, 5, 10), now));
         }
     }
 

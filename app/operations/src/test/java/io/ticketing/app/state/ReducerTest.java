@@ -31,7 +31,7 @@ class ReducerTest {
     }
 
     @Test
-    void aLostLinkIsToldWithReasonAndNextTryAndComesBackWithASnapshot() {
+    void aLostLinkHasAReasonAndRetryTimeAndRecoversWithASnapshot() {
         connect();
         observe(new Signal.Lost(TARGET.observer(), Problem.verbatim("cable cut"), 99));
         assertThat(state.link()).isEqualTo(new Link.Lost(Problem.verbatim("cable cut"), 99));
@@ -42,7 +42,7 @@ class ReducerTest {
     }
 
     @Test
-    void aSilentLinkIsNotLiveUntilSomethingIsHeard() {
+    void aSilentLinkIsNotLiveUntilAMessageArrives() {
         connect();
         observe(new Signal.Silent(7));
         assertThat(state.link().isLive()).isFalse();
@@ -51,7 +51,7 @@ class ReducerTest {
     }
 
     @Test
-    void aReleasedKeyIsToldToHaveGoneToWhomTheServerShowsNext() {
+    void aReleaseShowsTheNextHolderThatTheServerReports() {
         connect(held("k", 5, SECOND));
         start(RequestEntry.Kind.FORCE_RELEASE, 5);
         end(new RequestStatus.Released(new NextHolder.NotYetKnown()));
@@ -63,7 +63,7 @@ class ReducerTest {
     }
 
     @Test
-    void aReleasedKeyThatVanishesHasNobody() {
+    void aReleasedKeyThatVanishesHasNoNextHolder() {
         connect(held("k", 5, SECOND));
         start(RequestEntry.Kind.RELEASE, 5);
         end(new RequestStatus.Released(new NextHolder.NotYetKnown()));

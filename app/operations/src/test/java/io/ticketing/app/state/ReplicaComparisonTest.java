@@ -8,7 +8,7 @@ import static io.ticketing.app.state.ClusterObservations.follows;
 import static io.ticketing.app.state.ClusterObservations.leads;
 import static io.ticketing.app.state.ClusterObservations.lost;
 import static io.ticketing.app.state.ClusterObservations.observer;
-import static io.ticketing.app.state.ClusterObservations.says;
+import static io.ticketing.app.state.ClusterObservations.statisticsSignal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.state.ReplicaRow.Difference;
@@ -85,7 +85,7 @@ class ReplicaComparisonTest {
     }
 
     @Test
-    void whatCatchesUpIsNoDifference() {
+    void aDifferenceDisappearsWhenTheFollowerCatchesUp() {
         observe(1, snapshot(key("a", 1)));
         observe(1, new Signal.Delta(List.of(key("b", 2)), List.of(), 2, 1, now));
         settle();
@@ -94,7 +94,7 @@ class ReplicaComparisonTest {
     }
 
     @Test
-    void aBusyKeyThatDiffersInEveryPictureIsOnlyLag() {
+    void aBusyKeyThatDiffersInEveryReportIsOnlyLag() {
         observe(1, snapshot(key("a", 1), key("b", 2)));
         for (int token = 10; token < 40; token++) {
             observe(0, new Signal.Delta(List.of(key("b", token)), List.of(), 2, 1, now));
@@ -106,7 +106,7 @@ class ReplicaComparisonTest {
     }
 
     @Test
-    void aKeyThatNobodyHoldsIsNoneOfTheReplica() {
+    void aKeyWithoutAHolderIsNotCompared() {
         observe(
                 0,
                 new Signal.Delta(
@@ -120,7 +120,7 @@ class ReplicaComparisonTest {
     void whenItBecomesTheLeaderThereIsNothingToCompareUntilItFollowsAgain() {
         observe(1, snapshot(key("a", 1)));
         observe(0, lost(0, now));
-        observe(1, says(leads(1, 6, 12), now));
+        observe(1, statisticsSignal(leads(1, 6, 12), now));
         assertThat(replica().isRead()).isFalse();
     }
 
@@ -159,8 +159,8 @@ class ReplicaComparisonTest {
     }
 
     private void figures(long leaderIndex, long followerIndex) {
-        observe(0, says(leads(0, 5, leaderIndex), now));
-        observe(1, says(follows(0, 5, followerIndex), now));
+        observe(0, statisticsSignal(leads(0, 5, leaderIndex), now));
+        observe(1, statisticsSignal(follows(0, 5, followerIndex), now));
     }
 
     private Signal snapshot(ReportedKey... keys) {

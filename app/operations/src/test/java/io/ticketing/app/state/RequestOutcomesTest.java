@@ -1,6 +1,7 @@
 package io.ticketing.app.state;
 
 import static io.ticketing.app.state.Observations.ended;
+import static io.ticketing.app.state.Observations.eventsSignal;
 import static io.ticketing.app.state.Observations.gone;
 import static io.ticketing.app.state.Observations.granted;
 import static io.ticketing.app.state.Observations.held;
@@ -8,7 +9,6 @@ import static io.ticketing.app.state.Observations.notCurrent;
 import static io.ticketing.app.state.Observations.releasedEvent;
 import static io.ticketing.app.state.Observations.shows;
 import static io.ticketing.app.state.Observations.snapshot;
-import static io.ticketing.app.state.Observations.tells;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.state.RequestEntry.Kind;
@@ -137,7 +137,7 @@ class RequestOutcomesTest {
     void aGrantEndsWithTheEventOfItsExpiry() {
         acquire();
         reply(1, new RequestStatus.Granted(5, true));
-        observe(tells(ended(ObservedEvent.Kind.EXPIRED, KEY, 5, OWNER, 900)));
+        observe(eventsSignal(ended(ObservedEvent.Kind.EXPIRED, KEY, 5, OWNER, 900)));
         assertThat(statusOf(1)).isEqualTo(new RequestStatus.Granted(5, false));
     }
 
@@ -171,9 +171,9 @@ class RequestOutcomesTest {
     }
 
     @Test
-    void anEventThatCameBeforeTheLossTellsTheOutcome() {
+    void anEventBeforeTheLostReplyDeterminesTheOutcome() {
         acquire();
-        observe(tells(granted(KEY, 8, 0, OWNER, 150)));
+        observe(eventsSignal(granted(KEY, 8, 0, OWNER, 150)));
         assertThat(statusOf(1)).isEqualTo(new RequestStatus.Running());
         reply(1, lost());
         assertThat(statusOf(1)).isEqualTo(new RequestStatus.Granted(8, true));
@@ -183,14 +183,15 @@ class RequestOutcomesTest {
     void aLostTimeOutIsFoundInTheEvents() {
         acquire();
         reply(1, lost());
-        observe(tells(ended(ObservedEvent.Kind.TIMED_OUT, KEY, 0, OWNER, 150)));
+        observe(eventsSignal(ended(ObservedEvent.Kind.TIMED_OUT, KEY, 0, OWNER, 150)));
         assertThat(statusOf(1)).isEqualTo(new RequestStatus.TimedOut());
     }
 
     @Test
     void aGrantThatCouldNotBeDeliveredIsNoLongerHeld() {
         acquire();
-        observe(tells(granted(KEY, 8, 0, OWNER, 150), ended(ObservedEvent.Kind.GRANT_RETURNED, KEY, 8, OWNER, 160)));
+        observe(eventsSignal(
+                granted(KEY, 8, 0, OWNER, 150), ended(ObservedEvent.Kind.GRANT_RETURNED, KEY, 8, OWNER, 160)));
         reply(1, lost());
         assertThat(statusOf(1)).isEqualTo(new RequestStatus.Granted(8, false));
     }
@@ -198,23 +199,23 @@ class RequestOutcomesTest {
     @Test
     void anOlderEventWithTheSameOwnerIsOfAnEarlierRequest() {
         acquire();
-        observe(tells(granted(KEY, 8, 0, OWNER, STARTED - 1)));
+        observe(eventsSignal(granted(KEY, 8, 0, OWNER, STARTED - 1)));
         reply(1, lost());
         assertThat(statusOf(1)).isEqualTo(lost());
     }
 
     @Test
-    void aForceReleaseSaysToWhomTheKeyWentOnceTheEventsTell() {
+    void aForceReleaseShowsTheNextHolderFromTheEvents() {
         observe(shows(held(KEY, 5, 1, "10.0.3.7:1")));
         release(Kind.FORCE_RELEASE, 5);
         reply(2, released(notYetKnown()));
         assertThat(statusOf(2)).isEqualTo(released(notYetKnown()));
-        observe(tells(releasedEvent(KEY, 5, MatrixRow.R1), granted(KEY, 6, 5, 77, 250)));
+        observe(eventsSignal(releasedEvent(KEY, 5, MatrixRow.R1), granted(KEY, 6, 5, 77, 250)));
         assertThat(statusOf(2)).isEqualTo(released(by(77, 6, "10.0.3.8:40000")));
     }
 
     @Test
-    void aForceReleaseSaysToWhomTheKeyWentOnceTheStateTells() {
+    void aForceReleaseShowsTheNextHolderFromTheKeyState() {
         observe(shows(held(KEY, 5, 1, "10.0.3.7:1")));
         release(Kind.FORCE_RELEASE, 5);
         reply(2, released(notYetKnown()));
@@ -228,21 +229,22 @@ class RequestOutcomesTest {
         release(Kind.FORCE_RELEASE, 5);
         reply(2, released(notYetKnown()));
         observe(shows(held(KEY, 7, 78, "10.0.3.9:1")));
-        observe(tells(releasedEvent(KEY, 5, MatrixRow.R1), granted(KEY, 6, 5, 77, 250), granted(KEY, 7, 6, 78, 260)));
+        observe(eventsSignal(
+                releasedEvent(KEY, 5, MatrixRow.R1), granted(KEY, 6, 5, 77, 250), granted(KEY, 7, 6, 78, 260)));
         assertThat(statusOf(2)).isEqualTo(released(by(77, 6, "10.0.3.8:40000")));
     }
 
     @Test
-    void aReleaseWithoutWaitersLeavesNobody() {
+    void aReleaseWithoutWaitersLeavesTheKeyFree() {
         observe(shows(held(KEY, 5, 1, "10.0.3.7:1")));
         release(Kind.FORCE_RELEASE, 5);
-        observe(tells(releasedEvent(KEY, 5, MatrixRow.R2)));
+        observe(eventsSignal(releasedEvent(KEY, 5, MatrixRow.R2)));
         reply(2, released(notYetKnown()));
         assertThat(statusOf(2)).isEqualTo(released(new NextHolder.Nobody()));
     }
 
     @Test
-    void aReleasedKeyIsNotSaidToBeFreeBecauseItIsNotShownYet() {
+    void aReleasedKeyIsNotAssumedFreeBeforeTheServerReportsIt() {
         release(Kind.RELEASE, 5);
         reply(2, released(notYetKnown()));
         observe(shows(held(OTHER, 4, 1, "10.0.3.7:1")));
@@ -250,7 +252,7 @@ class RequestOutcomesTest {
     }
 
     @Test
-    void notCurrentSaysAtOnceWhoHoldsTheKeyWhenThatIsKnown() {
+    void notCurrentShowsAKnownHolderAtOnce() {
         observe(shows(held(KEY, 6, 77, "10.0.3.8:1")));
         release(Kind.FORCE_RELEASE, 5);
         reply(2, new RequestStatus.NotCurrent(notYetKnown()));
@@ -268,29 +270,29 @@ class RequestOutcomesTest {
     }
 
     @Test
-    void notCurrentOfAKeyThatIsNotRegisteredSaysThatNobodyHoldsIt() {
+    void notCurrentForAnUnregisteredKeyShowsNoHolder() {
         release(Kind.RELEASE, 5);
         reply(2, new RequestStatus.NotCurrent(notYetKnown()));
-        observe(tells(notCurrent(KEY, 5, 0)));
+        observe(eventsSignal(notCurrent(KEY, 5, 0)));
         assertThat(statusOf(2)).isEqualTo(new RequestStatus.NotCurrent(new NextHolder.Nobody()));
     }
 
     @Test
-    void notCurrentNamesTheHolderOfNowNotWhatFollowedAnEarlierRelease() {
+    void notCurrentShowsTheCurrentHolderNotAnEarlierSuccessor() {
         release(Kind.FORCE_RELEASE, 5);
-        observe(tells(releasedEvent(KEY, 5, MatrixRow.R2)));
+        observe(eventsSignal(releasedEvent(KEY, 5, MatrixRow.R2)));
         observe(shows(held(KEY, 6, 77, "10.0.3.8:1")));
-        observe(tells(granted(KEY, 6, 0, 77, 150), notCurrent(KEY, 5, 6)));
+        observe(eventsSignal(granted(KEY, 6, 0, 77, 150), notCurrent(KEY, 5, 6)));
         reply(2, new RequestStatus.NotCurrent(notYetKnown()));
         assertThat(statusOf(2)).isEqualTo(new RequestStatus.NotCurrent(by(77, 6, "10.0.3.8:1")));
     }
 
     @Test
-    void theOldHoldersOwnVainReleaseDoesNotChangeWhatOursDid() {
+    void theOldHoldersRefusedReleaseDoesNotChangeOurOutcome() {
         observe(shows(held(KEY, 5, 1, "10.0.3.7:1")));
         release(Kind.FORCE_RELEASE, 5);
         reply(2, released(notYetKnown()));
-        observe(tells(releasedEvent(KEY, 5, MatrixRow.R2), notCurrent(KEY, 5, 0)));
+        observe(eventsSignal(releasedEvent(KEY, 5, MatrixRow.R2), notCurrent(KEY, 5, 0)));
         assertThat(statusOf(2)).isEqualTo(released(new NextHolder.Nobody()));
     }
 
@@ -322,7 +324,7 @@ class RequestOutcomesTest {
     }
 
     @Test
-    void aServerThatKeepsItsLocksIsBelievedUntilItsKeysTellOtherwise() {
+    void locksOnAPersistentServerCountAsHeldUntilItsKeysShowOtherwise() {
         observe(welcome("first"));
         acquire();
         reply(1, new RequestStatus.Granted(5, true));
@@ -337,7 +339,7 @@ class RequestOutcomesTest {
     }
 
     @Test
-    void theSameServerAgainRemembersThem() {
+    void reconnectingToTheSameProcessKeepsOurLocks() {
         observe(welcome("first"));
         acquire();
         reply(1, new RequestStatus.Granted(5, true));
@@ -351,12 +353,12 @@ class RequestOutcomesTest {
     }
 
     @Test
-    void whatRunsWhenTheServerIsLeftStaysUnknownWhateverTheNextOneShows() {
+    void aRequestRunningAtDisconnectStaysUnknownOnTheNextServer() {
         acquire();
         Target next = Target.at(new HostPort("10.0.9.9", 5225));
         choose(next);
         reply(1, new RequestStatus.Granted(5, true));
-        act(new Action.Observed(next, tells(granted(KEY, 5, 0, OWNER, 150))));
+        act(new Action.Observed(next, eventsSignal(granted(KEY, 5, 0, OWNER, 150))));
         assertThat(statusOf(1)).isEqualTo(new RequestStatus.Left());
     }
 
@@ -377,7 +379,7 @@ class RequestOutcomesTest {
     }
 
     @Test
-    void leavingAServerSaysNothingOfTheLocksThatItGave() {
+    void disconnectingDoesNotChangeTheStatusOfGrantedLocks() {
         acquire();
         reply(1, new RequestStatus.Granted(5, true));
         act(new Action.TargetLeft());

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class StatesByKeyTest {
     @Test
-    void itHasWhatAHashMapHasWhileKeysComeChangeAndGo() {
+    void matchesAHashMapUnderInsertsUpdatesAndDeletes() {
         Random random = new Random(1);
         StatesByKey states = new StatesByKey(0);
         Map<Key, ReportedKey> expected = new HashMap<>();

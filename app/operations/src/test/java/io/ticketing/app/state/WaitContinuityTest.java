@@ -6,7 +6,7 @@ import static io.ticketing.app.state.ClusterObservations.connected;
 import static io.ticketing.app.state.ClusterObservations.figures;
 import static io.ticketing.app.state.ClusterObservations.leads;
 import static io.ticketing.app.state.ClusterObservations.observer;
-import static io.ticketing.app.state.ClusterObservations.says;
+import static io.ticketing.app.state.ClusterObservations.statisticsSignal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.EventScript;
@@ -38,9 +38,9 @@ class WaitContinuityTest {
     void aClientHasWaitedForAMinute() {
         var _ = store.listen((state, changes) -> shown.apply(continuity.correct(state, changes)));
         store.dispatch(new Action.TargetChosen(cluster(), false));
-        tell(connected(0));
+        deliver(connected(0));
         lead(5);
-        tell(new Signal.Snapshot(List.of(), 0, now));
+        deliver(new Signal.Snapshot(List.of(), 0, now));
         now = FIRST_ASKED;
         queue(7, ADDRESS);
         now += 60 * SECOND;
@@ -108,7 +108,7 @@ class WaitContinuityTest {
         lead(6);
         queue(7, ADDRESS);
         script.now = now;
-        tell(new Signal.Events(script.from(ADDRESS).timedOut(7, 1, KEY).take(), 0));
+        deliver(new Signal.Events(script.from(ADDRESS).timedOut(7, 1, KEY).take(), 0));
         show(Observed.waiter(8, now));
 
         assertThat(key().oldestWaiterSinceNanos()).isEqualTo(now);
@@ -116,26 +116,26 @@ class WaitContinuityTest {
 
     private void stepDown() {
         show();
-        tell(says(
+        deliver(statisticsSignal(
                 figures(Role.ROLE_CANDIDATE, -1, store.state().facts().figures().getTerm(), 10), now));
         now += 7 * SECOND;
     }
 
     private void lead(long term) {
-        tell(says(leads(0, term, 10), now));
+        deliver(statisticsSignal(leads(0, term, 10), now));
     }
 
     private void queue(long owner, String address) {
         script.now = now;
         show(Observed.waiter(owner, now));
-        tell(new Signal.Events(script.from(address).queued(owner, KEY).take(), 0));
+        deliver(new Signal.Events(script.from(address).queued(owner, KEY).take(), 0));
     }
 
     private void show(ObservedWaiter... queue) {
-        tell(new Signal.Delta(List.of(Observed.held(KEY, 5, 900 * SECOND, List.of(queue))), List.of(), 1, 1, now));
+        deliver(new Signal.Delta(List.of(Observed.held(KEY, 5, 900 * SECOND, List.of(queue))), List.of(), 1, 1, now));
     }
 
-    private void tell(Signal signal) {
+    private void deliver(Signal signal) {
         store.dispatch(new Action.Observed(cluster(), observer(0), signal));
     }
 

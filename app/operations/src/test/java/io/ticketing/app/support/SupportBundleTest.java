@@ -51,7 +51,7 @@ class SupportBundleTest {
     }
 
     @Test
-    void aTokenThatStandsEverywhereIsNowhereInIt() throws Exception {
+    void tokensAreRemovedFromEveryEntry() throws Exception {
         Path tokenFile = Files.writeString(folder.resolve("observer-token"), OBSERVER + "\n");
         environment.put("TICKETING_CLIENT_TOKEN", CLIENT);
         environment.put("TICKETING_OBSERVER_TOKEN_FILE", tokenFile.toString());
@@ -82,7 +82,7 @@ class SupportBundleTest {
     }
 
     @Test
-    void withoutSettingsAndLogsItHasTheFacts() throws Exception {
+    void withoutSettingsAndLogsTheBundleHasOnlySystemInformation() throws Exception {
         Map<String, String> entries = write();
         assertThat(entries).containsOnlyKeys("about.txt", "jvm.txt", "libraries.txt", "environment.txt");
         assertThat(entries.get("about.txt"))
@@ -90,7 +90,7 @@ class SupportBundleTest {
     }
 
     @Test
-    void aFileThatIsThereIsNotWrittenOver() throws Exception {
+    void anExistingFileIsNotOverwritten() throws Exception {
         write();
         assertThatThrownBy(this::write).isInstanceOf(FileAlreadyExistsException.class);
     }

@@ -44,7 +44,7 @@ class ColumnsTest {
     }
 
     @Test
-    void keysThatCannotBeSeenAreShownEscaped() {
+    void invisibleCharactersInKeysAreEscaped() {
         assertThat(KeyColumns.ALL.get("KEY").text(Observed.held("a\tb\u202E", 1, 40 * Observed.SECOND), 0))
                 .isEqualTo("a\\tb\\u{202E}");
     }

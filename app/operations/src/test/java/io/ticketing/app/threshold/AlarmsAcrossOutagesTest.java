@@ -17,7 +17,7 @@ class AlarmsAcrossOutagesTest {
 
     @ParameterizedTest(name = "the first request was seen: {0}")
     @ValueSource(booleans = {true, false})
-    void aWaitAlarmStandsWhileItsClientsWaitAtTheNextLeader(boolean isSeen) {
+    void aWaitAlarmStaysActiveWhileItsClientsWaitAtTheNextLeader(boolean isSeen) {
         server.watch("wait>30s");
         server.pass(1).node(0, showing("k"));
         if (isSeen) {
@@ -58,7 +58,7 @@ class AlarmsAcrossOutagesTest {
     }
 
     @Test
-    void aNodeThatTheLeaderHearsIsOnlySaidToBeOutOfReach() {
+    void aNodeThatTheLeaderCanReachIsReportedUnreachableNotDown() {
         server.watch("node-down");
         server.loseNode(2);
         server.pass(4).figures(0, leaderThatLastHeardTheThirdNode(40));

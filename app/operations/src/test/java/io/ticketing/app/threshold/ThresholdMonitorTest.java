@@ -59,7 +59,7 @@ class ThresholdMonitorTest {
     }
 
     @Test
-    void whatComesAndGoesIsOneAlarm() {
+    void aFlappingValueCausesOneAlarm() {
         server.watch("waiters>2");
         server.single();
         int news = 0;
@@ -72,7 +72,7 @@ class ThresholdMonitorTest {
     }
 
     @Test
-    void whatComesAndGoesBetweenTwoEvaluationsIsSeen() {
+    void aPeakBetweenTwoEvaluationsIsDetected() {
         server.watch("waiters>2", "wait>5s");
         server.single();
         server.evaluate();
@@ -119,7 +119,7 @@ class ThresholdMonitorTest {
     }
 
     @Test
-    void aNodeThatGoesDownIsToldHoweverManyKeysAre() {
+    void aNodeDownAlarmStartsDespiteTheLimitOnKeyAlarms() {
         server.watch("waiters>0", "node-down");
         server.cluster();
         List<ReportedKey> keys = IntStream.range(0, AlarmTracker.MAX_CURRENT)
@@ -137,7 +137,7 @@ class ThresholdMonitorTest {
     }
 
     @Test
-    void thoseThatEndedAreABoundedNumberNewestFirst() {
+    void endedAlarmsAreBoundedAndListedNewestFirst() {
         server.watch("waiters>0");
         server.single();
         for (int i = 0; i < AlarmTracker.MAX_ENDED + 20; i++) {
@@ -225,7 +225,7 @@ class ThresholdMonitorTest {
     // ---- time
 
     @Test
-    void aClockThatJumpsByAnHourEndsWhatSlidesAndRaisesNoAlarm() {
+    void aClockJumpEndsWindowedAlarmsAndRaisesNone() {
         server.watch("expiries>0/min", "waiters>0", "wait>5s");
         server.single(server.waitedFor("k", 1));
         server.script().expired(1, 5, 30_000, "x");
@@ -244,7 +244,7 @@ class ThresholdMonitorTest {
     // ---- while the server is not observed
 
     @Test
-    void whileKeysDoNotComeNothingThatFollowsFromThemStartsOrEnds() {
+    void keyAlarmsNeitherStartNorEndWhileNoKeysArrive() {
         server.watch("waiters>1", "wait>5s");
         server.single(server.waitedFor("k", 2));
         server.evaluateFor(1);
@@ -285,10 +285,10 @@ class ThresholdMonitorTest {
         server.watch("node-down");
         assertThat(server.chosen().welcomes().evaluateFor(20)).isEmpty();
 
-        server.say(new Signal.Silent(server.now));
+        server.deliver(new Signal.Silent(server.now));
         assertThat(server.evaluateFor(4)).hasSize(1);
 
-        server.say(new Signal.Heard());
+        server.deliver(new Signal.Heard());
         assertThat(server.state().link().isReading())
                 .as("its keys are still unknown")
                 .isTrue();
@@ -355,7 +355,7 @@ class ThresholdMonitorTest {
     }
 
     @Test
-    void aWaitThatWasTooLongBeforeAnybodyLookedIsAnAlarmSinceThen() {
+    void aWaitTooLongBeforeMonitoringBeganIsBackdated() {
         server.watch("wait>5s");
         ReportedKey key = server.waitedFor("k", 1);
         ClockReading tooLong = server.pass(5).moment();
@@ -365,7 +365,7 @@ class ThresholdMonitorTest {
     }
 
     @Test
-    void aWaitThatGotTooLongBetweenTwoLooksIsAnAlarmSinceThen() {
+    void aWaitExceedingTheLimitBetweenEvaluationsIsBackdated() {
         server.watch("wait>5s");
         server.single(server.waitedFor("k", 1));
         assertThat(server.evaluate()).isEmpty();
@@ -376,7 +376,7 @@ class ThresholdMonitorTest {
     }
 
     @Test
-    void aQueueThatWasTooLongBeforeAnybodyLookedIsAnAlarmSinceItsLastChange() {
+    void aQueueTooLongBeforeMonitoringBeganIsDatedFromItsLastChange() {
         server.watch("waiters>1");
         ReportedKey key = server.waitedFor("k", 2);
         server.pass(100).single(key);
@@ -385,7 +385,7 @@ class ThresholdMonitorTest {
     }
 
     @Test
-    void aNodeIsDownSinceTheLeaderLastHeardOfIt() {
+    void aNodeIsDownSinceItsLastReplyToTheLeader() {
         server.watch("node-down");
         ClockReading down = server.pass(3).moment();
         server.pass(57).cluster().loseNode(2);

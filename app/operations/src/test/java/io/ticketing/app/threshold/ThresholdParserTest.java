@@ -29,7 +29,7 @@ class ThresholdParserTest {
                 "leader-changes>5/h",
                 "node-down"
             })
-    void whatWasReadIsWrittenAsItWas(String text) {
+    void parsingAndFormattingRoundTrip(String text) {
         assertThat(Thresholds.of(text)).extracting(Threshold::text).containsExactly(text);
     }
 
@@ -49,7 +49,7 @@ class ThresholdParserTest {
         "expiries>3/1min, expiries>3/min",
         "expiries>3/120s, expiries>3/2min"
     })
-    void blanksDoNotMatterAndTheSameIsWrittenTheSame(String text, String written) {
+    void spacesAreIgnoredAndEqualThresholdsFormatAlike(String text, String written) {
         assertThat(Thresholds.of(text)).extracting(Threshold::text).containsExactly(written);
     }
 
@@ -82,7 +82,7 @@ class ThresholdParserTest {
                 "expiries>3/2h|a duration from 1s to 1h",
                 "node-down>1|expected the end of the threshold at character 10, but found \">1\""
             })
-    void aBadOneIsToldWhereAndWhatThereIs(String text, String expected) {
+    void aSyntaxErrorReportsItsPositionAndExamples(String text, String expected) {
         assertThat(ThresholdParser.read(text))
                 .isInstanceOfSatisfying(
                         ThresholdParser.Reading.Unreadable.class, unreadable -> assertThat(unreadable.sentence())
@@ -94,7 +94,7 @@ class ThresholdParserTest {
 
     @ParameterizedTest
     @CsvSource({"1s, 1", "min, 60", "10min, 600", "1h, 3600"})
-    void unitsAreWhatTheySay(String window, long seconds) {
+    void unitsAreConvertedCorrectly(String window, long seconds) {
         assertThat(Thresholds.of("expiries>3/" + window)).containsExactly(new Threshold.Expiries(3, seconds * SECOND));
     }
 }

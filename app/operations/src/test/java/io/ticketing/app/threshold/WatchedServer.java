@@ -71,28 +71,28 @@ public final class WatchedServer {
 
     /** Lets the server accept a connection without sending its keys yet. */
     public WatchedServer welcomes() {
-        say(new Signal.Connecting(SINGLE.observer(), 1));
-        say(new Signal.Connected(
+        deliver(new Signal.Connecting(SINGLE.observer(), 1));
+        deliver(new Signal.Connected(
                 SINGLE.observer(), Welcome.newBuilder().setServerId("s").build()));
         return this;
     }
 
     /** Lets the server reconnect and send these keys. */
     public WatchedServer back(ReportedKey... keys) {
-        say(new Signal.Connected(
+        deliver(new Signal.Connected(
                 SINGLE.observer(), Welcome.newBuilder().setServerId("s").build()));
-        say(new Signal.Snapshot(List.of(keys), keys.length, now));
+        deliver(new Signal.Snapshot(List.of(keys), keys.length, now));
         return this;
     }
 
     public WatchedServer lose() {
-        say(new Signal.Lost(SINGLE.observer(), Problem.verbatim("Nothing listens."), now + SECOND));
+        deliver(new Signal.Lost(SINGLE.observer(), Problem.verbatim("Nothing listens."), now + SECOND));
         return this;
     }
 
     public void refuse() {
         reduce(new Action.TargetChosen(SINGLE, false));
-        say(new Signal.Refused(SINGLE.observer(), Problem.verbatim("The token is wrong.")));
+        deliver(new Signal.Refused(SINGLE.observer(), Problem.verbatim("The token is wrong.")));
     }
 
     public void leave() {
@@ -100,11 +100,11 @@ public final class WatchedServer {
     }
 
     public void change(ReportedKey... keys) {
-        say(new Signal.Delta(List.of(keys), List.of(), keys.length, 1, now));
+        deliver(new Signal.Delta(List.of(keys), List.of(), keys.length, 1, now));
     }
 
     public void gone(String key) {
-        say(new Signal.Delta(List.of(), List.of(Key.of(key)), 0, 1, now));
+        deliver(new Signal.Delta(List.of(), List.of(Key.of(key)), 0, 1, now));
     }
 
     /** Returns the builder for further events, set to the current time. */
@@ -115,10 +115,10 @@ public final class WatchedServer {
 
     /** Delivers the new events of {@link #script}, and reports that {@code missed} events were lost before them. */
     public void seen(long missed) {
-        say(new Signal.Events(script.take(), missed));
+        deliver(new Signal.Events(script.take(), missed));
     }
 
-    void say(Signal signal) {
+    void deliver(Signal signal) {
         reduce(new Action.Observed(SINGLE, signal));
     }
 
@@ -144,7 +144,7 @@ public final class WatchedServer {
     }
 
     void figures(int slot, NodeFigures.Builder figures) {
-        node(slot, ClusterObservations.says(figures, now));
+        node(slot, ClusterObservations.statisticsSignal(figures, now));
     }
 
     public void loseNode(int slot) {

@@ -69,7 +69,7 @@ class StoredProblemsTest {
     }
 
     @Test
-    void aKnownCodeGetsTodaysMessageWhateverTheFileSays() {
+    void aKnownCodeGetsTheCurrentMessageInsteadOfTheStoredOne() {
         assertThat(StoredProblems.DECODER.fromCode("audit.holder", List.of("db7:1"), "an older wording"))
                 .isEqualTo(AppProblem.of("audit.holder", "db7:1"));
     }

@@ -15,7 +15,7 @@ class UnsignedTextTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "0x", "0x+1", "-1", "1f", "18446744073709551616"})
-    void anythingElseIsNoNumber(String typed) {
+    void otherTextsAreRejected(String typed) {
         assertThat(UnsignedText.parse(typed)).isEmpty();
     }
 }

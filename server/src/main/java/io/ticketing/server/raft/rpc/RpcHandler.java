@@ -62,7 +62,7 @@ final class RpcHandler {
             case REQUESTVOTEREQUEST -> done(reply().setRequestVoteReply(vote(request.getRequestVoteRequest())));
             case INSTALLSNAPSHOTREQUEST -> install(request.getInstallSnapshotRequest());
             case STARTLEADERELECTIONREQUEST ->
-                done(reply().setStartLeaderElectionReply(standForElection(request.getStartLeaderElectionRequest())));
+                done(reply().setStartLeaderElectionReply(startElection(request.getStartLeaderElectionRequest())));
             case GROUPINFOREQUEST ->
                 server.getGroupInfoAsync(ClientProtoUtils.toGroupInfoRequest(request.getGroupInfoRequest()))
                         .thenApply(ClientProtoUtils::toGroupInfoReplyProto)
@@ -123,7 +123,7 @@ final class RpcHandler {
         return server.getDivision(RaftGroupId.valueOf(request.getRaftGroupId().getId()));
     }
 
-    private StartLeaderElectionReplyProto standForElection(StartLeaderElectionRequestProto request) throws IOException {
+    private StartLeaderElectionReplyProto startElection(StartLeaderElectionRequestProto request) throws IOException {
         checkAddressee(request.getServerRequest());
         hooks.beforeVoting(request.getLeaderLastEntry().getTerm());
         return server.startLeaderElection(request);

@@ -22,24 +22,24 @@ class ClusterSimulationTest {
     private static final int FLAWED_RUNS = 200;
 
     @Test
-    void noRunBreaksAPromise() {
+    void noRunViolatesAnInvariant() {
         Seeds.each(Seeds.first(200).parallel(), ClusterSimulationTest::operations);
     }
 
     @Test
     @Tag("slow")
-    void noneOfThousandsBreaksAPromise() {
+    void thousandsOfRunsViolateNoInvariant() {
         Seeds.each(Seeds.first(3_000).parallel(), ClusterSimulationTest::operations);
     }
 
     @Test
-    void noRunWhoseRetriesReclaimBreaksAPromise() {
+    void noRunWithReclaimsViolatesAnInvariant() {
         Seeds.each(Seeds.first(100).parallel(), seed -> new Simulation(seed, Retries.RECLAIMING).run());
     }
 
     @Test
     @Tag("slow")
-    void noneOfThousandsWhoseRetriesReclaimBreaksAPromise() {
+    void thousandsOfRunsWithReclaimsViolateNoInvariant() {
         Seeds.each(Seeds.first(3_000).parallel(), seed -> new Simulation(seed, Retries.RECLAIMING).run());
     }
 
@@ -80,11 +80,11 @@ class ClusterSimulationTest {
 
     @Test
     @Tag("slow")
-    void runsSeeEveryTrouble() {
+    void runsCoverEveryFault() {
         assertThat(LongStream.range(0, 400)
                         .mapToObj(Simulation::new)
                         .peek(Simulation::run)
-                        .flatMap(run -> run.troubles().stream())
+                        .flatMap(run -> run.injectedFaults().stream())
                         .collect(Collectors.toSet()))
                 .containsExactlyInAnyOrder(SimFault.values());
     }

@@ -17,7 +17,7 @@ final class SimCluster {
     private final List<@Nullable SimProcess> processes = new ArrayList<>();
     private final List<byte @Nullable []> snapshots = new ArrayList<>();
     private final List<SimConnection> connections = new ArrayList<>();
-    private final Set<SimFault> troubles = EnumSet.noneOf(SimFault.class);
+    private final Set<SimFault> injectedFaults = EnumSet.noneOf(SimFault.class);
     private boolean faultsStopped;
 
     SimCluster(int size, SimScheduler scheduler, CommittedLogModel model, Flaw flaw) {
@@ -67,8 +67,8 @@ final class SimCluster {
     // ---- faults
 
     /** Returns the kinds of fault that have actually affected a node so far. */
-    Set<SimFault> troubles() {
-        return Set.copyOf(troubles);
+    Set<SimFault> injectedFaults() {
+        return Set.copyOf(injectedFaults);
     }
 
     private void disturb() {
@@ -109,7 +109,7 @@ final class SimCluster {
         if (process == null || isNeeded(process)) {
             return;
         }
-        troubles.add(SimFault.KILLED);
+        injectedFaults.add(SimFault.KILLED);
         processes.set(slot, null);
         process.thread.kill();
         connections.stream().filter(connection -> connection.node == process).forEach(SimConnection::lost);
@@ -139,7 +139,7 @@ final class SimCluster {
         if (process == null) {
             return;
         }
-        troubles.add(SimFault.STOPPED);
+        injectedFaults.add(SimFault.STOPPED);
         process.thread.stop();
         scheduler.in(scheduler.between(0, 4 * SimScheduler.SECOND), process.thread::goOn);
         scheduler.in(scheduler.between(300 * SimScheduler.MILLI, SimScheduler.SECOND), () -> {
@@ -172,7 +172,7 @@ final class SimCluster {
         scheduler.in(howLong(), process::heal);
         scheduler.in(scheduler.between(300 * SimScheduler.MILLI, 1_500 * SimScheduler.MILLI), () -> {
             if (log.leader() == process && !process.isReached()) {
-                troubles.add(process.canReceive() ? SimFault.LEADER_UNHEARD : SimFault.LEADER_DEAF);
+                injectedFaults.add(process.canReceive() ? SimFault.LEADER_UNHEARD : SimFault.LEADER_DEAF);
                 leadAnother();
             }
         });
@@ -192,7 +192,8 @@ final class SimCluster {
         if (process == null) {
             return;
         }
-        troubles.add(log.leader() == process ? SimFault.LEADER_WITHOUT_CLIENTS : SimFault.FOLLOWER_WITHOUT_CLIENTS);
+        injectedFaults.add(
+                log.leader() == process ? SimFault.LEADER_WITHOUT_CLIENTS : SimFault.FOLLOWER_WITHOUT_CLIENTS);
         int ways = scheduler.pick(4);
         if (ways != 0) {
             process.fromClients.cut();
@@ -226,7 +227,7 @@ final class SimCluster {
         }
         for (SimProcess other : alive()) {
             if (other.isReached() && other.applied() > behind.applied()) {
-                troubles.add(SimFault.GIVEN_A_SNAPSHOT);
+                injectedFaults.add(SimFault.GIVEN_A_SNAPSHOT);
                 behind.install(other.snapshot());
                 return;
             }
@@ -235,7 +236,7 @@ final class SimCluster {
 
     private void loseTheLeader() {
         log.lead(null);
-        alive().forEach(process -> process.hear(-1));
+        alive().forEach(process -> process.notifyOfLeader(-1));
         scheduler.in(scheduler.between(100 * SimScheduler.MILLI, SimScheduler.SECOND), () -> {
             if (log.leader() == null) {
                 lead(scheduler.pick(size()));
@@ -249,7 +250,7 @@ final class SimCluster {
             SimProcess next = processes.get((slot + i) % size());
             if (next != null && next.isReached()) {
                 log.lead(next);
-                alive().forEach(process -> process.hear(next.slot));
+                alive().forEach(process -> process.notifyOfLeader(next.slot));
                 return;
             }
         }

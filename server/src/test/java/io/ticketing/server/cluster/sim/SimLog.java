@@ -20,11 +20,11 @@ final class SimLog {
     private final Flaw flaw;
     private final List<LogEntry> committed = new ArrayList<>();
     private final ArrayDeque<Appended> appended = new ArrayDeque<>();
-    private final Runnable told;
+    private final Runnable onCommit;
     private @Nullable SimProcess leader;
     private FifoDelivery commits;
     private boolean stuck;
-    private boolean unheard;
+    private boolean dropsLeaderMessages;
 
     /**
      * An entry that has been appended but not committed.
@@ -36,13 +36,13 @@ final class SimLog {
     /**
      * Creates an empty log.
      *
-     * @param told called after each commit
+     * @param onCommit called after each commit
      */
-    SimLog(SimScheduler scheduler, CommittedLogModel model, Flaw flaw, Runnable told) {
+    SimLog(SimScheduler scheduler, CommittedLogModel model, Flaw flaw, Runnable onCommit) {
         this.scheduler = scheduler;
         this.model = model;
         this.flaw = flaw;
-        this.told = told;
+        this.onCommit = onCommit;
         this.commits = new FifoDelivery(scheduler);
     }
 
@@ -70,7 +70,7 @@ final class SimLog {
             comeLate(from, entry);
             return;
         }
-        appended.add(new Appended(entry, inDoubt, !unheard));
+        appended.add(new Appended(entry, inDoubt, !dropsLeaderMessages));
         if (scheduler.chance(0.03)) {
             fail(inDoubt);
         }
@@ -104,7 +104,7 @@ final class SimLog {
     private void commit(LogEntry entry) {
         committed.add(entry);
         model.committed(entry, committed.size());
-        told.run();
+        onCommit.run();
     }
 
     /**
@@ -118,7 +118,7 @@ final class SimLog {
     /** Stops the leader's messages, so that everything it appends from now on is lost. */
     void dropMessagesFromLeader() {
         stuck = true;
-        unheard = true;
+        dropsLeaderMessages = true;
     }
 
     /** Changes the leader to another process, to the same one again, or to none. */
@@ -137,7 +137,7 @@ final class SimLog {
         appended.clear();
         commits = new FifoDelivery(scheduler);
         stuck = false;
-        unheard = false;
+        dropsLeaderMessages = false;
         leader = next;
         if (before != null) {
             before.deposed(committed.size());

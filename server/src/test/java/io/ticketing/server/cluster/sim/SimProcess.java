@@ -39,7 +39,7 @@ final class SimProcess {
     private final FifoDelivery raftEvents;
     private boolean pumping;
     private boolean leads;
-    private long hearsUpTo = Long.MAX_VALUE;
+    private long receivesUpTo = Long.MAX_VALUE;
     /**
      * The last log index that this node applies before it learns that it was deposed. Sometimes the simulation lets it
      * apply later entries first.
@@ -47,8 +47,8 @@ final class SimProcess {
     private long knowsUpTo = Long.MAX_VALUE;
 
     private long readyAt = Long.MAX_VALUE;
-    private boolean saidElected;
-    private boolean saidReady;
+    private boolean electedReported;
+    private boolean readyReported;
 
     SimProcess(int slot, SimScheduler scheduler, SimLog log, CommittedLogModel model, Flaw flaw) {
         this.slot = slot;
@@ -75,7 +75,7 @@ final class SimProcess {
     /** Blocks messages from the other nodes. The node gets the entries that they commit after the network heals. */
     void cutIncoming() {
         fromPeers.cut();
-        hearsUpTo = Math.min(hearsUpTo, log.lastIndex());
+        receivesUpTo = Math.min(receivesUpTo, log.lastIndex());
         if (log.leader() == this) {
             log.dropRepliesToLeader();
         }
@@ -104,7 +104,7 @@ final class SimProcess {
 
     void heal() {
         toPeers.heal();
-        hearsUpTo = Long.MAX_VALUE;
+        receivesUpTo = Long.MAX_VALUE;
         fromPeers.heal();
         fromClients.heal();
         toClients.heal();
@@ -123,7 +123,7 @@ final class SimProcess {
     }
 
     private long canApplyUpTo() {
-        return Math.min(log.lastIndex(), Math.min(knowsUpTo, hearsUpTo));
+        return Math.min(log.lastIndex(), Math.min(knowsUpTo, receivesUpTo));
     }
 
     /** Applies the committed entries one by one, each after a short delay. */
@@ -158,7 +158,7 @@ final class SimProcess {
         if (flaw != Flaw.ANSWERS_BEFORE_COMMIT || entry instanceof LogEntry.Takeover) {
             loop.execute(() -> loop.applied(entry, index, counted));
         }
-        sayReady();
+        reportReady();
     }
 
     private static LogEntry throughBytes(LogEntry entry) {
@@ -203,18 +203,18 @@ final class SimProcess {
         }
         leads = true;
         readyAt = index;
-        thread.later(0, this::sayElected);
-        thread.later(0, this::sayReady);
+        thread.later(0, this::reportElected);
+        thread.later(0, this::reportReady);
     }
 
-    private void sayElected() {
-        saidElected = true;
+    private void reportElected() {
+        electedReported = true;
         loop.execute(loop::elected);
     }
 
-    private void sayReady() {
-        if (leads && !saidReady && applied() >= readyAt) {
-            saidReady = true;
+    private void reportReady() {
+        if (leads && !readyReported && applied() >= readyAt) {
+            readyReported = true;
             loop.execute(loop::leaderReady);
         }
     }
@@ -231,23 +231,23 @@ final class SimProcess {
             return;
         }
         knowsUpTo = Long.MAX_VALUE;
-        if (saidReady) {
-            saidReady = false;
+        if (readyReported) {
+            readyReported = false;
             loop.execute(loop::notLeader);
-        } else if (saidElected) {
+        } else if (electedReported) {
             loop.execute(() -> loop.leaderChanged(-1));
         }
-        saidElected = false;
+        electedReported = false;
         pump();
     }
 
     /** Tells the process who the leader is. The leader itself already knows. */
-    void hear(int leaderSlot) {
+    void notifyOfLeader(int leaderSlot) {
         raftEvents.in(
                 scheduler.between(0, 300 * SimScheduler.MILLI),
                 () -> fromPeers.pass(() -> thread.later(0, () -> {
-                    if (!saidReady && leaderSlot != slot) {
-                        saidElected = false;
+                    if (!readyReported && leaderSlot != slot) {
+                        electedReported = false;
                         loop.execute(() -> loop.leaderChanged(leaderSlot));
                     }
                 })));

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * determines everything.
  */
 final class Simulation {
-    private static final long TROUBLE = 8 * SimScheduler.SECOND;
+    private static final long FAULT_PHASE = 8 * SimScheduler.SECOND;
     /**
      * The length of the fault-free phase at the end of a run. It is longer than any wait or lease, and than the time
      * that a former leader waits for the outcome of its proposals.
@@ -59,9 +59,9 @@ final class Simulation {
 
     /** Runs the simulation, and throws an {@link AssertionError} if an invariant is violated. */
     BoundedHistory run() {
-        scheduler.runUntil(TROUBLE);
+        scheduler.runUntil(FAULT_PHASE);
         cluster.stopFaults();
-        scheduler.runUntil(TROUBLE + RECOVERY);
+        scheduler.runUntil(FAULT_PHASE + RECOVERY);
         clients.forEach(SimClient::isAnswered);
         cluster.isSettled();
         checkHistory();
@@ -74,8 +74,8 @@ final class Simulation {
     }
 
     /** Returns the kinds of fault that affected the nodes. */
-    Set<SimFault> troubles() {
-        return cluster.troubles();
+    Set<SimFault> injectedFaults() {
+        return cluster.injectedFaults();
     }
 
     /**
@@ -84,7 +84,7 @@ final class Simulation {
      */
     Verdict verdictOfClients() {
         try {
-            scheduler.runUntil(TROUBLE);
+            scheduler.runUntil(FAULT_PHASE);
         } catch (IllegalStateException broken) {
             // The requests that were answered so far are still a valid history to check.
         }

@@ -31,7 +31,7 @@ final class AppendEntriesHandlerTest {
     }
 
     @Test
-    void whatFollowsAKnownEntryIsLeftAsItIs() {
+    void aRequestWithAPreviousEntryIsUnchanged() {
         AppendEntriesRequestProto next =
                 LEADER_AT_7.clone().setPreviousLog(TermIndexProto.newBuilder()).build();
 

@@ -27,12 +27,12 @@ class MessageFramingTest {
     }
 
     @Test
-    void whatIsWrittenIsRead() throws Exception {
+    void aMessageRoundTrips() throws Exception {
         assertThat(RequestVoteRequestProto.parseFrom(read(written()))).isEqualTo(MESSAGE);
     }
 
     @Test
-    void aConnectionThatEndsWithinAMessageIsAnEnd() throws Exception {
+    void aTruncatedMessageIsAnEndOfStream() throws Exception {
         byte[] whole = written();
         for (int length = 0; length < whole.length; length++) {
             byte[] cut = Arrays.copyOf(whole, length);
@@ -41,7 +41,7 @@ class MessageFramingTest {
     }
 
     @Test
-    void whatIsNoMessageIsToldBeforeAnythingIsKeptForIt() {
+    void anInvalidLengthIsRejectedBeforeMemoryIsAllocated() {
         assertThatThrownBy(() -> read("GET / HTTP/1.1\r\n".getBytes(StandardCharsets.US_ASCII)))
                 .isInstanceOfSatisfying(UnexpectedProtocolException.class, other -> assertThat(other.isTls())
                         .isFalse());

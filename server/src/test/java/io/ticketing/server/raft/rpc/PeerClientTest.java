@@ -164,7 +164,7 @@ class PeerClientTest {
     }
 
     @Test
-    void whatThePeerCouldNotDoIsToldInItsWords() {
+    void anErrorReplyIsThrownWithThePeersMessage() {
         var _ = answering(
                 1,
                 RaftNettyServerReplyProto.newBuilder()
@@ -178,7 +178,7 @@ class PeerClientTest {
     }
 
     @Test
-    void whoWaitsForAnAnswerWaitsNoMoreWhenTheNodeStops() throws Exception {
+    void closingTheClientEndsTheWaitForAReply() throws Exception {
         CompletableFuture<Void> silence = silent();
         CompletableFuture<Void> asking = CompletableFuture.runAsync(
                 () -> {

@@ -68,7 +68,7 @@ class RaftPortServerTest {
     }
 
     @Test
-    void whoSpeaksSomethingElseIsTurnedAwayAndWhoIsSilentOrLeavesIsNot() throws IOException {
+    void onlyAnotherProtocolCountsAsARefusalNotSilenceOrADisconnect() throws IOException {
         server.close();
         open(100);
         try (Socket silent = connected()) {
@@ -85,7 +85,7 @@ class RaftPortServerTest {
     }
 
     @Test
-    void afterAPeerThatGotNoThreadTheNextIsHeard() throws IOException {
+    void afterAPeerThatGotNoThreadTheNextIsServed() throws IOException {
         isOutOfThreads.set(true);
         try (Socket first = connected();
                 Socket next = connected()) {

@@ -12,19 +12,19 @@ final class SocketRpcTest {
     private static final int PART = SocketRpc.PART_BYTES;
 
     @Test
-    void aLongRunOfEntriesIsCutToAPartAndKeepsAllElse() {
+    void aLargeAppendIsTrimmedAndKeepsItsOtherFields() {
         int bytes = PART * 2 / 5;
 
         assertThat(SocketRpc.firstPartOf(entriesOf(bytes, bytes, bytes, 1))).isEqualTo(entriesOf(bytes, bytes));
     }
 
     @Test
-    void anEntryThatIsLargerThanAPartGoesAlone() {
+    void anEntryAboveTheSizeLimitIsSentAlone() {
         assertThat(SocketRpc.firstPartOf(entriesOf(2 * PART, 1))).isEqualTo(entriesOf(2 * PART));
     }
 
     @Test
-    void aShortRunIsNotCopied() {
+    void aSmallAppendIsNotCopied() {
         AppendEntriesRequestProto few = entriesOf(100, 100);
 
         assertThat(SocketRpc.firstPartOf(few)).isSameAs(few);

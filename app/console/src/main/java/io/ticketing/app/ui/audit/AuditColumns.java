@@ -16,12 +16,12 @@ public final class AuditColumns extends Columns<AuditRow> {
     public AuditColumns() {
         field("time", row -> time(row.asked().time()))
                 .shown("time", 200, (row, _) -> localTime(row.asked().time()));
-        field("operator", asked(AuditLine::operator)).shown("operator", 90);
-        field("profile", asked(AuditLine::profile)).shown("profile", 120);
-        field("node", asked(AuditLine::node)).shown("node", 130);
-        field("action", asked(AuditLine::action)).shown("action", 100, (row, _) -> texts().ofStored(
+        field("operator", requestCell(AuditLine::operator)).shown("operator", 90);
+        field("profile", requestCell(AuditLine::profile)).shown("profile", 120);
+        field("node", requestCell(AuditLine::node)).shown("node", 130);
+        field("action", requestCell(AuditLine::action)).shown("action", 100, (row, _) -> texts().ofStored(
                         "stored.", row.asked().action()));
-        field("key", asked(AuditLine::key)).shown("key", 160);
+        field("key", requestCell(AuditLine::key)).shown("key", 160);
         field(
                 "otherKeys",
                 row -> row.asked().otherKeys().isEmpty()
@@ -33,7 +33,7 @@ public final class AuditColumns extends Columns<AuditRow> {
         field("tokenAfter", row -> token(row.last().tokenAfter()))
                 .shown("after", 110)
                 .neverCut();
-        field("reason", asked(AuditLine::reason)).shown("reason", 160);
+        field("reason", requestCell(AuditLine::reason)).shown("reason", 160);
         field(
                         "outcome",
                         row -> Cell.text(
@@ -54,7 +54,7 @@ public final class AuditColumns extends Columns<AuditRow> {
         return time(text) instanceof Cell.Time(long millis) ? Formats.dateTime(Instant.ofEpochMilli(millis)) : text;
     }
 
-    private static Function<AuditRow, Cell> asked(Function<AuditLine, String> value) {
+    private static Function<AuditRow, Cell> requestCell(Function<AuditLine, String> value) {
         return row -> Cell.text(value.apply(row.asked()));
     }
 

@@ -29,9 +29,9 @@ final class BlockerColumns extends Columns<BlockerRow> {
                         (row, _) -> row.isConvoyHolder()
                                 ? Cell.NOTHING
                                 : Cell.text(row.snapshot().name(lookup)))
-                .shown("WHO", 256, (row, _) -> who(row))
+                .shown("WHO", 256, (row, _) -> displayName(row))
                 .styled("who-cell")
-                .withTooltip(this::who);
+                .withTooltip(this::displayName);
         listed(
                 "owner",
                 (row, _) -> row.isConvoyHolder()
@@ -43,7 +43,7 @@ final class BlockerColumns extends Columns<BlockerRow> {
         field("waiting", row -> new Cell.Whole(row.waiting()))
                 .shown("DIRECT", 76)
                 .alignedRight();
-        ofBlocker("waitingBehind", blocker -> new Cell.Whole(blocker.indirect()))
+        blockerColumn("waitingBehind", blocker -> new Cell.Whole(blocker.indirect()))
                 .shown(
                         "INDIRECT",
                         84,
@@ -62,30 +62,30 @@ final class BlockerColumns extends Columns<BlockerRow> {
                                 ? ""
                                 : Formats.clockTime(shown.get().wallMillisAt(row.sinceNanos())))
                 .alignedRight();
-        ofBlocker("growing", blocker -> new Cell.Flag(blocker.isGrowing()))
+        blockerColumn("growing", blocker -> new Cell.Flag(blocker.isGrowing()))
                 .shown(
                         "TREND",
                         96,
                         (row, _) -> row.isRoot() && row.blocker().isGrowing() ? texts().text("growing") : "");
-        ofHolder(
+        holderColumn(
                         "presence",
                         blocker -> new Cell.Text(blocker.holder().presence().name()))
                 .shown("PRESENCE", 104, (row, _) -> presence("presence.", row))
                 .withTooltip(row -> presence("presence.hint.", row));
-        ofHolder("heldKeys", blocker -> new Cell.Whole(blocker.heldKeys()));
-        ofBlocker("turns", blocker -> blocker.convoy()
+        holderColumn("heldKeys", blocker -> new Cell.Whole(blocker.heldKeys()));
+        blockerColumn("turns", blocker -> blocker.convoy()
                 .<Cell>map(convoy -> new Cell.Whole(convoy.turns()))
                 .orElse(Cell.NOTHING));
-        ofBlocker("meanTurnMillis", blocker -> blocker.convoy()
+        blockerColumn("meanTurnMillis", blocker -> blocker.convoy()
                 .<Cell>map(convoy -> new Cell.Span(convoy.meanTurnNanos()))
                 .orElse(Cell.NOTHING));
     }
 
-    private Column<BlockerRow> ofBlocker(String name, Function<Blocker, Cell> value) {
+    private Column<BlockerRow> blockerColumn(String name, Function<Blocker, Cell> value) {
         return field(name, row -> row.isRoot() ? value.apply(row.blocker()) : Cell.NOTHING);
     }
 
-    private Column<BlockerRow> ofHolder(String name, Function<Blocker, Cell> value) {
+    private Column<BlockerRow> holderColumn(String name, Function<Blocker, Cell> value) {
         return field(name, row -> row.isHolder() ? value.apply(row.blocker()) : Cell.NOTHING);
     }
 
@@ -93,7 +93,7 @@ final class BlockerColumns extends Columns<BlockerRow> {
         return field(name, (row, now) -> row.kind() == BlockerRow.Kind.UNLISTED ? Cell.NOTHING : value.apply(row, now));
     }
 
-    private String who(BlockerRow row) {
+    private String displayName(BlockerRow row) {
         return switch (row.kind()) {
             case HOLDER, VICTIM -> row.snapshot().name(lookup);
             case CONVOY, KEY -> lookup.key(row.key());

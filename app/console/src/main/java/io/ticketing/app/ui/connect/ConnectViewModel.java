@@ -83,7 +83,7 @@ public final class ConnectViewModel {
 
     /** A connection attempt in progress. */
     private record Attempt(Profile profile, Target target, Tokens typed) {
-        TokenStorage place() {
+        TokenStorage tokenStorage() {
             return profile.tokens();
         }
     }
@@ -241,8 +241,9 @@ public final class ConnectViewModel {
 
     private void begin(Attempt next) {
         attempt = next;
-        boolean isEnough = next.place() != TokenStorage.FILE && next.typed().isBoth();
-        if (next.place().isStored() && !isEnough) {
+        boolean isEnough =
+                next.tokenStorage() != TokenStorage.FILE && next.typed().isBoth();
+        if (next.tokenStorage().isStored() && !isEnough) {
             lookUpTokens(next);
         } else {
             proceed(next, environment);
@@ -252,7 +253,9 @@ public final class ConnectViewModel {
     private void lookUpTokens(Attempt now) {
         prompt.set(new Prompt.LookingUpTokens(now.target().name()));
         whileCurrent(
-                now, () -> tokenStore.find(now.place(), now.profile().client()), found -> onLookupResult(now, found));
+                now,
+                () -> tokenStore.find(now.tokenStorage(), now.profile().client()),
+                found -> onLookupResult(now, found));
     }
 
     @SuppressWarnings("ReferenceEquality")
@@ -291,14 +294,14 @@ public final class ConnectViewModel {
 
     private void proceed(Attempt now, Tokens known) {
         Tokens all = known.overriddenBy(now.typed());
-        if (now.place() != TokenStorage.NONE && all.isNone()) {
+        if (now.tokenStorage() != TokenStorage.NONE && all.isNone()) {
             attempt = null;
             prompt.set(new Prompt.TokensWanted(now.profile()));
             return;
         }
         cancel();
         intents.accept(new Intent.Connect(now.target().with(all)));
-        storeTokens(now.place(), now.profile().client(), now.typed());
+        storeTokens(now.tokenStorage(), now.profile().client(), now.typed());
     }
 
     private void storeTokens(TokenStorage storage, String server, Tokens typed) {

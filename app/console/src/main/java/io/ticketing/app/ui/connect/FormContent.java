@@ -25,7 +25,7 @@ final class FormContent {
     private FormContent() {}
 
     static Profile of(Profile saved) {
-        ConnectionSettings settings = saved.settings();
+        ConnectionSettings settings = saved.access();
         return new Profile(
                 saved.name().equals(saved.client()) ? "" : saved.name(),
                 saved.folder(),
@@ -42,7 +42,7 @@ final class FormContent {
 
     /** Returns a copy of the form in which the field for the observer (monitoring) address is empty. */
     static Profile withoutObserver(Profile form) {
-        ConnectionSettings settings = form.settings();
+        ConnectionSettings settings = form.access();
         return new Profile(
                 form.name(),
                 form.folder(),
@@ -64,10 +64,10 @@ final class FormContent {
                 typed.orBlank(Profile::folder),
                 new ConnectionSettings(
                         now.client(),
-                        typed.orBlank(form -> form.settings().observer()),
+                        typed.orBlank(form -> form.access().observer()),
                         typed.orBlank(
-                                form -> TlsText.of(TlsText.parse(form.settings().tls()))),
-                        typed.orBlank(form -> form.settings().wire())),
+                                form -> TlsText.of(TlsText.parse(form.access().tls()))),
+                        typed.orBlank(form -> form.access().wire())),
                 typed.orBlank(Profile::marks),
                 typed.orBlank(Profile::tokens),
                 null,

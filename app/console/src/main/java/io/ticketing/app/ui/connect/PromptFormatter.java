@@ -16,7 +16,7 @@ public final class PromptFormatter {
             case Prompt.TokensWanted wanted ->
                 texts.text("prompt.tokens", wanted.server().name());
             case Prompt.ConfirmForget(Profile server) -> texts.text("prompt.forget", server.name(), server.client());
-            case Prompt.PassphraseWanted wanted -> ofPassphrase(wanted);
+            case Prompt.PassphraseWanted wanted -> passphrasePrompt(wanted);
             case Prompt.NotFound notFound ->
                 texts.text(
                         "prompt.notfound", notFound.problem(), notFound.server().name());
@@ -25,7 +25,7 @@ public final class PromptFormatter {
         };
     }
 
-    private String ofPassphrase(Prompt.PassphraseWanted wanted) {
+    private String passphrasePrompt(Prompt.PassphraseWanted wanted) {
         return wanted.problem()
                 .map(problem -> texts.text("prompt.closed", problem))
                 .orElseGet(() -> texts.text(wanted.isNew() ? "prompt.passphrase.new" : "prompt.passphrase"));

@@ -242,11 +242,11 @@ final class ServerFields extends GridPane {
     void show(Profile saved) {
         Profile content = FormContent.of(saved);
         address.setText(content.client());
-        observer.setText(content.settings().observer());
+        observer.setText(content.access().observer());
         name.setText(content.name());
         folder.setText(content.folder());
-        tls.show(TlsText.parse(content.settings().tls()));
-        wire.setValue(content.settings()
+        tls.show(TlsText.parse(content.access().tls()));
+        wire.setValue(content.access()
                 .wireVersion()
                 .map(version -> Wire.valueOf(version.name()))
                 .orElse(Wire.DETECT));

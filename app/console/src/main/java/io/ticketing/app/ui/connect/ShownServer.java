@@ -117,7 +117,7 @@ final class ShownServer {
      */
     private boolean hasObserverOfAnother(Profile form) {
         Profile before = filled;
-        String observer = form.settings().observer();
+        String observer = form.access().observer();
         if (before == null
                 || observer.isBlank()
                 || before.hasAnyOf(new ConnectForm(form.client(), "", "").addresses())) {

@@ -45,7 +45,7 @@ public final class DetailsViewModel {
             return Optional.empty();
         }
         return Optional.of(keys.row(selected)
-                .map(row -> ofRow(row, nowNanos))
+                .map(row -> detailsOf(row, nowNanos))
                 .orElseGet(() -> new KeyDetails(selected, null, KeyStatus.RELEASED, events.lastOf(selected))));
     }
 
@@ -68,7 +68,7 @@ public final class DetailsViewModel {
         return newest.query().selected().equals(Optional.of(key)) ? newest.queue() : Series.NONE;
     }
 
-    private KeyDetails ofRow(KeyRow row, long nowNanos) {
+    private KeyDetails detailsOf(KeyRow row, long nowNanos) {
         return new KeyDetails(row.key(), row.state(), row.status(nowNanos), events.lastOf(row.key()));
     }
 }

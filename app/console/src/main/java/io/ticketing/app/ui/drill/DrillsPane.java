@@ -62,7 +62,7 @@ public final class DrillsPane extends BorderPane implements View {
     }
 
     private boolean isAlarming(DrillRecord kept) {
-        return kept.result().soundness() == DrillVerdict.WRONG
+        return kept.result().verdict() == DrillVerdict.WRONG
                 || kept.regressedFrom(model.results()).isPresent();
     }
 

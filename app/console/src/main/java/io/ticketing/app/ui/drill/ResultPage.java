@@ -102,7 +102,7 @@ final class ResultPage extends ScrollPane {
                 usual.isEmpty()
                         ? ""
                         : texts.text("regression", DrillReportFormatter.LOCALIZED.millis(usual.getAsDouble())));
-        details.getChildren().setAll(verdict(result.soundness()));
+        details.getChildren().setAll(verdict(result.verdict()));
         result.violations().forEach(violation -> details.getChildren().add(violation(violation)));
         details.getChildren()
                 .addAll(

@@ -98,7 +98,7 @@ public final class ExportDialog {
         dialog.setTitle(texts.text("title"));
         GridPane grid = new GridPane();
         grid.getStyleClass().add("form-grid");
-        add(grid, "what", what());
+        add(grid, "what", contentChoice());
         add(grid, "format", formats());
         add(grid, "file", file());
         Label zone = Labels.of(texts.text("zone", ZoneId.systemDefault().getId()), "hint");
@@ -141,7 +141,7 @@ public final class ExportDialog {
         grid.addRow(grid.getRowCount(), Labels.forControl(texts.text(name), control), control);
     }
 
-    private Node what() {
+    private Node contentChoice() {
         ComboBox<Exportable> box = Inputs.list(
                 "export-what", model.offers(), model.offers().getFirst(), offer -> texts.text("what." + offer.id()));
         box.valueProperty().bindBidirectional(model.chosenProperty());

@@ -270,7 +270,7 @@ final class IncidentPage {
                     texts.text("audit"),
                     new AuditColumns(),
                     AuditRow.of(file.read().lines()).stream()
-                            .filter(row -> isOfIncident(row.asked()))
+                            .filter(row -> belongsToIncident(row.asked()))
                             .toList());
         } catch (IOException unreadable) {
             html.text("h2", texts.text("audit"));
@@ -282,12 +282,12 @@ final class IncidentPage {
      * Returns whether an audit line is from the last hour and about this server. The page is shared with other people,
      * who must not learn what was done on other servers.
      */
-    private boolean isOfIncident(AuditLine line) {
+    private boolean belongsToIncident(AuditLine line) {
         try {
             Instant time = Instant.parse(line.time()).truncatedTo(ChronoUnit.SECONDS);
             return !time.isAfter(incident.moment())
                     && time.isAfter(incident.moment().minus(1, ChronoUnit.HOURS))
-                    && isOfServer(line);
+                    && belongsToServer(line);
         } catch (DateTimeException editedByHand) {
             return false;
         }
@@ -297,7 +297,7 @@ final class IncidentPage {
      * Returns whether an audit line is about this server. It compares the node's address or, for a request that was
      * made while disconnected and so has no node, the name of the saved server.
      */
-    private boolean isOfServer(AuditLine line) {
+    private boolean belongsToServer(AuditLine line) {
         return line.node().isEmpty()
                 ? line.profile().equals(incident.server().name())
                 : Stream.concat(incident.server().clients().stream(), snapshot.state().clientAddresses().stream())

@@ -190,8 +190,8 @@ public final class KeysView extends BorderPane {
                         selectAllItem(),
                         new SeparatorMenuItem(),
                         copyItem("copy.key", row -> KeyText.forField(row.key())),
-                        copyItem("copy.token", row -> ofHolder(row, ObservedHolder::fencingToken)),
-                        copyItem("copy.owner", row -> ofHolder(row, ObservedHolder::owner)));
+                        copyItem("copy.token", row -> holderNumber(row, ObservedHolder::fencingToken)),
+                        copyItem("copy.owner", row -> holderNumber(row, ObservedHolder::owner)));
         return menu;
     }
 
@@ -226,7 +226,7 @@ public final class KeysView extends BorderPane {
         return item;
     }
 
-    private static String ofHolder(KeyRow row, Function<ObservedHolder, Long> value) {
+    private static String holderNumber(KeyRow row, Function<ObservedHolder, Long> value) {
         ObservedHolder holder = row.holder();
         return holder == null ? "" : Formats.unsigned(value.apply(holder));
     }

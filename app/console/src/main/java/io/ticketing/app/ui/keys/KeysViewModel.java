@@ -80,7 +80,7 @@ public final class KeysViewModel {
     /**
      * Whether no row keeps its position in the next order, because the operator chose another order or another server.
      */
-    private boolean startsAfresh;
+    private boolean ordersFromScratch;
 
     private long orderedNanos;
 
@@ -112,7 +112,7 @@ public final class KeysViewModel {
         this.examinedNanos = orderedNanos;
         filter.addListener((_, _, _) -> {
             marked.clear();
-            orderAfresh();
+            orderFromScratch();
         });
         scope.addListener((_, _, _) -> marked.clear());
         selectedKey.addListener((_, _, key) -> {
@@ -184,7 +184,7 @@ public final class KeysViewModel {
         selectsFirstOfScope = true;
         scope.set(new KeyScope(title, keys));
         filter.set(KeyFilter.NONE);
-        orderAfresh();
+        orderFromScratch();
     }
 
     /** Shows all keys again, with the filter that was set before {@link #showOnly}. */
@@ -193,7 +193,7 @@ public final class KeysViewModel {
             selectsFirstOfScope = false;
             scope.set(null);
             filter.set(filterBeforeScope);
-            orderAfresh();
+            orderFromScratch();
         }
     }
 
@@ -353,7 +353,7 @@ public final class KeysViewModel {
     public void leaveServer() {
         selectedKey.set(null);
         leaveScope();
-        startsAfresh = true;
+        ordersFromScratch = true;
         structureChanged = true;
     }
 
@@ -370,11 +370,11 @@ public final class KeysViewModel {
         sortColumn = column;
         isNewColumn = true;
         ascending = isAscending;
-        orderAfresh();
+        orderFromScratch();
     }
 
-    private void orderAfresh() {
-        startsAfresh = true;
+    private void orderFromScratch() {
+        ordersFromScratch = true;
         orderNow();
     }
 
@@ -391,7 +391,7 @@ public final class KeysViewModel {
         long since = clocks.paceNanos() - orderedNanos;
         boolean structureDue = structureChanged && since >= STRUCTURE_EVERY_NANOS;
         boolean valuesDue = isOnScreen && valuesChanged && since >= RESORT_EVERY_NANOS;
-        boolean hasRested = startsAfresh || since >= total.get() * PAUSE_NANOS_PER_ROW;
+        boolean hasRested = ordersFromScratch || since >= total.get() * PAUSE_NANOS_PER_ROW;
         if ((structureDue || valuesDue) && hasRested) {
             orderNow();
         }
@@ -411,8 +411,8 @@ public final class KeysViewModel {
         isNewColumn = false;
         Optional<Supplier<Predicate<KeyRow>>> wanted = isNarrowed() ? Optional.of(passes()) : Optional.empty();
         long now = clocks.shownNanos();
-        boolean isAfresh = startsAfresh;
-        startsAfresh = false;
+        boolean isAfresh = ordersFromScratch;
+        ordersFromScratch = false;
         Comparator<ReportedKey> byColumn = sortColumn.equals(CONTENDED_FIRST)
                 ? (one, other) -> Boolean.compare(one.waiters() == 0, other.waiters() == 0)
                 : KeyColumns.ALL.get(sortColumn).order(ascending, now);
@@ -438,7 +438,7 @@ public final class KeysViewModel {
         // Rows that were held in place must move once they are no longer held, even on an idle server.
         valuesChanged |= !shown.hasOrder(order);
         ordering = false;
-        if (startsAfresh) {
+        if (ordersFromScratch) {
             // The filter or the set of keys to show changed while the worker was busy, so this order is already out of
             // date.
             orderNow();

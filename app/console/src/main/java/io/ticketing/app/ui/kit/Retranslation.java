@@ -32,7 +32,7 @@ import javafx.util.StringConverter;
  * that contain values in {@link #onLanguageChange}.
  */
 public final class Retranslation {
-    private static final Object AGAIN = new Object();
+    private static final Object RETRANSLATE_KEY = new Object();
     /** The property key under which JavaFX stores a tooltip that was installed on a node that is not a control. */
     private static final String INSTALLED_TOOLTIP = "javafx.scene.control.Tooltip";
 
@@ -40,14 +40,14 @@ public final class Retranslation {
 
     /** Runs {@code again} after each change of language, for as long as the node is part of the console. */
     public static void onLanguageChange(Node node, Runnable again) {
-        Object before = node.getProperties().get(AGAIN);
+        Object before = node.getProperties().get(RETRANSLATE_KEY);
         Runnable both = before instanceof Runnable first
                 ? () -> {
                     first.run();
                     again.run();
                 }
                 : again;
-        node.getProperties().put(AGAIN, both);
+        node.getProperties().put(RETRANSLATE_KEY, both);
     }
 
     /** Binds a text so that it is rebuilt whenever one of the values or the language changes. */
@@ -66,12 +66,12 @@ public final class Retranslation {
         translate(
                 node.accessibleTextProperty(), node.accessibleHelpProperty(), node.accessibleRoleDescriptionProperty());
         if (node instanceof Control control) {
-            ofControl(control);
+            translateControl(control);
         }
         if (node.getProperties().get(INSTALLED_TOOLTIP) instanceof Tooltip tooltip) {
             translate(tooltip.textProperty());
         }
-        if (node.getProperties().get(AGAIN) instanceof Runnable again) {
+        if (node.getProperties().get(RETRANSLATE_KEY) instanceof Runnable again) {
             again.run();
         }
     }
@@ -85,41 +85,41 @@ public final class Retranslation {
         }
     }
 
-    private static void ofControl(Control control) {
+    private static void translateControl(Control control) {
         if (control.getTooltip() != null) {
             translate(control.getTooltip().textProperty());
         }
         if (control.getContextMenu() != null) {
-            ofItems(control.getContextMenu().getItems());
+            translateMenuItems(control.getContextMenu().getItems());
         }
         switch (control) {
             case MenuButton button -> {
                 translate(button.textProperty());
-                ofItems(button.getItems());
+                translateMenuItems(button.getItems());
             }
             case Labeled labeled -> translate(labeled.textProperty());
             case TextInputControl input -> translate(input.promptTextProperty());
             case TableView<?> table -> {
-                ofColumns(table.getColumns());
+                translateColumns(table.getColumns());
                 table.refresh();
             }
             case ListView<?> list -> list.refresh();
             case TreeView<?> tree -> tree.refresh();
-            case ComboBox<?> box -> ofComboBox(box);
+            case ComboBox<?> box -> translateComboBox(box);
             case TabPane tabs -> tabs.getTabs().forEach(tab -> translate(tab.textProperty()));
             default -> {}
         }
     }
 
-    private static void ofColumns(Collection<? extends TableColumnBase<?, ?>> columns) {
+    private static void translateColumns(Collection<? extends TableColumnBase<?, ?>> columns) {
         for (TableColumnBase<?, ?> column : columns) {
             translate(column.textProperty());
-            ofColumns(column.getColumns());
+            translateColumns(column.getColumns());
         }
     }
 
     /** Resets the converter, which makes the list and the button fetch their texts again. */
-    private static <T> void ofComboBox(ComboBox<T> box) {
+    private static <T> void translateComboBox(ComboBox<T> box) {
         translate(box.promptTextProperty());
         StringConverter<T> converter = box.getConverter();
         if (!box.converterProperty().isBound()) {
@@ -128,11 +128,11 @@ public final class Retranslation {
         }
     }
 
-    private static void ofItems(ObservableList<MenuItem> items) {
+    private static void translateMenuItems(ObservableList<MenuItem> items) {
         for (MenuItem item : items) {
             translate(item.textProperty());
             if (item instanceof Menu menu) {
-                ofItems(menu.getItems());
+                translateMenuItems(menu.getItems());
             }
         }
     }

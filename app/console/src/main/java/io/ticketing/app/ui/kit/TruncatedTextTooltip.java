@@ -18,7 +18,7 @@ public final class TruncatedTextTooltip {
     /** This width fits into a cell's tooltip, including its padding. */
     private static final double WIDTH = LiveCell.HINT_WIDTH - 30;
 
-    private final Label whole = new Label() {
+    private final Label fullTextLabel = new Label() {
         // Computes the height for the wrapped text. A tooltip asks without giving a width, which would yield the height
         // of one line.
         @Override
@@ -36,8 +36,8 @@ public final class TruncatedTextTooltip {
     private Subscription attached = Subscription.EMPTY;
 
     private TruncatedTextTooltip() {
-        whole.setId("whole-text");
-        whole.setWrapText(true);
+        fullTextLabel.setId("whole-text");
+        fullTextLabel.setWrapText(true);
 
         tooltip.setShowDuration(Duration.INDEFINITE);
     }
@@ -53,7 +53,7 @@ public final class TruncatedTextTooltip {
             if (node instanceof Labeled labeled && needsTooltip(labeled)) {
                 attach(node, labeled.getTooltip());
                 // Bind the text, because the rows of a live table move under the pointer.
-                whole.textProperty().bind(labeled.textProperty());
+                fullTextLabel.textProperty().bind(labeled.textProperty());
                 return;
             }
             if (node instanceof DrawingPane drawing) {
@@ -61,7 +61,7 @@ public final class TruncatedTextTooltip {
                         .ifPresentOrElse(
                                 text -> {
                                     attach(drawing, null);
-                                    whole.setText(text);
+                                    fullTextLabel.setText(text);
                                 },
                                 this::detach);
                 return;
@@ -84,7 +84,7 @@ public final class TruncatedTextTooltip {
      */
     private void attach(Node node, @Nullable Tooltip own) {
         Tooltip shown = own == null ? tooltip : own;
-        if (node.equals(pointedAt) && whole.equals(shown.getGraphic())) {
+        if (node.equals(pointedAt) && fullTextLabel.equals(shown.getGraphic())) {
             return;
         }
         detach();
@@ -93,7 +93,7 @@ public final class TruncatedTextTooltip {
             Tooltip.install(node, tooltip);
         }
         shown.setContentDisplay(own == null ? ContentDisplay.GRAPHIC_ONLY : ContentDisplay.TOP);
-        shown.setGraphic(whole);
+        shown.setGraphic(fullTextLabel);
         attached = () -> shown.setGraphic(null);
     }
 
@@ -106,7 +106,7 @@ public final class TruncatedTextTooltip {
             Tooltip.uninstall(pointedAt, tooltip);
         }
         attached.unsubscribe();
-        whole.textProperty().unbind();
+        fullTextLabel.textProperty().unbind();
         pointedAt = null;
     }
 }

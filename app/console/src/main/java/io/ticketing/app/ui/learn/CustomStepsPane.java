@@ -50,13 +50,13 @@ final class CustomStepsPane extends StoryPane {
         disconnect.setOnAction(_ -> take(typed().disconnect()));
 
         request.addListener(_ -> updateEnabled());
-        FlowPane form = new FlowPane(12, 4, whoAndWhat(), values(), timeGoesBy());
+        FlowPane form = new FlowPane(12, 4, actorAndRequestFields(), values(), advanceTimeControls());
         form.getStyleClass().add("scenario-head");
         setTop(form);
         layOut(details());
     }
 
-    private Node whoAndWhat() {
+    private Node actorAndRequestFields() {
         ComboBox<Request> requests =
                 Inputs.list("own-request", List.of(Request.values()), Request.ACQUIRE, one -> texts.text("own." + one));
         requests.setAccessibleText(texts.text("part.request"));
@@ -91,7 +91,7 @@ final class CustomStepsPane extends StoryPane {
         return Panes.row(4, Labels.forControl(texts.text(name), field), field);
     }
 
-    private Node timeGoesBy() {
+    private Node advanceTimeControls() {
         times.getChildren().add(new Label(texts.text("own.time")));
         LongStream.of(1, 5, 30).forEach(seconds -> {
             Button pass = Buttons.of(

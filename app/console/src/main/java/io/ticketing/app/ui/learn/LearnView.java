@@ -49,7 +49,7 @@ public final class LearnView extends BorderPane implements View {
     private final Executor worker;
     private final Executor fx;
     private final LongSupplier nanoTime;
-    private final BooleanSupplier isStill;
+    private final BooleanSupplier isMotionReduced;
 
     enum Mode {
         LESSONS,
@@ -66,15 +66,19 @@ public final class LearnView extends BorderPane implements View {
      * @param worker reads and writes files
      * @param fx runs tasks on the JavaFX thread
      * @param nanoTime the real clock, which keeps running while a recording is paused
-     * @param isStill returns whether animations are turned off
+     * @param isMotionReduced returns whether animations are turned off
      */
     public LearnView(
-            EventsViewModel events, Executor worker, Executor fx, LongSupplier nanoTime, BooleanSupplier isStill) {
+            EventsViewModel events,
+            Executor worker,
+            Executor fx,
+            LongSupplier nanoTime,
+            BooleanSupplier isMotionReduced) {
         this.live = new MatrixView(events);
         this.worker = worker;
         this.fx = fx;
         this.nanoTime = nanoTime;
-        this.isStill = isStill;
+        this.isMotionReduced = isMotionReduced;
         parts.put(Mode.LIVE, live);
         getStyleClass().add("learn-view");
         setMinSize(0, 0);
@@ -98,17 +102,17 @@ public final class LearnView extends BorderPane implements View {
     }
 
     private void showMode() {
-        Node part = parts.computeIfAbsent(mode.get(), this::make);
+        Node part = parts.computeIfAbsent(mode.get(), this::createPart);
         live.setVisible(part.equals(live));
         middle.getChildren().setAll(live.isVisible() ? List.of(live) : List.of(live, part));
     }
 
-    private Node make(Mode part) {
+    private Node createPart(Mode part) {
         return switch (part) {
-            case LESSONS -> new ScenarioPane(new ScenarioCatalog(ScenarioFiles.lessons(), worker, fx), isStill);
+            case LESSONS -> new ScenarioPane(new ScenarioCatalog(ScenarioFiles.lessons(), worker, fx), isMotionReduced);
             case SCENARIOS ->
-                new ScenarioPane(new ScenarioCatalog(ScenarioFiles.ofSpecification(), worker, fx), isStill);
-            case OWN -> new CustomStepsPane(isStill);
+                new ScenarioPane(new ScenarioCatalog(ScenarioFiles.ofSpecification(), worker, fx), isMotionReduced);
+            case OWN -> new CustomStepsPane(isMotionReduced);
             case CLASS -> new ClassroomView(fx, nanoTime, ClassroomServer::networkHosts);
             case LIVE -> live;
         };

@@ -61,7 +61,7 @@ final class LiveExchanges {
 
     Exchange explain(ReportedEvent event, MatrixRow row, @Nullable ReportedEvent request) {
         KeySet keys = new KeySet(event.keys());
-        Optional<SentRequest> asked = Optional.ofNullable(request).map(seen -> asked(seen, keys));
+        Optional<SentRequest> asked = Optional.ofNullable(request).map(seen -> toSentRequest(seen, keys));
         Optional<StepEffect> answered = outcomeOf(event).map(outcome -> effect(event, row, outcome, keys));
         return new Exchange(
                 row,
@@ -74,7 +74,7 @@ final class LiveExchanges {
                 false);
     }
 
-    private static SentRequest asked(ReportedEvent request, KeySet keys) {
+    private static SentRequest toSentRequest(ReportedEvent request, KeySet keys) {
         return request.kind() == ObservedEvent.Kind.RELEASE_REQUESTED
                 ? new SentRequest.Release(request.address(), 0, keys, request.fencingToken())
                 : new SentRequest.Acquire(

@@ -113,7 +113,7 @@ final class MatrixFormatter {
         }
         List<String> parts = new ArrayList<>(List.of(step(report.step())));
         report.effects().forEach(effect -> parts.add(outcome(effect)));
-        Optional.ofNullable(report.written()).map(this::written).ifPresent(parts::add);
+        Optional.ofNullable(report.written()).map(this::writeResult).ifPresent(parts::add);
         report.mismatch().map(Texts::localized).ifPresent(parts::add);
         return String.join(" → ", parts);
     }
@@ -124,7 +124,7 @@ final class MatrixFormatter {
                 : texts.text("summary", ScenarioTexts.translate(scenario.summary()));
     }
 
-    String written(WriteResult write) {
+    String writeResult(WriteResult write) {
         String fenced = write.isAccepted() ? "write.accepted" : "write.rejected";
         return texts.text(
                 write.step().fencing() ? fenced : "write.unchecked",

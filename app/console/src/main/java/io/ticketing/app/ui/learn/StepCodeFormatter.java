@@ -40,7 +40,7 @@ final class StepCodeFormatter {
             lines.add(comment(
                     written.step().actor(), texts.text(written.isAccepted() ? "code.returns" : "code.refused")));
         }
-        report.effects().forEach(effect -> lines.add(comment(effect.actor(), seen(effect, report))));
+        report.effects().forEach(effect -> lines.add(comment(effect.actor(), outcomeText(effect, report))));
         return lines.isEmpty() ? language.comment(texts.text("code.nothing")) : String.join("\n", lines);
     }
 
@@ -67,7 +67,7 @@ final class StepCodeFormatter {
                 .equals(List.of(StepOutcome.GRANTED));
     }
 
-    private String seen(StepEffect effect, StepReport report) {
+    private String outcomeText(StepEffect effect, StepReport report) {
         return switch (effect.outcome()) {
             case QUEUED -> texts.text("code.blocks");
             case GRANTED -> language.granted(effect.fencingToken());

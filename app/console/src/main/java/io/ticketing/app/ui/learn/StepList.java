@@ -39,7 +39,10 @@ final class StepList extends ScrollPane {
                 .forEach(effect -> add(formatter.outcome(effect), "scenario-outcome", styleOf(effect.outcome())));
         WriteResult written = report.written();
         if (written != null) {
-            add(formatter.written(written), "scenario-outcome", written.isStale() ? "outcome-failed" : "outcome-done");
+            add(
+                    formatter.writeResult(written),
+                    "scenario-outcome",
+                    written.isStale() ? "outcome-failed" : "outcome-done");
         }
         report.mismatch()
                 .ifPresent(

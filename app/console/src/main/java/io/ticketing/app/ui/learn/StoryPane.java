@@ -39,7 +39,7 @@ abstract class StoryPane extends BorderPane implements View {
 
     final Texts texts = Texts.forPackageOf(StoryPane.class);
     final ScenarioViewModel model;
-    private final BooleanSupplier isStill;
+    private final BooleanSupplier isMotionReduced;
     private final StagePane stage = new StagePane();
     private final Caption caption;
     private final Label title = Labels.paragraph("", "story-title");
@@ -56,9 +56,9 @@ abstract class StoryPane extends BorderPane implements View {
     private final Button play;
     private long lastTickNanos;
 
-    StoryPane(Scenario first, BooleanSupplier isStill) {
+    StoryPane(Scenario first, BooleanSupplier isMotionReduced) {
         this.model = new ScenarioViewModel(first);
-        this.isStill = isStill;
+        this.isMotionReduced = isMotionReduced;
         this.caption = new Caption(first.isOpen() ? 2 : 4);
         this.play = Buttons.of(
                 "story-play", "", MaterialDesignP.PLAY_PAUSE, () -> act(() -> model.play(!model.isPlaying())));
@@ -167,7 +167,7 @@ abstract class StoryPane extends BorderPane implements View {
             refresh();
         }
         lastTickNanos = nowNanos;
-        stage.show(isStill.getAsBoolean() ? model.stage() : model.movingStage());
+        stage.show(isMotionReduced.getAsBoolean() ? model.stage() : model.movingStage());
     }
 
     /** Updates the controls from the model. */

@@ -24,7 +24,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignA;
 final class LeaderChangesList extends BorderPane {
     private final Texts texts;
     private final NodesViewModel model;
-    private final Label without = new Label("", Icons.of(MaterialDesignA.ALERT, "mark-warning"));
+    private final Label noLeaderWarning = new Label("", Icons.of(MaterialDesignA.ALERT, "mark-warning"));
     private final ListView<LeaderChange> list;
 
     LeaderChangesList(NodesViewModel model, Texts texts) {
@@ -36,18 +36,19 @@ final class LeaderChangesList extends BorderPane {
         list.setCellFactory(_ -> new ChangeCell());
         list.setAccessibleText(texts.text("changes"));
         list.setPlaceholder(Labels.of(texts.text("changes.none"), "muted"));
-        without.setId("leaderless");
-        without.getStyleClass().add("warning-text");
-        without.managedProperty().bind(without.visibleProperty());
-        setTop(Panes.column("filter-bar", 4, Labels.title(texts.text("changes")), without));
+        noLeaderWarning.setId("leaderless");
+        noLeaderWarning.getStyleClass().add("warning-text");
+        noLeaderWarning.managedProperty().bind(noLeaderWarning.visibleProperty());
+        setTop(Panes.column("filter-bar", 4, Labels.title(texts.text("changes")), noLeaderWarning));
         setCenter(list);
     }
 
     /** Updates the time for which there has been no leader. */
     void tick(long nowNanos) {
-        without.setVisible(model.leaderlessSinceNanos().isPresent());
+        noLeaderWarning.setVisible(model.leaderlessSinceNanos().isPresent());
         model.leaderlessSinceNanos()
-                .ifPresent(since -> without.setText(texts.text("without.now", Formats.seconds(nowNanos - since))));
+                .ifPresent(
+                        since -> noLeaderWarning.setText(texts.text("without.now", Formats.seconds(nowNanos - since))));
     }
 
     private String describe(LeaderChange change) {

@@ -22,12 +22,12 @@ final class NodeColumns extends Columns<NodeRow> {
                 118,
                 (row, _) -> NodeCellText.of(
                         row.node().name(), row.node().endpoint().client().toString()));
-        ofFigures("ROLE", 104, (row, _) -> formatter.role(row)).neverCut();
-        ofFigures("LEADER", 104, formatter::leader);
-        ofFigures("INDEX", 110, (row, _) -> formatter.index(row));
-        ofFigures("LAG", 154, (row, _) -> formatter.lag(row));
-        ofFigures("LOAD", 112, (row, _) -> formatter.load(row.node()));
-        ofFigures("NETWORK", 104, (row, _) -> formatter.network(row.node()));
+        statisticsColumn("ROLE", 104, (row, _) -> formatter.role(row)).neverCut();
+        statisticsColumn("LEADER", 104, formatter::leader);
+        statisticsColumn("INDEX", 110, (row, _) -> formatter.index(row));
+        statisticsColumn("LAG", 154, (row, _) -> formatter.lag(row));
+        statisticsColumn("LOAD", 112, (row, _) -> formatter.load(row.node()));
+        statisticsColumn("NETWORK", 104, (row, _) -> formatter.network(row.node()));
         twoLines("LINK", 108, (row, now) -> formatter.link(row.node(), now));
 
         field("node", row -> new Cell.Text(row.node().name()));
@@ -38,21 +38,23 @@ final class NodeColumns extends Columns<NodeRow> {
                 "asOf",
                 (row, now) ->
                         row.node().hasStatistics() ? now.time(row.node().facts().statisticsNanos()) : Cell.NOTHING);
-        field("role", figures(row -> new Cell.Text(role(row))));
+        field("role", ifHasStatistics(row -> new Cell.Text(role(row))));
         field("leads", row -> new Cell.Flag(row.leads()));
-        field("term", figures(row -> new Cell.Unsigned(row.node().term())));
-        field("namesLeader", figures(row -> name(row.node().claimedLeader())));
-        field("commitIndex", figure(NodeFigures::getCommitIndex));
-        field("appliedIndex", figure(NodeFigures::getAppliedIndex));
+        field("term", ifHasStatistics(row -> new Cell.Unsigned(row.node().term())));
+        field("namesLeader", ifHasStatistics(row -> name(row.node().claimedLeader())));
+        field("commitIndex", statisticCell(NodeFigures::getCommitIndex));
+        field("appliedIndex", statisticCell(NodeFigures::getAppliedIndex));
         field("entriesBehind", row -> Cell.whole(row.behind()));
-        field("stateChecksum", figures(row -> Cell.unsigned(figuresOf(row).getStateChecksum())));
+        field(
+                "stateChecksum",
+                ifHasStatistics(row -> Cell.unsigned(figuresOf(row).getStateChecksum())));
         field("stateDiffers", row -> new Cell.Flag(row.differs()));
-        field("keys", figure(NodeFigures::getKeys));
-        field("held", figure(NodeFigures::getHeld));
-        field("waiters", figure(NodeFigures::getWaiters));
-        field("connections", figure(NodeFigures::getConnections));
-        field("uptimeMillis", figure(NodeFigures::getUptimeMillis));
-        field("heapUsedBytes", figure(NodeFigures::getHeapUsedBytes));
+        field("keys", statisticCell(NodeFigures::getKeys));
+        field("held", statisticCell(NodeFigures::getHeld));
+        field("waiters", statisticCell(NodeFigures::getWaiters));
+        field("connections", statisticCell(NodeFigures::getConnections));
+        field("uptimeMillis", statisticCell(NodeFigures::getUptimeMillis));
+        field("heapUsedBytes", statisticCell(NodeFigures::getHeapUsedBytes));
     }
 
     /** Returns the content of the cell in the given column. */
@@ -65,7 +67,7 @@ final class NodeColumns extends Columns<NodeRow> {
         return shown(id, width, (row, now) -> both.apply(row, now).top());
     }
 
-    private Column<NodeRow> ofFigures(String id, double width, BiFunction<NodeRow, Long, NodeCellText> both) {
+    private Column<NodeRow> statisticsColumn(String id, double width, BiFunction<NodeRow, Long, NodeCellText> both) {
         return twoLines(
                 id,
                 width,
@@ -82,12 +84,12 @@ final class NodeColumns extends Columns<NodeRow> {
         return figuresOf(row).getRole().name().replace("ROLE_", "");
     }
 
-    private static Function<NodeRow, Cell> figures(Function<NodeRow, Cell> value) {
+    private static Function<NodeRow, Cell> ifHasStatistics(Function<NodeRow, Cell> value) {
         return row -> row.node().hasStatistics() ? value.apply(row) : Cell.NOTHING;
     }
 
-    private static Function<NodeRow, Cell> figure(Function<NodeFigures, Number> value) {
-        return figures(row -> new Cell.Whole(value.apply(figuresOf(row)).longValue()));
+    private static Function<NodeRow, Cell> statisticCell(Function<NodeFigures, Number> value) {
+        return ifHasStatistics(row -> new Cell.Whole(value.apply(figuresOf(row)).longValue()));
     }
 
     static Cell name(int slot) {

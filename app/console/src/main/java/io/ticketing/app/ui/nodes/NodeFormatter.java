@@ -89,7 +89,7 @@ final class NodeFormatter {
     }
 
     NodeCellText link(NodeState node, long nowNanos) {
-        String more = linkMore(node, nowNanos);
+        String more = linkDetail(node, nowNanos);
         NodeCellText lines = NodeCellText.of(
                 texts.text("link." + node.link().getClass().getSimpleName().toLowerCase(java.util.Locale.ROOT)), more);
         return switch (node.link()) {
@@ -100,7 +100,7 @@ final class NodeFormatter {
         };
     }
 
-    private String linkMore(NodeState node, long nowNanos) {
+    private String linkDetail(NodeState node, long nowNanos) {
         return switch (node.link()) {
             case Link.Live _ ->
                 texts.text("age", Formats.duration(nowNanos - node.facts().asOfNanos()));

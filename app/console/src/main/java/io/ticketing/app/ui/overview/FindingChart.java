@@ -49,7 +49,7 @@ public record FindingChart(String title, LineChart chart) {
                 untilMillis - MIN_SPAN_MILLIS,
                 Math.max(wantedMillis, samples.getFirst().wallMillis() - slotMillis));
         ThemeColour colour =
-                finding.isActive() && !snapshot.isLastSeen(finding) ? ink(finding.severity()) : ThemeColour.MUTED;
+                finding.isActive() && !snapshot.isLastSeen(finding) ? colourOf(finding.severity()) : ThemeColour.MUTED;
         return Optional.of(new FindingChart(
                 snapshot.formatter().metric(evidence.metric()),
                 new LineChart(samples, fromMillis, untilMillis, colour, List.of(), style(evidence, slotMillis))));
@@ -78,7 +78,7 @@ public record FindingChart(String title, LineChart chart) {
                 }));
     }
 
-    private static ThemeColour ink(Severity severity) {
+    private static ThemeColour colourOf(Severity severity) {
         return switch (severity) {
             case CRITICAL -> ThemeColour.ALARM;
             case WARNING -> ThemeColour.WAITING;

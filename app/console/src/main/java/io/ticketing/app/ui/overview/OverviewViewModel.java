@@ -69,7 +69,7 @@ public final class OverviewViewModel {
         long nowNanos = now.get().nowNanos();
         boolean standsStill = nowNanos == refreshedNanos;
         refreshedNanos = nowNanos;
-        if (!isCurrent() || (standsStill && !isExactlyOf(nowNanos))) {
+        if (!isCurrent() || (standsStill && !isSnapshotExactlyAt(nowNanos))) {
             update();
         }
     }
@@ -79,7 +79,7 @@ public final class OverviewViewModel {
      * arrives in several pieces, and no later update would correct a snapshot built from only some of them.
      */
     @SuppressWarnings("ReferenceEquality") // The values are large, and are the same objects while unchanged.
-    private boolean isExactlyOf(long nowNanos) {
+    private boolean isSnapshotExactlyAt(long nowNanos) {
         return snapshot.now().nowNanos() == nowNanos
                 && snapshot.state() == state
                 && snapshot.insight().activity() == source.newest().activity();

@@ -50,11 +50,11 @@ public final class PreferencesDialog {
         Dialogs.setOwner(dialog, owner);
         Retranslation.bind(dialog.titleProperty(), () -> texts.text("title"));
         grid.getStyleClass().add("form-grid");
-        DisplaySettings settings = now.settings();
-        add("language", choice("language.", settings.language(), next -> comfort(was -> was.with(next))));
+        DisplaySettings settings = now.comfort();
+        add("language", choice("language.", settings.language(), next -> changeDisplaySettings(was -> was.with(next))));
         add("theme", choice("theme.", now.theme(), next -> changes.accept(was -> was.withTheme(next))));
         add("size", size(settings.percent()));
-        add("motion", choice("motion.", settings.motion(), next -> comfort(was -> was.with(next))));
+        add("motion", choice("motion.", settings.motion(), next -> changeDisplaySettings(was -> was.with(next))));
         grid.add(Labels.of(texts.text("hint"), "hint"), 0, grid.getRowCount(), 2, 1);
         dialog.getDialogPane().setId("preferences");
         dialog.getDialogPane().setContent(grid);
@@ -64,8 +64,8 @@ public final class PreferencesDialog {
         dialog.show();
     }
 
-    private void comfort(UnaryOperator<DisplaySettings> change) {
-        changes.accept(was -> was.withComfort(change.apply(was.settings())));
+    private void changeDisplaySettings(UnaryOperator<DisplaySettings> change) {
+        changes.accept(was -> was.withComfort(change.apply(was.comfort())));
     }
 
     private void add(String name, Node control) {
@@ -83,7 +83,7 @@ public final class PreferencesDialog {
     private Node size(int first) {
         ComboBox<Integer> box = Inputs.list(
                 "preferences-size", DisplaySettings.PERCENTS, first, percent -> texts.text("size.percent", percent));
-        box.valueProperty().addListener((_, _, next) -> comfort(was -> was.with(next.intValue())));
+        box.valueProperty().addListener((_, _, next) -> changeDisplaySettings(was -> was.with(next.intValue())));
         return box;
     }
 }

@@ -62,7 +62,7 @@ public final class ComparisonViewModel implements AutoCloseable {
 
     /** Returns the defects found in the second recording. */
     List<RecordingDefect> flawsOfOther() {
-        return comparison.map(Comparison::flawsOfSecond).orElse(List.of());
+        return comparison.map(Comparison::defectsOfSecond).orElse(List.of());
     }
 
     /** Returns the statistics over the full length: first the total, then each key, ordered by how much it differs. */

@@ -63,7 +63,7 @@ final class RequestCard extends VBox {
     void show(RequestEntry next) {
         entry = next;
         what.setText(String.join("  ", texts.text("kind." + entry.kind()), formatter.subjectOf(entry)));
-        asked.setText(askedOf(entry));
+        asked.setText(parametersText(entry));
         status.setText(formatter.of(entry.status()));
         status.getStyleClass().setAll("label", formatter.styleOf(entry.status()));
         releaseButton.setVisible(isHeld());
@@ -76,7 +76,7 @@ final class RequestCard extends VBox {
         }
     }
 
-    private String askedOf(RequestEntry request) {
+    private String parametersText(RequestEntry request) {
         return switch (request.kind()) {
             case ACQUIRE ->
                 texts.text(

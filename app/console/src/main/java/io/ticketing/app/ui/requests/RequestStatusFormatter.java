@@ -71,7 +71,7 @@ public final class RequestStatusFormatter {
 
     /** Returns the request's key and, for a batch of force releases, the number of further locks. */
     public String subjectOf(RequestEntry entry) {
-        int others = entry.parts().size() - 1;
+        int others = entry.singleRequests().size() - 1;
         String key = lookup.key(entry.key());
         return others == 0 ? key : texts.text("batch.subject", key, others);
     }

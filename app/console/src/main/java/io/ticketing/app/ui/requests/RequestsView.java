@@ -109,7 +109,11 @@ public final class RequestsView extends BorderPane implements View {
     @Override
     public List<Exportable> exports(Supplier<ClockMapping> now) {
         return List.of(new Exportable.Table("requests", () -> new RequestColumns()
-                .sheet(shown.stream().flatMap(entry -> entry.parts().stream()).toList(), now.get())));
+                .sheet(
+                        shown.stream()
+                                .flatMap(entry -> entry.singleRequests().stream())
+                                .toList(),
+                        now.get())));
     }
 
     @SuppressWarnings("ReferenceEquality") // The list is large, and is the same object while unchanged.

@@ -63,11 +63,11 @@ final class Appearance {
             return;
         }
         Settings now = settings.current();
-        Theming.apply(dressed, now.theme(), now.settings().percent());
+        Theming.apply(dressed, now.theme(), now.comfort().percent());
         List.copyOf(Window.getWindows()).forEach(window -> restyleDialog(window, dressed.getStylesheets()));
-        if (percent != now.settings().percent()) {
-            double ratio = (double) now.settings().percent() / percent;
-            percent = now.settings().percent();
+        if (percent != now.comfort().percent()) {
+            double ratio = (double) now.comfort().percent() / percent;
+            percent = now.comfort().percent();
             resized.accept(ratio);
         }
     }
@@ -93,18 +93,18 @@ final class Appearance {
 
     /** Makes everything one step larger (1) or smaller (-1). */
     void step(int direction) {
-        int at = DisplaySettings.PERCENTS.indexOf(settings.current().settings().percent());
+        int at = DisplaySettings.PERCENTS.indexOf(settings.current().comfort().percent());
         resize(DisplaySettings.PERCENTS.get(Math.clamp((long) at + direction, 0, DisplaySettings.PERCENTS.size() - 1)));
     }
 
     void resize(int percentWanted) {
-        settings.change(now -> now.withComfort(now.settings().with(percentWanted)));
+        settings.change(now -> now.withComfort(now.comfort().with(percentWanted)));
         refresh();
     }
 
     /** Returns whether animations are turned off. */
     boolean isMotionReduced() {
-        return switch (settings.current().settings().motion()) {
+        return switch (settings.current().comfort().motion()) {
             case FULL -> false;
             case REDUCED -> true;
             case SYSTEM -> SystemTheme.isMotionReduced();

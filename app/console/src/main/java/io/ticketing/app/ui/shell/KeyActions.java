@@ -40,10 +40,10 @@ final class KeyActions {
     private final Supplier<ConsoleState> state;
     private final Consumer<Intent> intents;
     private final Consumer<Optional<Key>> prepareAcquire;
-    private final ReadOnlyStringWrapper releaseOff = new ReadOnlyStringWrapper("");
-    private final ReadOnlyStringWrapper forceOff = new ReadOnlyStringWrapper("");
-    private final ReadOnlyStringWrapper clientOff = new ReadOnlyStringWrapper("");
-    private final ReadOnlyStringWrapper acquireOff = new ReadOnlyStringWrapper("");
+    private final ReadOnlyStringWrapper releaseDisabledReason = new ReadOnlyStringWrapper("");
+    private final ReadOnlyStringWrapper forceDisabledReason = new ReadOnlyStringWrapper("");
+    private final ReadOnlyStringWrapper clientDisabledReason = new ReadOnlyStringWrapper("");
+    private final ReadOnlyStringWrapper acquireDisabledReason = new ReadOnlyStringWrapper("");
     /** Whether the window shows a recording or an earlier state of the server, where no action is possible. */
     private final boolean isReplay;
 
@@ -71,12 +71,12 @@ final class KeyActions {
         Optional<KeyRow> row = selectedRow();
         String none = keys.selectedKeyProperty().get() == null ? texts.text("off.none") : "";
         String never = whyAllDisabled().orElse(none);
-        acquireOff.set(never);
+        acquireDisabledReason.set(never);
         String held = never.isEmpty() ? whyNotHeld(row) : never;
         boolean ours = row.map(KeyRow::isOurs).orElse(false);
-        releaseOff.set(held.isEmpty() && !ours ? texts.text("off.notours") : held);
-        clientOff.set(held);
-        forceOff.set(areSeveralSelected() && never.isEmpty() && isLive() ? "" : held);
+        releaseDisabledReason.set(held.isEmpty() && !ours ? texts.text("off.notours") : held);
+        clientDisabledReason.set(held);
+        forceDisabledReason.set(areSeveralSelected() && never.isEmpty() && isLive() ? "" : held);
         dialogs.refresh();
     }
 
@@ -115,13 +115,13 @@ final class KeyActions {
     }
 
     void acquire() {
-        if (acquireOff.get().isEmpty()) {
+        if (acquireDisabledReason.get().isEmpty()) {
             prepareAcquire.accept(Optional.ofNullable(keys.selectedKeyProperty().get()));
         }
     }
 
     void release() {
-        if (releaseOff.get().isEmpty()) {
+        if (releaseDisabledReason.get().isEmpty()) {
             selectedRow().ifPresent(this::release);
         }
     }
@@ -146,7 +146,7 @@ final class KeyActions {
 
     /** Asks whether to release the selected key, or all selected keys if there are several. */
     void forceRelease() {
-        if (!forceOff.get().isEmpty()) {
+        if (!forceDisabledReason.get().isEmpty()) {
             return;
         }
         if (areSeveralSelected()) {
@@ -186,7 +186,7 @@ final class KeyActions {
     }
 
     private void forceReleaseSelectedClient() {
-        if (clientOff.get().isEmpty()) {
+        if (clientDisabledReason.get().isEmpty()) {
             selectedRow().map(KeyRow::state).ifPresent(this::forceReleaseClientOf);
         }
     }
@@ -198,10 +198,10 @@ final class KeyActions {
 
     List<MenuItem> menuItems() {
         return List.of(
-                item(texts.text("action.acquire"), acquireOff, this::acquire),
-                item(texts.text("action.release"), releaseOff, this::release),
-                item(texts.text("action.force"), forceOff, this::forceRelease),
-                item(dialogs.clientActionTitle(), clientOff, this::forceReleaseSelectedClient));
+                item(texts.text("action.acquire"), acquireDisabledReason, this::acquire),
+                item(texts.text("action.release"), releaseDisabledReason, this::release),
+                item(texts.text("action.force"), forceDisabledReason, this::forceRelease),
+                item(dialogs.clientActionTitle(), clientDisabledReason, this::forceReleaseSelectedClient));
     }
 
     private static MenuItem item(String title, ReadOnlyStringWrapper off, Runnable action) {
@@ -214,10 +214,11 @@ final class KeyActions {
     /** Returns the actions as commands for the palette. */
     List<PaletteCommand> commands() {
         return List.of(
-                command("action.acquire", "A", acquireOff, this::acquire),
-                command("action.release", "R", releaseOff, this::release),
-                command("action.force", "F", forceOff, this::forceRelease),
-                new PaletteCommand(dialogs.clientActionTitle(), "", clientOff.get(), this::forceReleaseSelectedClient));
+                command("action.acquire", "A", acquireDisabledReason, this::acquire),
+                command("action.release", "R", releaseDisabledReason, this::release),
+                command("action.force", "F", forceDisabledReason, this::forceRelease),
+                new PaletteCommand(
+                        dialogs.clientActionTitle(), "", clientDisabledReason.get(), this::forceReleaseSelectedClient));
     }
 
     private PaletteCommand command(String name, String shortcut, ReadOnlyStringWrapper off, Runnable action) {
@@ -230,7 +231,8 @@ final class KeyActions {
     }
 
     private Node forceButton(String id) {
-        Node force = button("action.force", MaterialDesignL.LOCK_OPEN_ALERT_OUTLINE, forceOff, this::forceRelease);
+        Node force = button(
+                "action.force", MaterialDesignL.LOCK_OPEN_ALERT_OUTLINE, forceDisabledReason, this::forceRelease);
         force.lookupAll(".button").forEach(node -> {
             node.setId(id);
             node.getStyleClass().add("danger-button");
@@ -240,8 +242,8 @@ final class KeyActions {
 
     List<Node> buttons() {
         return List.of(
-                button("action.acquire", MaterialDesignL.LOCK_PLUS_OUTLINE, acquireOff, this::acquire),
-                button("action.release", MaterialDesignL.LOCK_OPEN_OUTLINE, releaseOff, this::release),
+                button("action.acquire", MaterialDesignL.LOCK_PLUS_OUTLINE, acquireDisabledReason, this::acquire),
+                button("action.release", MaterialDesignL.LOCK_OPEN_OUTLINE, releaseDisabledReason, this::release),
                 forceButton("action-force"));
     }
 

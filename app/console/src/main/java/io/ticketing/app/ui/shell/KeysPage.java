@@ -91,7 +91,7 @@ final class KeysPage implements View {
     }
 
     private double textRatio() {
-        return (double) settings.current().settings().percent() / DisplaySettings.DEFAULT_PERCENT;
+        return (double) settings.current().comfort().percent() / DisplaySettings.DEFAULT_PERCENT;
     }
 
     /**

@@ -17,7 +17,7 @@ import javafx.stage.Window;
 record LanguageSwitch(SettingsStore settings, ConsoleWindow window) {
     /** Switches the language, and keeps selections, typed text and filters. */
     void switchTo(Language language) {
-        settings.change(now -> now.withComfort(now.settings().with(language)));
+        settings.change(now -> now.withComfort(now.comfort().with(language)));
         Languages.choose(language);
         window.retranslate();
         Window.getWindows().stream()

@@ -43,8 +43,8 @@ final class Notices {
     private final Texts texts = Texts.forPackageOf(Notices.class);
     private final RequestStatusFormatter formatter;
     private final LongSupplier nanoTime;
-    private final BooleanSupplier isStill;
-    private final UnanimatedNotice still = new UnanimatedNotice();
+    private final BooleanSupplier isMotionReduced;
+    private final UnanimatedNotice unanimatedNotice = new UnanimatedNotice();
     private final Map<String, Long> recentlyShown = new HashMap<>();
     private final Map<Long, Long> heldBack = new HashMap<>();
     private final ConnectionLosses losses = new ConnectionLosses();
@@ -55,12 +55,12 @@ final class Notices {
     /**
      * Creates the notices.
      *
-     * @param isStill returns whether animations are turned off
+     * @param isMotionReduced returns whether animations are turned off
      */
-    Notices(LongSupplier nanoTime, NameLookup lookup, BooleanSupplier isStill) {
+    Notices(LongSupplier nanoTime, NameLookup lookup, BooleanSupplier isMotionReduced) {
         this.formatter = new RequestStatusFormatter(lookup);
         this.nanoTime = nanoTime;
-        this.isStill = isStill;
+        this.isMotionReduced = isMotionReduced;
     }
 
     void owner(Window window) {
@@ -151,8 +151,8 @@ final class Notices {
         if (!shouldShow(text) || over == null) {
             return;
         }
-        if (isStill.getAsBoolean()) {
-            still.show(over, text, Optional.empty(), Duration.seconds(6));
+        if (isMotionReduced.getAsBoolean()) {
+            unanimatedNotice.show(over, text, Optional.empty(), Duration.seconds(6));
         } else {
             notice(text).hideAfter(Duration.seconds(6)).show();
         }
@@ -176,8 +176,8 @@ final class Notices {
             return;
         }
         Action copy = new Action(texts.text("notice.error.copy"), _ -> Clipboards.copy(details));
-        if (isStill.getAsBoolean()) {
-            still.show(over, text, Optional.of(copy), Duration.seconds(60));
+        if (isMotionReduced.getAsBoolean()) {
+            unanimatedNotice.show(over, text, Optional.of(copy), Duration.seconds(60));
         } else {
             notice(text).hideAfter(Duration.seconds(60)).action(copy).show();
         }

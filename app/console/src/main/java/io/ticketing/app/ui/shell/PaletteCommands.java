@@ -21,18 +21,19 @@ final class PaletteCommands {
     private final Views views;
     private final KeyActions actions;
     private final KeysViewModel keys;
-    private final Supplier<List<PaletteCommand>> ofWindow;
+    private final Supplier<List<PaletteCommand>> windowCommands;
 
     /**
      * Creates the source of commands.
      *
-     * @param ofWindow supplies the window's own commands
+     * @param windowCommands supplies the window's own commands
      */
-    PaletteCommands(Views views, KeyActions actions, KeysViewModel keys, Supplier<List<PaletteCommand>> ofWindow) {
+    PaletteCommands(
+            Views views, KeyActions actions, KeysViewModel keys, Supplier<List<PaletteCommand>> windowCommands) {
         this.views = views;
         this.actions = actions;
         this.keys = keys;
-        this.ofWindow = ofWindow;
+        this.windowCommands = windowCommands;
     }
 
     /** Returns all commands for the typed text, except those that go to a key. */
@@ -43,7 +44,7 @@ final class PaletteCommands {
                 .distinct()
                 .forEach(id -> views.named(id).ifPresent(entry -> offered.add(show(id, entry))));
         offered.addAll(actions.commands());
-        offered.addAll(ofWindow.get());
+        offered.addAll(windowCommands.get());
         return offered;
     }
 

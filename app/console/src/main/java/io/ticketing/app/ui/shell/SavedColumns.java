@@ -35,7 +35,7 @@ final class SavedColumns implements ColumnPreferences {
     public void setWidth(String id, double width) {
         double usual = width
                 * DisplaySettings.DEFAULT_PERCENT
-                / settings.current().settings().percent();
+                / settings.current().comfort().percent();
         layouts.change(now -> now.withColumn(id, new Column(of(id).visible(), usual)));
     }
 }

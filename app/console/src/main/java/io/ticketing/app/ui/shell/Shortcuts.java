@@ -58,7 +58,7 @@ final class Shortcuts {
     }
 
     /** Formats the shortcut of the view at the given index, or returns an empty string after the ninth view. */
-    static String ofView(int place) {
+    static String formatViewShortcut(int place) {
         return combinationOf(place).map(Shortcuts::format).orElse("");
     }
 

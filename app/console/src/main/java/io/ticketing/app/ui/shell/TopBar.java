@@ -28,7 +28,7 @@ final class TopBar extends VBox {
     private final Optional<ReplayBar> replay;
     private final WaitBadge waits;
     private final ConnectionBar bar;
-    private final Optional<HistoryControls> goingBack;
+    private final Optional<HistoryControls> historyControls;
     private final SafeguardsBanner safeguards = new SafeguardsBanner();
     private final DivergenceBanner banner;
 
@@ -43,11 +43,11 @@ final class TopBar extends VBox {
                 : Optional.empty();
         this.waits = new WaitBadge(services.source(), () -> views.open("waitgraph"));
 
-        this.goingBack = services.recordings()
+        this.historyControls = services.recordings()
                 .history()
                 .map(model -> new HistoryControls(model, services.recordings().wall(), selected));
         List<Node> tools = new ArrayList<>();
-        goingBack.ifPresent(tools::add);
+        historyControls.ifPresent(tools::add);
         this.banner = new DivergenceBanner(
                 () -> views.open("nodes"), () -> services.intents().accept(new Intent.AcknowledgeDivergences()));
         tools.add(Buttons.icon(
@@ -87,7 +87,7 @@ final class TopBar extends VBox {
 
     void tick(ConsoleState state, long nowNanos) {
         replay.ifPresent(ReplayBar::tick);
-        goingBack.ifPresent(HistoryControls::tick);
+        historyControls.ifPresent(HistoryControls::tick);
         bar.show(state, nowNanos);
         waits.tick();
     }

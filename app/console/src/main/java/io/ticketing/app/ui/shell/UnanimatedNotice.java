@@ -22,10 +22,10 @@ final class UnanimatedNotice {
     private static final double FROM_EDGE = 24;
 
     private final Popup popup = new Popup();
-    private final PauseTransition stays = new PauseTransition();
+    private final PauseTransition hideTimer = new PauseTransition();
 
     UnanimatedNotice() {
-        stays.setOnFinished(_ -> popup.hide());
+        hideTimer.setOnFinished(_ -> popup.hide());
     }
 
     /** Shows the notice at the bottom left of the window for the given duration. */
@@ -36,8 +36,8 @@ final class UnanimatedNotice {
         popup.show(over, over.getX() + FROM_EDGE, over.getY() + over.getHeight() - 3 * FROM_EDGE);
         // The pop-up's height is known only once it is shown.
         popup.setY(over.getY() + over.getHeight() - 2 * FROM_EDGE - popup.getHeight());
-        stays.setDuration(howLong);
-        stays.playFromStart();
+        hideTimer.setDuration(howLong);
+        hideTimer.playFromStart();
     }
 
     private static Region box(String text, Optional<Action> action) {

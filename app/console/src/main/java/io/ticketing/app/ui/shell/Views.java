@@ -54,7 +54,7 @@ final class Views {
         return IntStream.range(0, ids.size())
                 .filter(place -> ids.get(place).equals(id)
                         || LegacyViewIds.successorOf(ids.get(place)).equals(Optional.of(id)))
-                .mapToObj(Shortcuts::ofView)
+                .mapToObj(Shortcuts::formatViewShortcut)
                 .findFirst()
                 .orElse("");
     }

@@ -30,11 +30,11 @@ final class WindowCommands {
 
     /** Returns the commands in the current language. */
     List<PaletteCommand> all() {
-        return Stream.concat(ofAnyWindow(), isReplay ? Stream.empty() : liveOnly())
+        return Stream.concat(commonCommands(), isReplay ? Stream.empty() : liveOnly())
                 .toList();
     }
 
-    private Stream<PaletteCommand> ofAnyWindow() {
+    private Stream<PaletteCommand> commonCommands() {
         Appearance look = dialogs.appearance();
         return Stream.of(
                 command("palette.theme", Shortcuts.format(Shortcuts.THEME), look::switchTheme),

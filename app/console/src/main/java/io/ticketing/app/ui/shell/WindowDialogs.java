@@ -55,13 +55,13 @@ record WindowDialogs(
     }
 
     void openPreferences() {
-        PreferencesDialog.show(owner.get(), settings.current(), this::prefer);
+        PreferencesDialog.show(owner.get(), settings.current(), this::changeSettings);
     }
 
-    private void prefer(UnaryOperator<Settings> change) {
-        Language before = settings.current().settings().language();
+    private void changeSettings(UnaryOperator<Settings> change) {
+        Language before = settings.current().comfort().language();
         settings.change(change);
-        Language now = settings.current().settings().language();
+        Language now = settings.current().comfort().language();
         if (now != before) {
             languages.switchTo(now);
         }

@@ -108,12 +108,12 @@ public final class ConnectionBar extends VBox {
         arrange(state.target().isPresent());
         who.setText(formatter.server(state));
         insecure.setVisible(state.target().filter(Target::isInsecure).isPresent());
-        link.setText(state.target().isEmpty() ? "" : words(state, nowNanos));
+        link.setText(state.target().isEmpty() ? "" : linkText(state, nowNanos));
         showSign(state.link());
         statistics.show(state.facts().asOfNanos() == 0 ? List.of() : statisticsOf(state, nowNanos));
     }
 
-    private String words(ConsoleState state, long nowNanos) {
+    private String linkText(ConsoleState state, long nowNanos) {
         return isReplay && state.link().isLive() ? texts.text("link.past") : formatter.link(state, nowNanos);
     }
 

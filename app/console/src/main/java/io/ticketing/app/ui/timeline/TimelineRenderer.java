@@ -59,7 +59,7 @@ final class TimelineRenderer {
      * queue.
      */
     private int fixedLanes() {
-        return model.isOfKey() ? 1 : 0;
+        return model.isSubjectAKey() ? 1 : 0;
     }
 
     private int scrollingLanes() {
@@ -90,7 +90,7 @@ final class TimelineRenderer {
             return;
         }
         Lanes lanes = model.lanes();
-        left = model.isOfKey() ? 0 : NAME_EMS * builder.em();
+        left = model.isSubjectAKey() ? 0 : NAME_EMS * builder.em();
 
         drawAxis();
         drawUnseen();
@@ -124,7 +124,7 @@ final class TimelineRenderer {
     }
 
     private double lanesTop() {
-        return model.isOfKey() && !model.singleWaitsProperty().get()
+        return model.isSubjectAKey() && !model.singleWaitsProperty().get()
                 ? builder.height()
                 : depthTop() + DEPTH_EMS * builder.em();
     }

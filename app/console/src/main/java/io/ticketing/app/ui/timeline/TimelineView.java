@@ -61,7 +61,7 @@ public final class TimelineView extends BorderPane implements View {
     private final TimelineRenderer renderer;
     private final DrawingPane canvas;
     private final TextField subject = new TextField();
-    private final ToggleButton ofOwner = new ToggleButton(texts.text("owner.toggle"));
+    private final ToggleButton ownerToggle = new ToggleButton(texts.text("owner.toggle"));
     private final Label problem = Labels.of("", "problem");
     private final Label leftOut = Labels.paragraph("", "warning-text", "left-out");
     private final Label length = Labels.uncut("");
@@ -120,8 +120,8 @@ public final class TimelineView extends BorderPane implements View {
         subject.setPrefColumnCount(20);
 
         subject.setOnAction(_ -> showTyped());
-        ofOwner.setId("timeline-owner");
-        FlowPane bar = Panes.flowingBar(title, subject, ofOwner, problem, singleWaits(), follow());
+        ownerToggle.setId("timeline-owner");
+        FlowPane bar = Panes.flowingBar(title, subject, ownerToggle, problem, singleWaits(), follow());
         bar.setHgap(8);
         bar.getChildren()
                 .addAll(
@@ -129,7 +129,7 @@ public final class TimelineView extends BorderPane implements View {
                         button("zoom-out", MaterialDesignM.MAGNIFY_MINUS_OUTLINE, () -> zoom(ZOOM, 0.5)),
                         button("copy", MaterialDesignC.CONTENT_COPY, this::copy),
                         length);
-        ofOwner.setMinWidth(Region.USE_PREF_SIZE);
+        ownerToggle.setMinWidth(Region.USE_PREF_SIZE);
         return bar;
     }
 
@@ -193,7 +193,7 @@ public final class TimelineView extends BorderPane implements View {
     }
 
     private void showTyped() {
-        problem.setText(model.showTyped(subject.getText(), ofOwner.isSelected())
+        problem.setText(model.showTyped(subject.getText(), ownerToggle.isSelected())
                 .map(wrong -> texts.text("problem." + wrong))
                 .orElse(""));
         isDrawDue = true;
@@ -203,7 +203,7 @@ public final class TimelineView extends BorderPane implements View {
     public void show(Subject next) {
         model.show(next);
         boolean isOwner = next instanceof Subject.OfOwner;
-        ofOwner.setSelected(isOwner);
+        ownerToggle.setSelected(isOwner);
         subject.setText(next instanceof Subject.OfKey ofKey ? KeyText.forField(ofKey.key()) : SubjectNames.name(next));
         problem.setText("");
         isDrawDue = true;

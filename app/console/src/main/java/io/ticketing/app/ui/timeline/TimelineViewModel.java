@@ -59,7 +59,7 @@ public final class TimelineViewModel {
         subject = Optional.of(next);
         following.set(true);
         // Show individual waits for a client, because it may have no holds at all.
-        singleWaits.set(!isOfKey());
+        singleWaits.set(!isSubjectAKey());
         source.query(query -> query.withFocus(next));
     }
 
@@ -117,7 +117,7 @@ public final class TimelineViewModel {
         return singleWaits;
     }
 
-    boolean isOfKey() {
+    boolean isSubjectAKey() {
         return subject.filter(Subject.OfKey.class::isInstance).isPresent();
     }
 

@@ -34,7 +34,7 @@ final class FairnessPane extends BorderPane {
     private final WaitGraphFormatter formatter;
     private final FontIcon sign = Icons.of(MaterialDesignH.HELP_CIRCLE_OUTLINE);
     private final Label verdict = new Label("", sign);
-    private final Label besides = Labels.wrapped("", "muted");
+    private final Label footnote = Labels.wrapped("", "muted");
     private @Nullable FairnessReport shown;
 
     FairnessPane(WaitGraphViewModel model, WaitGraphFormatter formatter, Texts texts) {
@@ -43,7 +43,7 @@ final class FairnessPane extends BorderPane {
         getStyleClass().add("fairness");
         verdict.setId("fairness-verdict");
         verdict.setWrapText(true);
-        VBox head = Panes.column("filter-bar", 4, Labels.title(texts.text("fairness")), verdict, besides);
+        VBox head = Panes.column("filter-bar", 4, Labels.title(texts.text("fairness")), verdict, footnote);
         ListView<Overtaking> list = new ListView<>(model.errors());
         list.setMinHeight(MIN_LIST_PIXELS);
         list.setId("overtakings");
@@ -66,7 +66,7 @@ final class FairnessPane extends BorderPane {
         }
         shown = report;
         verdict.setText(formatter.verdict(report));
-        besides.setText(formatter.besides(report));
+        footnote.setText(formatter.fairnessFootnote(report));
         boolean unfair = report.totalErrors() > 0;
         if (unfair) {
             mark(MaterialDesignA.ALERT_OCTAGON, "mark-alarm");

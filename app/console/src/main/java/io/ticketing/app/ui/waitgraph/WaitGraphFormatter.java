@@ -85,7 +85,7 @@ final class WaitGraphFormatter {
         return report.checked() == 0 ? texts.text("fair.unknown") : texts.text("fair", Formats.count(report.checked()));
     }
 
-    String besides(FairnessReport report) {
+    String fairnessFootnote(FairnessReport report) {
         String expiry = texts.text("expiry", Formats.count(report.overtakenByExpiry()));
         return report.unchecked() == 0 ? expiry : texts.text("besides", expiry, Formats.count(report.unchecked()));
     }

@@ -140,7 +140,7 @@ class ThresholdsFormTest {
 
     /** The live window and the window of a recording each have their own form. */
     @Test
-    void whatAnotherWindowAddedStaysWhenThisOneAddsMore() {
+    void thresholdsAddedInAnotherWindowSurviveAnAdditionInThisOne() {
         ThresholdsForm other = new ThresholdsForm(new FakeAlarms(), settings);
         other.typedProperty().set("wait>90s");
         other.add();
@@ -151,7 +151,7 @@ class ThresholdsFormTest {
     }
 
     @Test
-    void whatAnotherWindowChoseIsWatchedHereToo() {
+    void thresholdsChosenInAnotherWindowAreWatchedHereToo() {
         show(HERE);
         ThresholdsForm other = new ThresholdsForm(new FakeAlarms(), settings);
         other.removeForEditing("waiters>50");

@@ -36,14 +36,14 @@ class AuditRowsTest {
             line("a", AuditLine.Stage.OUTCOME, "k1", "released")));
 
     @Test
-    void eachRequestIsOneRowWithTheNewestOfItNewestRequestFirst() {
+    void eachRequestIsOneRowWithItsLatestOutcomeNewestFirst() {
         assertThat(ROWS).extracting(row -> row.asked().key()).containsExactly("=1+1", "k1");
         assertThat(ROWS.getLast().last().outcome()).isEqualTo("released");
         assertThat(ROWS.getFirst().hasNoOutcome()).isTrue();
     }
 
     @Test
-    void theExportQuotesAndNoSpreadsheetComputesAKey() {
+    void theExportQuotesValuesAndEscapesSpreadsheetFormulas() {
         assertThat(ExportedText.csv(new AuditColumns().sheet(RowSource.of(ROWS))))
                 .containsExactly(
                         "time,operator,profile,node,action,key,otherKeys,tokenSeen,tokenAfter,reason,outcome,detail",
@@ -52,7 +52,7 @@ class AuditRowsTest {
     }
 
     @Test
-    void aTimeBeyondAnyClockIsShownAsItStands() {
+    void anOutOfRangeTimeIsShownAsStored() {
         String time = "+999999999-01-01T00:00:00Z";
         AuditLine line = new AuditLine(
                 "a", AuditLine.Stage.INTENT, time, "", "", "", "", "k", List.of(), "", "", "", "", "", null);

@@ -27,7 +27,7 @@ class BlockersViewModelTest {
     private final BlockersViewModel model = new BlockersViewModel(insights);
 
     @Test
-    void aHolderOpensIntoItsVictimsThoseThatBlockOthersFirstAndStaysOpen() {
+    void aHolderExpandsToItsVictimsWithBlockersFirstAndStaysExpanded() {
         locks.hold(1, "a")
                 .hold(3, "b")
                 .queue(2, "a")
@@ -49,7 +49,7 @@ class BlockersViewModelTest {
     }
 
     @Test
-    void underThePointerFiguresGoOnAndRowsStay() {
+    void valuesUpdateButRowsDoNotMoveUnderThePointer() {
         locks.hold(1, "a").hold(2, "b").queue(3, "a").after(1);
         show();
         locks.queue(4, "b").queue(5, "b").after(5);
@@ -61,7 +61,7 @@ class BlockersViewModelTest {
     }
 
     @Test
-    void theExportHasClosedTreesTooWithNames() {
+    void theExportIncludesCollapsedTreesAndServiceNames() {
         locks.hold(1, "a").disconnect("a").queue(2, "a").after(40);
         show();
         ClockMapping now = new ClockMapping(START, 0);
@@ -92,7 +92,7 @@ class BlockersViewModelTest {
     }
 
     @Test
-    void aHolderIsShownWithAllItsKeysAlsoThoseThatNobodyWants() {
+    void aHolderIsShownWithAllItsKeysIncludingUncontendedOnes() {
         for (int shard = 0; shard < 200; shard++) {
             locks.hold(1, "shard:" + shard);
         }
@@ -106,7 +106,7 @@ class BlockersViewModelTest {
     }
 
     @Test
-    void muchWaitingIsToldInHours() {
+    void longWaitingTimeIsShownInHours() {
         locks.hold(1, "a");
         for (int i = 0; i < 40; i++) {
             locks.queue(100 + i, "a");

@@ -20,7 +20,7 @@ class HeatMapRendererTest {
     private final ScriptedLocks locks = new ScriptedLocks(START);
 
     @Test
-    void theStrongestCellStandsForItsKeyAtTheMomentWhenMostWaited() {
+    void theHottestCellPointsToItsKeyAtThePeakOfWaiting() {
         locks.hold(1, "a")
                 .hold(1, "b")
                 .queue(2, "a")

@@ -94,7 +94,7 @@ class ConnectViewModelTest {
     }
 
     @Test
-    void typedTokensAreKeptInTheKeyRingAndFoundThere() {
+    void typedTokensAreStoredInTheKeyringAndFoundThere() {
         model.connect(profile(TokenStorage.KEY_RING), BOTH);
         answer();
         model.connect(profile(TokenStorage.KEY_RING), Tokens.NONE);
@@ -164,7 +164,7 @@ class ConnectViewModelTest {
     }
 
     @Test
-    void anAnswerThatComesAfterSomethingElseWasBegunChangesNothing() {
+    void aLateAnswerIsIgnoredOnceAnotherActionHasStarted() {
         model.connect(profile(TokenStorage.KEY_RING), Tokens.NONE);
         model.cancel();
         answer();
@@ -280,7 +280,7 @@ class ConnectViewModelTest {
     }
 
     @Test
-    void aNodeOfASavedClusterIsConnectedToAsTheClusterIsAndNotSavedBesideIt() {
+    void aNodeOfASavedClusterUsesTheClustersSettingsAndIsNotSavedSeparately() {
         HostPort other = new HostPort("db8", 1);
         Target cluster =
                 new Target("prod", List.of(Endpoint.at(new HostPort("db7", 1)), Endpoint.at(other)), Tokens.NONE);
@@ -299,7 +299,7 @@ class ConnectViewModelTest {
     }
 
     @Test
-    void aTokenThatWasTypedForOneServerIsNotTakenToAnother() {
+    void aTokenTypedForOneServerIsNotSentToAnother() {
         model.edit(profile(TokenStorage.KEY_RING));
         model.typedTokens().clientProperty().set("client-secret");
         model.typedTokens().observerProperty().set("observer-secret");
@@ -327,7 +327,7 @@ class ConnectViewModelTest {
     }
 
     @Test
-    void aFormThatWasFilledBeforeAnotherConsoleSetAMarkDoesNotTakeItAway() {
+    void aStaleFormDoesNotRemoveAMarkThatAnotherConsoleSet() {
         Profile form = profile(TokenStorage.NONE);
         Profile marked = Profile.of(
                 target("prod", 1), "", new ProfileMarks(ProfileMarks.Colour.RED, true, true), TokenStorage.NONE);

@@ -136,10 +136,10 @@ class NoTokenIsWrittenTest {
         await().until(() -> store.state().link() instanceof Link.Refused
                 && store.state().client() instanceof ConnectionState.Rejected);
         settings.close();
-        writeWhatElseIsHandedOn();
+        writeOtherSharedFiles();
 
         List<String> wherever = Stream.concat(PLANTED.stream(), Stream.of("passphrase-of-the-test"))
-                .flatMap(NoTokenIsWrittenTest::disguises)
+                .flatMap(NoTokenIsWrittenTest::encodingsOf)
                 .toList();
         try (Stream<Path> files = Files.walk(folder)) {
             List<Path> written = files.filter(Files::isRegularFile).toList();
@@ -158,7 +158,7 @@ class NoTokenIsWrittenTest {
      * Writes everything else that users share: an export, the log at its most verbose level, a crash report that prints
      * all state, and a support bundle of these.
      */
-    private void writeWhatElseIsHandedOn() throws IOException {
+    private void writeOtherSharedFiles() throws IOException {
         Files.write(
                 folder.resolve("export.json"),
                 ProfileExchange.write(settings.current().profiles().all()));
@@ -195,7 +195,7 @@ class NoTokenIsWrittenTest {
     }
 
     /** Returns the forms in which a secret could appear: plain, in UTF-16 and in Base64. */
-    private static Stream<String> disguises(String secret) {
+    private static Stream<String> encodingsOf(String secret) {
         byte[] utf8 = secret.getBytes(StandardCharsets.UTF_8);
         return Stream.of(
                 secret,

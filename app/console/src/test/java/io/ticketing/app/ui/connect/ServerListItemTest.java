@@ -52,7 +52,7 @@ class ServerListItemTest {
     }
 
     @Test
-    void aFolderIsOneWhateverItsCase() {
+    void folderNamesAreCaseInsensitive() {
         assertThat(shown("", profile("a", "Prod", 1), profile("b", "prod", 2))).endsWith(" Prod(a b)");
     }
 

@@ -123,7 +123,7 @@ class ContentionViewModelTest {
     }
 
     @Test
-    void sortingByARateTurnsTheRowsRound() {
+    void sortingByARateReordersTheRows() {
         show(statistics("a", 1, 7), statistics("b", 4, 0));
         model.sortBy("TIME_OUTS", false);
         assertThat(SubjectNames.name(model.shown().getFirst().value().subject()))

@@ -52,8 +52,8 @@ class DrillViewModelTest {
 
     @Test
     void aResultOfAnotherProcessJoinsTheListOfAnOpenConsole() {
-        DrillRecord own = DrillStories.kept(2, 0, 900);
-        DrillRecord theirs = DrillStories.kept(1, 0, 800);
+        DrillRecord own = DrillStories.storedRecord(2, 0, 900);
+        DrillRecord theirs = DrillStories.storedRecord(1, 0, 800);
         DrillResults command = new DrillResults();
         List.of(command, drills.results()).forEach(each -> each.storeNextTo(folder.resolve("settings.json")));
         drills.results().add(own);
@@ -70,7 +70,7 @@ class DrillViewModelTest {
     void oneDrillAtATimeRunsOnTheConnectedCluster() {
         model.start();
         model.start();
-        assertThat(drills.orders)
+        assertThat(drills.requests)
                 .extracting(request -> request.cluster().observers())
                 .containsExactly(ClusterObservations.cluster().observers());
     }
@@ -84,30 +84,30 @@ class DrillViewModelTest {
         "16, 8, 301, The time",
         "16, 8, '', The time"
     })
-    void whatCannotBeIsSaidAndDoesNotStart(String workers, String keys, String seconds, String problem) {
+    void anInvalidFormIsReportedAndStartsNoDrill(String workers, String keys, String seconds, String problem) {
         model.type(new DrillForm(Fault.TRANSFER, workers, keys, seconds, ""));
         model.start();
         assertThat(model.problem()).get().asString().startsWith(problem);
-        assertThat(drills.orders).isEmpty();
+        assertThat(drills.requests).isEmpty();
     }
 
     @Test
-    void aRealClusterIsOfferedAHandOverAndAPlanByHand() {
+    void aRealClusterOffersOnlyAHandoverAndAManualDrill() {
         assertThat(model.faults()).containsExactly(Fault.TRANSFER, Fault.BY_HAND);
         assertThat(model.lab()).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"false, '', 0", "false, prod, 0", "false, prod-eu, 1", "true, prod-eu, 0"})
-    void productionWantsItsNameAndReadOnlyIsNeverDrilled(boolean readOnly, String typed, int started) {
+    void productionRequiresTypingItsNameAndReadOnlyAllowsNoDrill(boolean readOnly, String typed, int started) {
         connect(new Safeguards(true, readOnly));
         type(Fault.TRANSFER, typed);
         model.start();
-        assertThat(drills.orders).hasSize(started);
+        assertThat(drills.requests).hasSize(started);
     }
 
     @Test
-    void aStepNamesTheNodeAndIsSignedOnce() {
+    void aManualStepNamesTheNodeAndIsConfirmedOnlyOnce() {
         model.start();
         drills.listener().onPrompt(Optional.of(new DrillStep(DrillStep.Kind.STOP, 2)));
         assertThat(model.statusText()).contains("stop n2 (10.0.3.3:5225) now");
@@ -117,7 +117,7 @@ class DrillViewModelTest {
     }
 
     @Test
-    void leavingTheClusterStopsItsDrillAndWhatComesTooLateChangesNothing() {
+    void leavingTheClusterStopsItsDrillAndIgnoresLateResults() {
         model.start();
         model.accept(ConsoleState.EMPTY);
         assertThat(drills.stops()).isEqualTo(1);
@@ -127,26 +127,29 @@ class DrillViewModelTest {
     }
 
     @Test
-    void whyItCouldNotRunIsShownAndAnotherMayStart() {
+    void aDrillThatCouldNotRunShowsTheReasonAndAnotherMayStart() {
         model.start();
         drills.listener().onEnd(new DrillOutcome.Failed(Problem.verbatim("Nobody leads.")));
         assertThat(model.statusText()).endsWith("Nobody leads.");
         model.start();
-        assertThat(drills.orders).hasSize(2);
+        assertThat(drills.requests).hasSize(2);
     }
 
     @ParameterizedTest
     @CsvSource({"HTML, <!doctype html>", "JSON, {", "XML, <?xml"})
     void aResultIsSavedInEachFormat(ReportFormat format, String beginning) {
         Path file = folder.resolve("drill");
-        model.save(DrillStories.kept(1, DrillStories.sound()), format, file);
+        model.save(DrillStories.storedRecord(1, DrillStories.withoutViolations()), format, file);
         assertThat(file).content().startsWith(beginning).containsPattern("1,?012");
         assertThat(model.statusText()).contains(file.toString());
     }
 
     @Test
-    void aFileThatCannotBeWrittenIsSaid() {
-        model.save(DrillStories.kept(1, DrillStories.sound()), ReportFormat.HTML, folder.resolve("missing/drill.html"));
+    void anUnwritableFileIsReported() {
+        model.save(
+                DrillStories.storedRecord(1, DrillStories.withoutViolations()),
+                ReportFormat.HTML,
+                folder.resolve("missing/drill.html"));
         assertThat(model.statusText()).startsWith("Could not save to").contains("missing");
     }
 }

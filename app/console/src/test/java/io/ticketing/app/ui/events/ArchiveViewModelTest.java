@@ -57,7 +57,7 @@ class ArchiveViewModelTest {
     }
 
     @Test
-    void olderOnesAreAddedUntilAllAreThere() {
+    void olderEventsAreAppendedUntilAllAreLoaded() {
         model.open(true);
         assertThat(model.shown()).hasSize(EventsViewModel.SHOWN);
         assertThat(model.hasOlder()).isTrue();

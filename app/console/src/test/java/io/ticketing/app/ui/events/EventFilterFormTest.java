@@ -60,7 +60,7 @@ class EventFilterFormTest {
     }
 
     @Test
-    void rowAndOutcomeMustBothBeRight() {
+    void rowAndOutcomeMustBothMatch() {
         form.rowProperty().set(MatrixRow.A1);
         form.outcomeProperty().set(ObservedEvent.Kind.GRANTED);
         assertThat(passes()).isTrue();
@@ -73,7 +73,7 @@ class EventFilterFormTest {
     }
 
     @Test
-    void gapsPassWhereTheirTimeDoes() {
+    void gapsAreFilteredOnlyByTime() {
         form.typed(Field.KEY).set("another");
         form.typed(Field.FROM).set("12:00");
         EventFilter filter = form.filterProperty().get();
@@ -117,7 +117,7 @@ class EventFilterFormTest {
     }
 
     @Test
-    void aRangeInTheRepeatedHourHidesNeitherOfItsRounds() {
+    void aRangeInTheRepeatedHourIncludesBothOccurrences() {
         form.typed(Field.FROM).set("2025-10-26 02:10");
         form.typed(Field.UNTIL).set("2025-10-26 02:20");
 

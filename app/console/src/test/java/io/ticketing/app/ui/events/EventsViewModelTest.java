@@ -29,7 +29,7 @@ class EventsViewModelTest {
     }
 
     @Test
-    void newEventsStandAtTheEnd() {
+    void newEventsAreAppendedAtTheEnd() {
         script(0, Observed.granted(1, "a", 1), Observed.granted(2, "b", 2));
 
         assertThat(model.shown()).hasSize(2);
@@ -37,7 +37,7 @@ class EventsViewModelTest {
     }
 
     @Test
-    void aPauseHoldsTheListAndCountsWhatComes() {
+    void pausingFreezesTheListAndCountsNewEvents() {
         script(0, Observed.granted(1, "a", 1));
         model.pausedProperty().set(true);
         script(0, Observed.granted(2, "a", 2), Observed.granted(3, "a", 3));
@@ -70,7 +70,7 @@ class EventsViewModelTest {
     }
 
     @Test
-    void aRowKeepsItsOwnEventsAlone() {
+    void theMatrixRowFilterShowsOnlyEventsOfThatRow() {
         script(0, Observed.granted(1, "r1", 1));
         model.rowProperty().set(MatrixRow.R1);
         assertThat(model.shown()).isEmpty();
@@ -82,7 +82,7 @@ class EventsViewModelTest {
     }
 
     @Test
-    void whatIsKeptAndShownIsBoundedHoweverMuchHappens() {
+    void theNumbersOfKeptAndShownEventsAreBounded() {
         model.setLimit(20_000);
         script(
                 0,
@@ -97,7 +97,7 @@ class EventsViewModelTest {
     }
 
     @Test
-    void whatComesWhileAWorkerSearchesIsNotLost() {
+    void eventsThatArriveDuringASearchAreNotLost() {
         Queue<Runnable> work = new ArrayDeque<>();
         EventsViewModel slow = new EventsViewModel(InstantSource.system(), NameTable.EMPTY, work::add, Runnable::run);
         slow.accept(frame(0, Observed.granted(1, "a", 1), Observed.granted(2, "b", 2)));
@@ -115,7 +115,7 @@ class EventsViewModelTest {
     }
 
     @Test
-    void theLastEventsOfAKeyComeNewestFirstAndGoOn() {
+    void theLastEventsOfAKeyAreNewestFirstAndStayUpToDate() {
         script(0, Observed.granted(1, "a", 1), Observed.granted(2, "b", 2), Observed.granted(3, "a", 3));
         assertThat(model.lastOf(Key.of("a")))
                 .extracting(line -> ((EventLine.OfEvent) line).event().sequence())
@@ -140,7 +140,7 @@ class EventsViewModelTest {
     }
 
     @Test
-    void whereTheLeaderChangesTheNextOneIsNamed() {
+    void aLeaderChangeNamesTheNewLeader() {
         script(0, Observed.granted(1, "a", 1));
         ReportedEvent before = Observed.granted(2, "a", 2);
         ReportedEvent after = Observed.granted(1, "a", 3);

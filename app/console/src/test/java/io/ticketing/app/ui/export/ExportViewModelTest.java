@@ -115,7 +115,7 @@ class ExportViewModelTest {
     }
 
     @Test
-    void whileSomethingIsWrittenNothingElseBegins() {
+    void noSecondExportStartsWhileOneIsRunning() {
         model.export();
         model.tableFormatProperty().set(TableFormat.JSON_LINES);
         model.tableFormatProperty().set(TableFormat.CSV);
@@ -142,7 +142,7 @@ class ExportViewModelTest {
     }
 
     @Test
-    void aFileThatIsThereIsWrittenOverOnlyWhenAskedOnceMore() throws IOException {
+    void anExistingFileIsOverwrittenOnlyOnASecondRequest() throws IOException {
         Path there = Files.writeString(folder.resolve("k.csv"), "mine");
         model.fileProperty().set("k.csv");
         assertThat(export()).isEqualTo(new ExportStatus.FileExists(there));

@@ -29,13 +29,13 @@ class ForceReleaseModelTest {
     }
 
     @Test
-    void itCarriesTheTokenThatWasSeen() {
+    void theReleaseCarriesTheTokenThatWasSeen() {
         assertThat(opened.isAllowed()).isTrue();
         assertThat(opened.lock()).isEqualTo(new SeenLock(KEY, 5012));
     }
 
     @Test
-    void theQueueIsFollowedWhileItIsOpen() {
+    void theQueueIsUpdatedWhileTheDialogIsOpen() {
         assertThat(opened.next().map(ObservedWaiter::address)).contains("10.0.3.8:1");
         ForceReleaseModel later =
                 opened.with(held(KEY, 5012, 1, "10.0.3.7:1", waiter(3, "10.0.5.2:1"), waiter(4, "x:1")), true);
@@ -53,7 +53,7 @@ class ForceReleaseModelTest {
     }
 
     @Test
-    void aSetIsReleasedWholeAndTheKeysThatGoWithItAreNamed() {
+    void aSetIsReleasedEntirelyAndItsOtherKeysAreNamed() {
         Key other = Key.of("stock:A");
         ForceReleaseModel set = ForceReleaseModel.of(
                         Observed.inSet(Observed.held("order:2026-1042", 5012, 1), "order:2026-1042", "stock:A"))
@@ -70,7 +70,7 @@ class ForceReleaseModelTest {
     }
 
     @Test
-    void aKeyThatWentOrIsFreeLeavesNothingToRelease() {
+    void aRemovedOrFreeKeyLeavesNothingToRelease() {
         assertThat(opened.with(null, true).compareHolder()).isEqualTo(new HolderComparison.Gone());
         assertThat(opened.with(state(KEY, null, List.of()), true).compareHolder())
                 .isEqualTo(new HolderComparison.Gone());
@@ -78,7 +78,7 @@ class ForceReleaseModelTest {
     }
 
     @Test
-    void nothingIsReleasedByWhatASilentLinkToldLast() {
+    void nothingIsReleasedBasedOnStaleDataFromASilentLink() {
         ReportedKey last = held(KEY, 5012, 1, "10.0.3.7:1");
         assertThat(opened.with(last, false).compareHolder()).isEqualTo(new HolderComparison.Unseen());
         assertThat(opened.with(last, false).isAllowed()).isFalse();
@@ -86,12 +86,12 @@ class ForceReleaseModelTest {
     }
 
     @Test
-    void aKeyThatIsMissingDuringAnOutageIsNotSaidToBeFree() {
+    void aKeyThatIsMissingDuringAnOutageIsNotReportedAsFree() {
         assertThat(opened.with(null, false).compareHolder()).isEqualTo(new HolderComparison.Unseen());
     }
 
     @Test
-    void aTokenThatIsBackIsTheOneThatWasSeen() {
+    void releaseIsAllowedAgainWhenTheSameTokenReappears() {
         assertThat(opened.with(null, true)
                         .with(held(KEY, 5012, 1, "10.0.3.7:1"), true)
                         .isAllowed())

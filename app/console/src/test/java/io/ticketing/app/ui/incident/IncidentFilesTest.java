@@ -51,7 +51,7 @@ class IncidentFilesTest {
     }
 
     @Test
-    void withoutARecordingThePageIsSavedAndSaysWhy() throws Exception {
+    void withoutARecordingThePageIsSavedAndExplainsWhy() throws Exception {
         IncidentFiles.Saved saved = save();
 
         assertThat(saved.unrecorded()).isPresent();

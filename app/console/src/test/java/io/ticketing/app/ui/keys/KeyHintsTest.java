@@ -79,7 +79,7 @@ class KeyHintsTest {
     }
 
     @Test
-    void aSetSaysHowManyKeysItHasByNow() throws Exception {
+    void theHintOfASetShowsItsCurrentNumberOfKeys() throws Exception {
         assertThat(hint(HELD, "KEY")).isEmpty();
         assertThat(hint(inSet(HELD, "a", "b"), "KEY")).hasValue("One of 2 keys that are held together");
         assertThat(hint(inSet(HELD, "a", "b", "c"), "KEY")).hasValue("One of 3 keys that are held together");

@@ -38,7 +38,7 @@ class KeysViewModelTest {
     }
 
     @Test
-    void keysThatAnotherViewAsksForAreShownDespiteTheFilterWhichComesBackAfterwards() {
+    void keysRequestedByAnotherViewBypassTheFilterWhichIsRestoredAfterwards() {
         accept(true, held("mail", 1, now + SECOND), held("shard:2", 2, now + SECOND), held("shard:1", 3, now + SECOND));
         model.filterProperty().set(new KeyFilter("mail", false, false, false));
 
@@ -52,7 +52,7 @@ class KeysViewModelTest {
     }
 
     @Test
-    void aKeyThatTheFilterHidesIsRevealedAllTheSame() {
+    void aKeyThatTheFilterHidesCanStillBeRevealed() {
         accept(true, held("a", 1, now + SECOND), held("b", 2, now + SECOND));
         model.filterProperty().set(new KeyFilter("", true, false, false));
 
@@ -63,7 +63,7 @@ class KeysViewModelTest {
     }
 
     @Test
-    void aSelectionOfSeveralRowsLosesKeysThatGoAndEndsWithAnotherFilter() {
+    void aMultiSelectionDropsRemovedKeysAndIsClearedByAnotherFilter() {
         accept(true, held("a", 1, now + SECOND), held("b", 2, now + SECOND), held("c", 3, now + SECOND));
         model.markAll();
         gone("b");
@@ -75,7 +75,7 @@ class KeysViewModelTest {
     }
 
     @Test
-    void aRowStandsForItsKeyWhateverHappensToTheHolder() {
+    void aKeyKeepsItsRowWhenTheHolderChanges() {
         accept(true, held("a", 1, now + SECOND));
         KeyRow row = model.shown().get(0);
         accept(false, held("a", 2, now + 30 * SECOND));
@@ -95,7 +95,7 @@ class KeysViewModelTest {
     }
 
     @Test
-    void aNewGrantStartsTheCountdownAnew() {
+    void aNewGrantRestartsTheCountdown() {
         accept(true, held("a", 1, now + SECOND));
         passSeconds(5);
         accept(false, held("a", 2, now + 30 * SECOND));
@@ -104,7 +104,7 @@ class KeysViewModelTest {
     }
 
     @Test
-    void theServersWordThatALeaseEndedCountsBeforeOurOwnClock() {
+    void anExpiryReportedByTheServerOverridesTheLocalClock() {
         accept(true, Observed.expired(held("a", 1, now + SECOND)));
 
         assertThat(model.shown().get(0).status(now)).isEqualTo(KeyStatus.EXPIRED);
@@ -133,7 +133,7 @@ class KeysViewModelTest {
     }
 
     @Test
-    void aChangingColumnSettlesOnceASecond() {
+    void aChangingColumnIsResortedOnceASecond() {
         accept(true, held("a", 1, now + 10 * SECOND), held("b", 2, now + 20 * SECOND));
         model.sortBy("REMAINING", true);
         assertThat(shownKeys()).containsExactly("a", "b");
@@ -154,7 +154,7 @@ class KeysViewModelTest {
     }
 
     @Test
-    void noRowMovesWhileThePointerDoesAndTheOneUnderItStaysUntilItLeaves() {
+    void noRowMovesWhileThePointerMovesAndTheHoveredRowStaysPinned() {
         accept(true, held("b", 1, now), held("c", 2, now), held("d", 3, now));
         model.pinnedRows().pointAt(1);
         model.pinnedRows().hold(20);
@@ -169,7 +169,7 @@ class KeysViewModelTest {
     }
 
     @Test
-    void theSelectedRowKeepsItsPlaceAlsoWhenItsKeyComesBackUntilAnotherOrderIsChosen() {
+    void theSelectedRowKeepsItsPositionEvenIfItsKeyReturnsUntilTheSortOrderChanges() {
         accept(true, held("b", 1, now));
         model.selectedKeyProperty().set(Key.of("b"));
         gone("b");
@@ -183,7 +183,7 @@ class KeysViewModelTest {
     }
 
     @Test
-    void aSnapshotDropsWhatItDoesNotHave() {
+    void aSnapshotRemovesTheKeysThatItDoesNotContain() {
         accept(true, held("a", 1, now + SECOND), held("b", 2, now + SECOND));
         passSeconds(1);
         accept(true, held("b", 2, now + SECOND));
@@ -194,7 +194,7 @@ class KeysViewModelTest {
     }
 
     @Test
-    void neverAreMoreKeysShownThanThereAreInAll() {
+    void theShownCountNeverExceedsTheTotal() {
         accept(true, held("a", 1, now + SECOND), held("b", 2, now + SECOND));
         gone("a");
 
@@ -205,7 +205,7 @@ class KeysViewModelTest {
     }
 
     @Test
-    void aSnapshotOfTheSameKeysAfterAReconnectDoublesNoRowAndKeepsEachAtItsPlace() {
+    void aSnapshotOfTheSameKeysAfterAReconnectDuplicatesAndMovesNoRow() {
         accept(true, held("a", 1, now + SECOND), held("b", 2, now + SECOND));
         List<KeyRow> before = List.copyOf(model.shown());
         model.selectedKeyProperty().set(Key.of("b"));
@@ -219,7 +219,7 @@ class KeysViewModelTest {
     }
 
     @Test
-    void theFilterTakesTextAndRegularExpressionsAndTellsWrongOnes() {
+    void theFilterAcceptsTextAndRegularExpressionsAndReportsInvalidOnes() {
         accept(true, held("order:1", 1, now + SECOND), held("stock:1", 2, now + SECOND));
 
         model.filterProperty().set(new KeyFilter("ORDER", false, false, false));
@@ -249,7 +249,7 @@ class KeysViewModelTest {
     }
 
     @Test
-    void whateverComesChangesAndGoesTheOrderIsThatOfSortingAllAnew() {
+    void incrementalOrderingAlwaysMatchesAFullSort() {
         Random random = new Random(1);
         Map<String, Integer> tokens = new TreeMap<>();
         for (int round = 0; round < 200; round++) {
@@ -277,7 +277,7 @@ class KeysViewModelTest {
     }
 
     @Test
-    void aLargeSnapshotIsLeftToTheWorkerAndWhatFollowsItDoesNotOvertakeIt() {
+    void aLargeSnapshotIsAppliedByTheWorkerAndLaterFramesDoNotOvertakeIt() {
         Queue<Runnable> worker = new ArrayDeque<>();
         KeysViewModel large =
                 new KeysViewModel(WindowClocks.live(() -> now), NameTable.EMPTY, worker::add, Runnable::run);

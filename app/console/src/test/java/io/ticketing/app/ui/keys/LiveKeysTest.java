@@ -40,7 +40,7 @@ class LiveKeysTest {
     }
 
     @Test
-    void forkedWorkersThatANewLeaderTakesForOneHostStayDifferentClients() {
+    void forkedWorkersStayDifferentClientsWhenANewLeaderGroupsThemAsOneHost() {
         steps.reduce(new Action.TargetChosen(SERVER, false));
         observe(
                 heldBy("a", 1, "10.0.0.1:4000", BASE + 1, 5, V0_3),

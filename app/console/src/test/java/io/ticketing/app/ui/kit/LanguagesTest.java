@@ -53,7 +53,7 @@ class LanguagesTest {
     }
 
     @Test
-    void numbersAndDurationsAreWrittenAsTheLocaleDoesAndTokensAreNot() {
+    void numbersAndDurationsAreLocalizedButTokensAreNot() {
         Locale.setDefault(Locale.GERMANY);
         assertThat(Formats.count(1_204_000)).isEqualTo("1.204.000");
         assertThat(Formats.seconds(400_000_000)).isEqualTo("0,4 s");

@@ -54,7 +54,7 @@ class MatrixViewModelTest {
     }
 
     @Test
-    void anotherServerCountsFromTheBeginning() {
+    void switchingServersResetsTheCounts() {
         script(LearnTestEvents.event(Kind.GRANTED, MatrixRow.A1, 5));
         model.accept(LearnTestEvents.frame(true, 3));
 
@@ -82,7 +82,7 @@ class MatrixViewModelTest {
     }
 
     @Test
-    void anOutcomeWhoseRequestCameBeforeSaysSo() {
+    void anOutcomeWhoseRequestWasNotSeenIsMarkedAsSuch() {
         script(LearnTestEvents.event(Kind.RELEASED, MatrixRow.R1, 5));
 
         assertThat(lastOf(MatrixRow.R1).request()).startsWith("not seen");
@@ -90,7 +90,7 @@ class MatrixViewModelTest {
     }
 
     @Test
-    void aQueuedRequestIsKnownAgainWhenItIsAnswered() {
+    void aQueuedRequestIsMatchedWithItsLaterOutcome() {
         script(
                 LearnTestEvents.event(Kind.ACQUIRE_REQUESTED, null, 0),
                 LearnTestEvents.event(Kind.QUEUED, MatrixRow.A4, 0));
@@ -118,7 +118,7 @@ class MatrixViewModelTest {
         "WAITER_DROPPED, DISCONNECT",
         "GRANT_RETURNED, DISCONNECT"
     })
-    void everyOutcomeHasItsWords(Kind kind, MatrixRow row) {
+    void everyOutcomeHasAnExplanation(Kind kind, MatrixRow row) {
         script(LearnTestEvents.event(kind, row, 5));
 
         assertThat(lastOf(row).before()).isNotBlank();

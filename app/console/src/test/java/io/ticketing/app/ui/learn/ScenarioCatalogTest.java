@@ -39,7 +39,7 @@ class ScenarioCatalogTest {
     }
 
     @Test
-    void aFileThatIsOpenedAgainKeepsItsPlace() throws IOException {
+    void aReopenedFileKeepsItsPosition() throws IOException {
         Path mine = write("mine.yaml", MINE);
         catalog.open(mine);
         catalog.open(write("other.yaml", MINE.replace("Mine", "Other")));
@@ -51,7 +51,7 @@ class ScenarioCatalogTest {
     }
 
     @Test
-    void aFileThatCannotBeReadIsToldWithItsLineAndChangesNothingElse() throws IOException {
+    void anUnreadableFileIsReportedWithItsLineAndChangesNothingElse() throws IOException {
         Scenario before = catalog.chosenProperty().get();
         catalog.open(write("mine.yaml", MINE.replace("by: ada", "by: eve")));
 
@@ -67,7 +67,7 @@ class ScenarioCatalogTest {
     }
 
     @Test
-    void aRowLeadsFromOneScenarioThatShowsItToTheNext() {
+    void aMatrixRowCyclesThroughTheScenariosThatShowIt() {
         catalog.chooseFor(MatrixRow.A5);
         String first = catalog.chosenProperty().get().name();
         catalog.chooseFor(MatrixRow.A5);
@@ -101,7 +101,7 @@ class ScenarioCatalogTest {
     }
 
     @Test
-    void aPageThatCannotBeSavedIsToldAndNotOpened() throws IOException {
+    void aPageThatCannotBeSavedIsReportedAndNotOpened() throws IOException {
         AtomicBoolean opened = new AtomicBoolean();
         catalog.savePage(write("file", "").resolve("page.html"), () -> opened.set(true));
         assertThat(catalog.problemsProperty().get()).singleElement().asString().contains("page.html");

@@ -93,7 +93,7 @@ class ScenarioViewModelTest {
     }
 
     @Test
-    void aStepThatIsNoRequestIsNotGuessed() {
+    void onlyRequestStepsAskForAGuess() {
         model.choose(scenario("a2-expired-key"));
         model.predict(true);
         model.guess(MatrixRow.A1);
@@ -105,7 +105,7 @@ class ScenarioViewModelTest {
     }
 
     @Test
-    void beginningAgainForgetsTheScore() {
+    void restartingResetsTheScore() {
         model.predict(true);
         model.guess(MatrixRow.R4);
         model.restart();
@@ -133,7 +133,7 @@ class ScenarioViewModelTest {
     }
 
     @Test
-    void ownStepsAreDoneAtOnceOnATableWithSmallQueues() {
+    void customStepsRunAtOnceOnATableWithSmallQueues() {
         ScenarioViewModel own = new ScenarioViewModel(Scenario.open());
         ask(own, "ada", "0");
         ask(own, "ben", "30");
@@ -150,7 +150,7 @@ class ScenarioViewModelTest {
     }
 
     @Test
-    void withPredictionsAnOwnRequestWaitsForAGuessAndAnotherOneIsNotTaken() {
+    void withPredictionsACustomRequestWaitsForAGuessAndBlocksFurtherOnes() {
         ScenarioViewModel own = new ScenarioViewModel(Scenario.open());
         own.predict(true);
         ask(own, "ada", "0");
@@ -178,7 +178,7 @@ class ScenarioViewModelTest {
     }
 
     @Test
-    void whatIsNoRequestIsNoStep() {
+    void anInvalidCustomFormYieldsNoStep() {
         assertThat(new CustomStepForm("ada", Request.ACQUIRE, "a b", "0", "30", "").step())
                 .isEmpty();
         assertThat(new CustomStepForm("ada", Request.ACQUIRE, "a", "-1", "30", "").step())
@@ -224,7 +224,7 @@ class ScenarioViewModelTest {
     }
 
     @Test
-    void anOwnStepAfterGoingBackReplacesWhatLayAhead() {
+    void aCustomStepAfterGoingBackReplacesTheLaterSteps() {
         ScenarioViewModel own = new ScenarioViewModel(Scenario.open());
         ask(own, "ada", "0");
         ask(own, "ben", "30");
@@ -256,7 +256,7 @@ class ScenarioViewModelTest {
     }
 
     @Test
-    void theCodeSaysWhereClientsDifferAndWhatNoneOfThemCanSend() {
+    void theCodeNotesWhereClientsDifferAndWhatNoneOfThemCanSend() {
         ScenarioViewModel own = new ScenarioViewModel(Scenario.open());
         own.add(CustomStepForm.pass(1));
         ask(own, "ada", "0");

@@ -80,7 +80,7 @@ class NamesViewModelTest {
     }
 
     @Test
-    void aFileWithABadRowIsUsedAndItsWarningIsToldOnce() throws IOException {
+    void aFileWithABadRowIsUsedAndItsWarningIsShownOnce() throws IOException {
         Path shared = Files.writeString(folder.resolve("team.csv"), "prefix,service\nno key,shop\na,billing");
         model.open(shared);
         assertThat(named("a")).isEqualTo("a (billing)");
@@ -95,7 +95,7 @@ class NamesViewModelTest {
     }
 
     @Test
-    void aSharedFileIsFollowedKeepsWhatOthersAddAndIsToldOnceWhenItBreaks() throws IOException {
+    void aSharedFileIsReloadedKeepsOthersAdditionsAndIsReportedOnceWhenItBreaks() throws IOException {
         Path shared = Files.writeString(folder.resolve("team.csv"), "prefix,service\na,billing");
         model.open(shared);
         assertThat(named("a")).isEqualTo("a (billing)");

@@ -9,7 +9,7 @@ import static io.ticketing.app.state.ClusterObservations.follows;
 import static io.ticketing.app.state.ClusterObservations.leads;
 import static io.ticketing.app.state.ClusterObservations.lost;
 import static io.ticketing.app.state.ClusterObservations.observer;
-import static io.ticketing.app.state.ClusterObservations.says;
+import static io.ticketing.app.state.ClusterObservations.statisticsSignal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.ticketing.app.export.ClockMapping;
@@ -46,9 +46,9 @@ class NodesViewModelTest {
         for (int slot = 0; slot < 3; slot++) {
             observe(slot, connected(slot));
         }
-        say(0, leads(0, 5, 1_204));
-        say(1, follows(0, 5, 1_204));
-        say(2, follows(0, 5, 1_200));
+        reportStatistics(0, leads(0, 5, 1_204));
+        reportStatistics(1, follows(0, 5, 1_204));
+        reportStatistics(2, follows(0, 5, 1_200));
         show();
     }
 
@@ -70,43 +70,43 @@ class NodesViewModelTest {
                 .extracting(line -> line.value().id())
                 .containsExactly(observer(0), observer(1), observer(2));
         assertThat(row(0).leads()).isTrue();
-        assertThat(words(0, "ROLE")).isEqualTo(new NodeCellText("leader", "term 5", NodeCellText.Mark.GOOD, ""));
-        assertThat(words(1, "ROLE")).isEqualTo(NodeCellText.of("follower", "term 5"));
+        assertThat(cellText(0, "ROLE")).isEqualTo(new NodeCellText("leader", "term 5", NodeCellText.Mark.GOOD, ""));
+        assertThat(cellText(1, "ROLE")).isEqualTo(NodeCellText.of("follower", "term 5"));
     }
 
     @Test
-    void aNodeBehindSaysByHowMuchAndWhatTheLeaderSeesOfIt() {
-        assertThat(words(1, "LAG")).isEqualTo(NodeCellText.of("up to date", "leader sees 0, 40 ms ago"));
-        assertThat(words(2, "LAG").top()).isEqualTo("4 entries");
-        assertThat(words(0, "LAG").bottom()).as("of itself it says nothing").isEmpty();
+    void aLaggingNodeShowsItsLagAndTheLeadersViewOfIt() {
+        assertThat(cellText(1, "LAG")).isEqualTo(NodeCellText.of("up to date", "leader sees 0, 40 ms ago"));
+        assertThat(cellText(2, "LAG").top()).isEqualTo("4 entries");
+        assertThat(cellText(0, "LAG").bottom()).as("of itself it says nothing").isEmpty();
     }
 
     @Test
-    void theClaimOfALeaderHasItsAge() {
-        say(1, follows(0, 5, 1_204).setLeaderClaimMillis(12_000));
+    void theLeaderColumnShowsHowLongTheLeaderHasBeenClaimed() {
+        reportStatistics(1, follows(0, 5, 1_204).setLeaderClaimMillis(12_000));
         show();
-        assertThat(words(1, "LEADER")).isEqualTo(NodeCellText.of("n0", "for 12 s"));
+        assertThat(cellText(1, "LEADER")).isEqualTo(NodeCellText.of("n0", "for 12 s"));
         now += 5 * SECOND;
-        assertThat(words(1, "LEADER").bottom()).isEqualTo("for 17 s");
+        assertThat(cellText(1, "LEADER").bottom()).isEqualTo("for 17 s");
     }
 
     @Test
     void nodesThatNameDifferentLeadersAreMarked() {
-        say(2, leads(2, 6, 1_204));
+        reportStatistics(2, leads(2, 6, 1_204));
         show();
         assertThat(row(0).disagreesOnLeader()).isTrue();
         assertThat(row(1).disagreesOnLeader()).isTrue();
         assertThat(row(2).disagreesOnLeader()).isFalse();
-        assertThat(words(1, "LEADER").mark()).isEqualTo(NodeCellText.Mark.WARNING);
+        assertThat(cellText(1, "LEADER").mark()).isEqualTo(NodeCellText.Mark.WARNING);
         assertThat(row(0).hasOlderTerm()).isTrue();
-        assertThat(words(0, "ROLE").mark()).isEqualTo(NodeCellText.Mark.WARNING);
+        assertThat(cellText(0, "ROLE").mark()).isEqualTo(NodeCellText.Mark.WARNING);
     }
 
     @Test
-    void whereNobodyLeadsAllThatNameDifferentLeadersAreMarked() {
+    void withoutALeaderAllNodesThatNameDifferentLeadersAreMarked() {
         observe(0, lost(0, now));
-        say(1, figures(Role.ROLE_CANDIDATE, 1, 6, 1_204));
-        say(2, follows(0, 6, 1_204));
+        reportStatistics(1, figures(Role.ROLE_CANDIDATE, 1, 6, 1_204));
+        reportStatistics(2, follows(0, 6, 1_204));
         show();
         assertThat(row(1).disagreesOnLeader()).isTrue();
         assertThat(row(2).disagreesOnLeader()).isTrue();
@@ -114,34 +114,34 @@ class NodesViewModelTest {
 
     @Test
     void aNodeThatKnowsOfNoLeaderContradictsNobody() {
-        say(1, follows(-1, 5, 1_204));
+        reportStatistics(1, follows(-1, 5, 1_204));
         show();
         assertThat(row(1).disagreesOnLeader()).isFalse();
-        assertThat(words(1, "LEADER").top()).isEqualTo("none");
+        assertThat(cellText(1, "LEADER").top()).isEqualTo("none");
     }
 
     @Test
-    void aDeadNodeKeepsItsLastFiguresAndSaysWhyItIsNotSeen() {
+    void aDeadNodeKeepsItsLastStatisticsAndShowsWhyItIsNotSeen() {
         observe(1, lost(1, now));
         show();
-        assertThat(words(1, "LINK"))
+        assertThat(cellText(1, "LINK"))
                 .isEqualTo(new NodeCellText(
                         "lost",
                         "Nothing listens on 10.0.3.2:5325. Next try in 0.4 s.",
                         NodeCellText.Mark.ALARM,
                         "Nothing listens on 10.0.3.2:5325. Next try in 0.4 s."));
-        assertThat(words(1, "INDEX").top()).isEqualTo("1,204");
+        assertThat(cellText(1, "INDEX").top()).isEqualTo("1,204");
         assertThat(row(1).hasOlderTerm()).isFalse();
     }
 
     @Test
-    void operationsAreCountedOverASecondHoweverOftenFiguresCome() {
-        say(0, counting(leads(0, 5, 1_204), 300, SECOND / 4));
+    void operationsAreCountedPerSecondHoweverOftenStatisticsArrive() {
+        reportStatistics(0, counting(leads(0, 5, 1_204), 300, SECOND / 4));
         show();
-        assertThat(words(0, "LOAD").top()).as("a quarter of a second").isEqualTo("0 ops/s");
-        say(0, counting(leads(0, 5, 1_204), 1_200, SECOND));
+        assertThat(cellText(0, "LOAD").top()).as("a quarter of a second").isEqualTo("0 ops/s");
+        reportStatistics(0, counting(leads(0, 5, 1_204), 1_200, SECOND));
         show();
-        assertThat(words(0, "LOAD").top()).isEqualTo("1,200 ops/s");
+        assertThat(cellText(0, "LOAD").top()).isEqualTo("1,200 ops/s");
     }
 
     @Test
@@ -149,33 +149,33 @@ class NodesViewModelTest {
         observe(1, new Signal.RoundTrip(420_000, 12));
         observe(2, new Signal.RoundTrip(420_000, -61_000));
         show();
-        assertThat(words(1, "NETWORK")).isEqualTo(NodeCellText.of("0.42 ms", "offset 12 ms"));
-        assertThat(words(2, "NETWORK").mark()).isEqualTo(NodeCellText.Mark.WARNING);
+        assertThat(cellText(1, "NETWORK")).isEqualTo(NodeCellText.of("0.42 ms", "offset 12 ms"));
+        assertThat(cellText(2, "NETWORK").mark()).isEqualTo(NodeCellText.Mark.WARNING);
     }
 
     @Test
-    void aSelectedFollowerIsLookedAtAndTheLeaderIsNot() {
+    void selectingAFollowerRequestsItsReplicaButSelectingTheLeaderDoesNot() {
         model.selectedProperty().set(observer(1));
         model.selectedProperty().set(observer(0));
         assertThat(replicas).containsExactly(Optional.of(observer(1)), Optional.empty());
     }
 
     @Test
-    void aFollowerThatBecomesLeaderIsNotLookedAtAsAFollower() {
+    void aFollowerThatBecomesLeaderIsNoLongerShownAsAReplica() {
         model.selectedProperty().set(observer(1));
         observe(0, lost(0, now));
-        say(1, leads(1, 6, 1_204));
+        reportStatistics(1, leads(1, 6, 1_204));
         show();
         assertThat(replicas.getLast()).isEmpty();
         assertThat(model.selectedProperty().get()).as("it stays selected").isEqualTo(observer(1));
     }
 
     @Test
-    void theChangesOfLeaderAreTheNewestFirst() {
+    void leaderChangesAreListedNewestFirst() {
         observe(0, lost(0, now));
         show();
         assertThat(model.leaderlessSinceNanos()).contains(now);
-        say(2, leads(2, 6, 1_204));
+        reportStatistics(2, leads(2, 6, 1_204));
         show();
         assertThat(model.changes()).hasSize(2);
         assertThat(model.changes().getFirst().to()).isEqualTo(2);
@@ -183,7 +183,7 @@ class NodesViewModelTest {
     }
 
     @Test
-    void whenTheConnectionIsLeftNothingStaysSelected() {
+    void disconnectingClearsTheSelection() {
         model.selectedProperty().set(observer(1));
         steps.reduce(new Action.TargetLeft());
         show();
@@ -196,12 +196,12 @@ class NodesViewModelTest {
         return model.lines().get(slot).value();
     }
 
-    private NodeCellText words(int slot, String column) {
+    private NodeCellText cellText(int slot, String column) {
         return columns.lines(column, row(slot), now);
     }
 
-    private void say(int slot, NodeFigures.Builder figures) {
-        observe(slot, says(figures, now));
+    private void reportStatistics(int slot, NodeFigures.Builder figures) {
+        observe(slot, statisticsSignal(figures, now));
     }
 
     private void observe(int slot, Signal signal) {

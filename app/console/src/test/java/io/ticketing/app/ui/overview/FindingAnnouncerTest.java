@@ -18,7 +18,7 @@ class FindingAnnouncerTest {
     private final List<List<String>> announced = new ArrayList<>();
     private long second;
 
-    private void stand(int seconds, Finding... findings) {
+    private void keepActive(int seconds, Finding... findings) {
         for (int i = 0; i < seconds; i++) {
             List<Finding> due = announcer.due(List.of(findings), TimeUnit.SECONDS.toNanos(second++));
             if (!due.isEmpty()) {
@@ -28,54 +28,54 @@ class FindingAnnouncerTest {
     }
 
     @Test
-    void findingsThatBeginTogetherAreAnnouncedTogetherAndOnceHoweverLongTheyStand() {
-        stand(1, warning(1, "a"));
-        stand(3_600, warning(1, "a"), warning(2, "b"));
+    void findingsThatBeginTogetherAreAnnouncedTogetherAndOnceHoweverLongTheyLast() {
+        keepActive(1, warning(1, "a"));
+        keepActive(3_600, warning(1, "a"), warning(2, "b"));
 
         assertThat(announced).containsExactly(List.of("a", "b"));
     }
 
     @Test
     void aFindingIsNotNewBecauseItsNumberOrItsWorstKeyHasChanged() {
-        stand(60, warning(1, "a"));
-        stand(60, warning(7, "a"));
-        stand(60, warning(7, "b"));
+        keepActive(60, warning(1, "a"));
+        keepActive(60, warning(7, "a"));
+        keepActive(60, warning(7, "b"));
 
         assertThat(announced).containsExactly(List.of("a"));
     }
 
     @Test
-    void aFindingThatBecomesCriticalIsAnnouncedAgainAndANoticeNever() {
-        stand(60, TestFindings.of(1, "a", Severity.NOTICE, OptionalLong.empty(), Optional.empty()));
+    void aFindingThatBecomesCriticalIsAnnouncedAgainAndANoticeIsNeverAnnounced() {
+        keepActive(60, TestFindings.of(1, "a", Severity.NOTICE, OptionalLong.empty(), Optional.empty()));
         assertThat(announced).isEmpty();
 
-        stand(60, warning(1, "a"));
-        stand(60, critical(1, "a"));
-        stand(60, warning(2, "a"));
+        keepActive(60, warning(1, "a"));
+        keepActive(60, critical(1, "a"));
+        keepActive(60, warning(2, "a"));
 
         assertThat(announced).hasSize(2);
     }
 
     @Test
     void aFindingThatComesBackIsAnnouncedOnlyAfterTenMinutesAway() {
-        stand(10, warning(1, "a"));
-        stand(300);
-        stand(10, warning(2, "a"));
+        keepActive(10, warning(1, "a"));
+        keepActive(300);
+        keepActive(10, warning(2, "a"));
         assertThat(announced).hasSize(1);
 
-        stand(600);
-        stand(10, warning(3, "a"));
+        keepActive(600);
+        keepActive(10, warning(3, "a"));
 
         assertThat(announced).hasSize(2);
     }
 
     @Test
     void noticesAreHalfAMinuteApartAndLeaveOutWhatEndedMeanwhile() {
-        stand(5, warning(1, "a"));
-        stand(10, warning(2, "b"), warning(3, "c"));
+        keepActive(5, warning(1, "a"));
+        keepActive(10, warning(2, "b"), warning(3, "c"));
         assertThat(announced).hasSize(1);
 
-        stand(30, warning(3, "c"));
+        keepActive(30, warning(3, "c"));
 
         assertThat(announced).containsExactly(List.of("a"), List.of("c"));
     }

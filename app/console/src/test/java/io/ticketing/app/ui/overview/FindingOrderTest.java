@@ -18,7 +18,7 @@ class FindingOrderTest {
     }
 
     @Test
-    void findingsThatOvertakeEachOtherKeepTheirPlacesForAWhile() {
+    void findingsThatOvertakeEachOtherKeepTheirPositionsForAWhile() {
         idsAt(0, false, warning(1, "a"), warning(2, "b"));
 
         assertThat(idsAt(1, false, warning(2, "b"), warning(1, "a"))).containsExactly(1L, 2L);
@@ -27,7 +27,7 @@ class FindingOrderTest {
     }
 
     @Test
-    void aNewFindingTakesItsPlaceAsSoonAsThePointerRests() {
+    void aNewFindingIsSortedInAsSoonAsThePointerRests() {
         idsAt(0, false, warning(1, "a"));
 
         assertThat(idsAt(1, true, critical(2, "b"), warning(1, "a"))).containsExactly(1L, 2L);

@@ -137,7 +137,7 @@ class OverviewViewModelTest {
     }
 
     @Test
-    void calmIsNotClaimedWithoutSightOrWhileTheHistoryIsLoading() {
+    void calmIsNotClaimedWhileUnobservedOrWhileTheHistoryIsLoading() {
         assertThat(List.of(
                         diagnosis(DiagnosisScope.ObservationState.NOT_YET, false),
                         diagnosis(DiagnosisScope.ObservationState.INTERRUPTED, false),
@@ -165,7 +165,7 @@ class OverviewViewModelTest {
     }
 
     @Test
-    void aServerThatWasJustLostIsNotCalmAlthoughTheDiagnosisHasNotHeardOfIt() {
+    void aServerThatWasJustLostIsNotCalmEvenBeforeTheDiagnosisIsUpdated() {
         send(new Signal.Lost(TARGET.observer(), Problem.verbatim("reset"), START));
 
         Verdict verdict = Verdict.of(situation(diagnosis(DiagnosisScope.ObservationState.LIVE, false)));
@@ -188,7 +188,7 @@ class OverviewViewModelTest {
     }
 
     @Test
-    void theLegendTellsRestartsAndReleasesFromOtherHostsFromForceReleases() {
+    void theLegendDistinguishesRestartsAndReleasesFromOtherHostsFromForceReleases() {
         ActivityCharts charts = new ActivityCharts(situation(
                 diagnosis(DiagnosisScope.ObservationState.LIVE, false),
                 new Marker.Restart(START - 9 * SECOND, false),
@@ -203,7 +203,7 @@ class OverviewViewModelTest {
     }
 
     @Test
-    void evidenceBeginsWhereItIsKnownAndShowsHoldsAsBarsAgainstTheLease() {
+    void theEvidenceChartStartsAtTheFirstDataAndShowsHoldsAsBarsAgainstTheLease() {
         List<Double> holds = new ArrayList<>(Collections.nCopies(40, Double.NaN));
         holds.addAll(Collections.nCopies(20, 8.0));
         EvidenceChart evidence = new EvidenceChart(
@@ -222,7 +222,7 @@ class OverviewViewModelTest {
     }
 
     @Test
-    void aMomentOfThePastGetsItsClockAlsoWhenThatArrivesAfterItsFigures() {
+    void aMomentInHistoryGetsItsClockEvenIfTheClockArrivesAfterTheStatistics() {
         insights.setSnapshot(insight.snapshot(InsightQuery.DEFAULT, START + 60 * SECOND));
         model.accept(Frame.unchanged(store.state()));
 

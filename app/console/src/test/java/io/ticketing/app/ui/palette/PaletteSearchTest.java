@@ -13,7 +13,7 @@ class PaletteSearchTest {
             .toList();
 
     @Test
-    void nothingTypedFindsAllInTheirOrder() {
+    void anEmptyQueryFindsAllCommandsInOrder() {
         assertThat(found(""))
                 .containsExactly("Show Keys", "Show Events", "Force release…", "Release", "Go to keystone");
     }
@@ -30,12 +30,12 @@ class PaletteSearchTest {
     }
 
     @Test
-    void aTitleThatBeginsSoStandsBeforeOneThatHasTheWordLater() {
+    void aMatchAtTheStartOfATitleRanksBeforeALaterMatch() {
         assertThat(found("release")).containsExactly("Release", "Force release…");
     }
 
     @Test
-    void aWordsBeginningStandsBeforeItsMiddle() {
+    void aMatchAtTheStartOfAWordRanksBeforeOneInTheMiddle() {
         assertThat(found("s")).startsWith("Show Keys", "Show Events");
         assertThat(found("key")).containsExactly("Show Keys", "Go to keystone");
     }

@@ -22,7 +22,7 @@ class ComparisonViewTest {
     private Path folder;
 
     @Test
-    void warnsOfACutSecondRecordingUntilAWholeOneIsChosen(FxRobot robot) throws IOException {
+    void warnsOfATruncatedSecondRecordingUntilACompleteOneIsChosen(FxRobot robot) throws IOException {
         Path whole = RecordingsViewModelTest.record(folder.resolve("whole.rec"));
         byte[] bytes = Files.readAllBytes(whole);
         Path cut = Files.write(folder.resolve("cut.rec"), Arrays.copyOf(bytes, bytes.length - 1));

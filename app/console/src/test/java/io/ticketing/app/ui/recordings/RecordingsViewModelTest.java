@@ -82,7 +82,7 @@ class RecordingsViewModelTest {
     }
 
     @Test
-    void aFullDiskIsToldWithWhatBecomesOfWhatComes() {
+    void aFullDiskIsReportedWithWhatHappensToNewData() {
         recorders.status = new RecordingStatus.Running(
                 Path.of("a.rec"), 0, 2_097_152, 1, 0, Optional.of(Problem.verbatim("No space left on device")));
 
@@ -96,7 +96,7 @@ class RecordingsViewModelTest {
     }
 
     @Test
-    void aLimitThatAllKeysFillIsToldWithOneThatHasRoom() {
+    void aLimitTooSmallForTheKeysIsReportedWithASufficientOne() {
         RecordingStatus.Reason small = new RecordingStatus.Reason.SmallLimit(24L * 1024 * 1024);
 
         assertThat(formatter.status(
@@ -106,7 +106,7 @@ class RecordingsViewModelTest {
     }
 
     @Test
-    void whatIsNoRecordingIsNamedAndNothingElseIsShown() throws IOException {
+    void aFileThatIsNotARecordingIsReportedAndNothingElseIsShown() throws IOException {
         Path other = Files.writeString(folder.resolve("notes.txt"), "nothing of that kind, but long enough to be one");
         model.open(folder.resolve("none.rec"));
         assertThat(formatter.opening(model.openingProperty().get())).contains("There is no file");
@@ -125,7 +125,7 @@ class RecordingsViewModelTest {
     }
 
     @Test
-    void aCutRecordingIsShownAndSaysWhatIsMissing() throws IOException {
+    void aTruncatedRecordingIsShownWithANoteOnWhatIsMissing() throws IOException {
         Path file = record(folder.resolve("a.rec"));
         byte[] whole = Files.readAllBytes(file);
         Files.write(file, Arrays.copyOf(whole, whole.length - 1));
@@ -136,7 +136,7 @@ class RecordingsViewModelTest {
     }
 
     @Test
-    void aRecordingCutWithinItsFirstSecondIsRefusedInWords() throws IOException {
+    void aRecordingTruncatedWithinItsFirstSecondIsRefusedWithAMessage() throws IOException {
         Path file = folder.resolve("a.rec");
         try (Recorder recorder = Recorder.create(file, 1_000_000, () -> 0, InstantSource.system())) {
             recorder.accept(new HostPort("db7", 5325), new Signal.Heard());

@@ -28,7 +28,7 @@ class ReplayViewModelTest {
             new ComparisonViewModel(Path.of("a.rec"), Runnable::run, Runnable::run));
 
     @Test
-    void theSliderFollowsThePlayerAndAsksForNothing() {
+    void theSliderFollowsThePlayerWithoutSendingItCommands() {
         seen(START + 40 * SECOND, false);
 
         assertThat(model.secondsProperty().get()).isEqualTo(40);
@@ -36,7 +36,7 @@ class ReplayViewModelTest {
     }
 
     @Test
-    void thePlayerFollowsWhoeverMovesTheSlider() {
+    void movingTheSliderMovesThePlayer() {
         model.secondsProperty().set(12.5);
 
         assertThat(player.asked).containsExactly("to " + (START + 12 * SECOND + SECOND / 2));
@@ -56,7 +56,7 @@ class ReplayViewModelTest {
 
     /** Otherwise the slider would jump back to its old position until the new moment has been read. */
     @Test
-    void theSliderStaysWhereItWasPutWhileThatIsBeingRead() {
+    void theSliderStaysWhereItWasPutWhileThatPositionLoads() {
         model.secondsProperty().set(80);
         seen(START + 3 * SECOND, true);
 

@@ -18,13 +18,13 @@ class FrameFieldTest {
     }
 
     @Test
-    void anAcquireOf03() {
+    void aWire03AcquireIsSplitIntoFields() {
         assertThat(fields(true, WireVersion.V0_3, "41" + "000a" + "001e" + "ffffffffffffffff" + "6b31" + "0a"))
                 .containsExactly("OPCODE=A", "WAIT=10", "LEASE=30", "OWNER=18446744073709551615", "KEY=k1", "LF=");
     }
 
     @Test
-    void repliesOf03() {
+    void wire03RepliesAreSplitIntoFields() {
         assertThat(fields(false, WireVersion.V0_3, "41" + "0000000000000005" + "0000000000000007" + "6b" + "0a"))
                 .containsExactly("OPCODE=A", "TOKEN=5", "OWNER=7", "KEY=k", "LF=");
         assertThat(fields(false, WireVersion.V0_3, "54" + "0000000000000007" + "6b" + "0a"))
@@ -34,13 +34,13 @@ class FrameFieldTest {
     }
 
     @Test
-    void aFixedPartWithALineFeedInItIsCutByCount() {
+    void aFixedPartThatContainsALineFeedIsSplitByLength() {
         assertThat(fields(true, WireVersion.V0_3, "52" + "0a0a0a0a0a0a0a0a" + "6b" + "0a"))
                 .containsExactly("OPCODE=R", "TOKEN=723401728380766730", "KEY=k", "LF=");
     }
 
     @Test
-    void framesOf04() {
+    void wire04FramesAreSplitIntoFields() {
         assertThat(fields(true, WireVersion.V0_4, "41" + "000b" + "0000000000000001" + "0a" + "1e" + "6b"))
                 .containsExactly("OPCODE=A", "LENGTH=11", "REQUEST_ID=1", "SHORT_WAIT=10", "SHORT_LEASE=30", "KEY=k");
         assertThat(fields(false, WireVersion.V0_4, "41" + "0010" + "0000000000000001" + "0000000000000005"))
@@ -62,7 +62,7 @@ class FrameFieldTest {
     }
 
     @Test
-    void whatFitsNoLayoutIsShownAsItIs() {
+    void bytesThatFitNoLayoutAreShownUnparsed() {
         assertThat(fields(false, WireVersion.V0_3, "456e6f")).containsExactly("OPCODE=E", "REST=");
         assertThat(fields(true, WireVersion.V0_3, "4100")).containsExactly("OPCODE=A", "REST=");
         assertThat(fields(true, WireVersion.V0_3, "")).isEmpty();
@@ -82,7 +82,7 @@ class FrameFieldTest {
     }
 
     @Test
-    void bytesStandInLinesOfAsManyAsThereIsRoomFor() {
+    void bytesWrapIntoLinesThatFitTheWidth() {
         assertThat(FrameLine.inLines("41", 8)).isEqualTo("41");
         assertThat(FrameLine.inLines("00 01 02 03 04 05 06", 5)).isEqualTo("00 01 02 03 04\n05 06");
         assertThat(FrameLine.inLines("00 01 02 03 04", 0)).isEqualTo("00 01 02 03\n04");

@@ -23,7 +23,7 @@ class RequestFormsTest {
     }
 
     @Test
-    void aRightFormIsAnAcquireWithAnOwnerOfOurs() {
+    void aValidFormYieldsAnAcquireWithOneOfOurOwners() {
         assertThat(acquire("job", " 10 ", "30", "").intent(() -> 77))
                 .contains(new Intent.Acquire(Key.of("job"), 10, 30, 77));
     }
@@ -44,7 +44,7 @@ class RequestFormsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"-1", "18446744073709551616", "0x", "0x-1", "0x1FFFFFFFFFFFFFFFF", "ten", "1.5", "0x+1"})
-    void anOwnerThatIsNoUnsignedNumberIsSaidToBeNone(String typed) {
+    void anOwnerThatIsNotAnUnsignedNumberIsRejected(String typed) {
         AcquireForm form = acquire("job", "0", "1", typed);
         assertThat(form.isOwnerValid()).isFalse();
         assertThat(form.intent(() -> 5)).isEmpty();
@@ -77,7 +77,7 @@ class RequestFormsTest {
     }
 
     @Test
-    void aRightFormIsAReleaseWithTheExactToken() {
+    void aValidFormYieldsAReleaseWithTheExactToken() {
         assertThat(new ReleaseForm("job", "18446744073709551615").intent())
                 .contains(new Intent.Release(Key.of("job"), -1));
     }

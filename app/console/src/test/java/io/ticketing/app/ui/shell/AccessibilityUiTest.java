@@ -132,7 +132,7 @@ class AccessibilityUiTest {
     }
 
     @Test
-    void theTabKeyComesToEachControlOfEachView(FxRobot robot) throws Exception {
+    void theTabKeyReachesEveryControlOfEveryView(FxRobot robot) throws Exception {
         Set<String> unreached = new TreeSet<>();
         for (String view : console.viewIds()) {
             console.open(view);
@@ -164,7 +164,7 @@ class AccessibilityUiTest {
                 .filter(node -> node instanceof ButtonBase || node.isFocusTraversable())
                 .filter(AccessibilityUiTest::isShown)
                 .filter(node -> !hasName(node, nodes) || !hasRole(node))
-                .forEach(node -> found.add(words(node)));
+                .forEach(node -> found.add(describeNode(node)));
         return found;
     }
 
@@ -187,7 +187,7 @@ class AccessibilityUiTest {
                         && !node.getAccessibleText().isBlank());
     }
 
-    private static String words(Node node) {
+    private static String describeNode(Node node) {
         return node.getClass().getSimpleName() + "#" + node.getId() + node.getStyleClass() + " "
                 + node.getAccessibleRole();
     }
@@ -205,7 +205,7 @@ class AccessibilityUiTest {
         Set<Node> reached = reached();
         missing.removeIf(node -> reached.contains(node) || isBesideReached(node, reached));
         Set<String> found = new TreeSet<>();
-        missing.forEach(node -> found.add(words(node)));
+        missing.forEach(node -> found.add(describeNode(node)));
         return found;
     }
 

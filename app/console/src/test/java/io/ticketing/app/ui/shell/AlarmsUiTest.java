@@ -46,7 +46,7 @@ class AlarmsUiTest {
 
     @ParameterizedTest
     @CsvSource("LIGHT, 900, 600, GERMAN")
-    void aThresholdThatIsPassedLeadsToItsKey(Theme theme, double width, double height, Language language)
+    void anExceededThresholdLeadsToItsKey(Theme theme, double width, double height, Language language)
             throws Exception {
         ConsoleFixture console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), theme, width, height));
         String suffix = theme.name().toLowerCase(Locale.ROOT) + "-" + (int) width;

@@ -52,7 +52,7 @@ class BlockingUiTest {
     }
 
     @Test
-    void aHolderLeadsThroughItsTreeToTheDetailsOfAKeyAndOnToItsTimeLine() {
+    void aHolderLeadsThroughItsTreeToTheDetailsOfAKeyAndOnToItsTimeline() {
         robot.clickOn("settlement (10.0.3.1:4000)");
         await().until(() -> isShown(robot, "payments@example.org"));
         robot.type(KeyCode.DOWN, KeyCode.ENTER);
@@ -115,7 +115,7 @@ class BlockingUiTest {
     }
 
     @Test
-    void theTimeLineOpensOnTheWorstKeyWhileNoneWasChosen() {
+    void theTimelineOpensOnTheWorstKeyIfNoneWasChosen() {
         robot.clickOn("#rail-timeline");
 
         assertThat(robot.lookup("#timeline-subject").queryTextInputControl().getText())

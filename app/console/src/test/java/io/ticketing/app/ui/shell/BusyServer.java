@@ -19,7 +19,7 @@ import java.util.Random;
  */
 final class BusyServer {
     private static final long MILLI = 1_000_000L;
-    private static final long PAST_SECONDS = 240;
+    private static final long HISTORY_SECONDS = 240;
 
     private final FakeNetwork network;
     private final long endNanos;
@@ -31,7 +31,7 @@ final class BusyServer {
     BusyServer(FakeNetwork network, long endNanos) {
         this.network = network;
         this.endNanos = endNanos;
-        this.script = new EventScript(endNanos - PAST_SECONDS * SECOND);
+        this.script = new EventScript(endNanos - HISTORY_SECONDS * SECOND);
     }
 
     void play() {
@@ -55,7 +55,7 @@ final class BusyServer {
 
     /** Hands a key from holder to holder until the last minute, with the given number of waiters in its queue. */
     private void queueOn(String key, int meanHoldMillis, int depth) {
-        script.now = endNanos - PAST_SECONDS * SECOND;
+        script.now = endNanos - HISTORY_SECONDS * SECOND;
         long holder = next();
         long held = ++token;
         script.granted(holder, held, key);

@@ -8,7 +8,7 @@ import static io.ticketing.app.state.ClusterObservations.follows;
 import static io.ticketing.app.state.ClusterObservations.leads;
 import static io.ticketing.app.state.ClusterObservations.lost;
 import static io.ticketing.app.state.ClusterObservations.observer;
-import static io.ticketing.app.state.ClusterObservations.says;
+import static io.ticketing.app.state.ClusterObservations.statisticsSignal;
 import static io.ticketing.app.ui.shell.UiRobot.isShown;
 import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.awaitility.Awaitility.await;
@@ -165,6 +165,6 @@ class ClusterScreenshotsTest {
     }
 
     private static void send(ConsoleFixture console, int slot, NodeFigures.Builder figures) {
-        console.network.send(observer(slot), says(figures, System.nanoTime()));
+        console.network.send(observer(slot), statisticsSignal(figures, System.nanoTime()));
     }
 }

@@ -7,7 +7,7 @@ import static io.ticketing.app.state.ClusterObservations.follows;
 import static io.ticketing.app.state.ClusterObservations.leads;
 import static io.ticketing.app.state.ClusterObservations.lost;
 import static io.ticketing.app.state.ClusterObservations.observer;
-import static io.ticketing.app.state.ClusterObservations.says;
+import static io.ticketing.app.state.ClusterObservations.statisticsSignal;
 import static io.ticketing.app.ui.shell.UiRobot.isShown;
 import static io.ticketing.app.ui.shell.UiRobot.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -78,7 +78,7 @@ class ClusterUiTest {
     }
 
     @Test
-    void whenTheLeaderDiesTheTableTheTimeLineAndTheKeysAreRightAgain() {
+    void afterTheLeaderDiesTheTableTheTimelineAndTheKeysRecover() {
         robot.clickOn("#rail-cluster");
         network.send(observer(0), lost(0, System.nanoTime()));
         await().until(() -> isShown(robot, "lost"));
@@ -161,7 +161,7 @@ class ClusterUiTest {
     }
 
     @Test
-    void statesThatDifferAreARedStripAcrossEveryViewUntilItIsAcknowledged() {
+    void divergedStatesShowARedBannerInEveryViewUntilAcknowledged() {
         send(2, follows(0, 5, 10).setStateChecksum(666));
         await().until(() -> robot.lookup("#divergence-banner").query().isVisible());
         robot.clickOn("#rail-actions");
@@ -174,7 +174,7 @@ class ClusterUiTest {
     }
 
     private void send(int slot, NodeFigures.Builder figures) {
-        network.send(observer(slot), says(figures, System.nanoTime()));
+        network.send(observer(slot), statisticsSignal(figures, System.nanoTime()));
     }
 
     private static Signal snapshot(ReportedKey... keys) {

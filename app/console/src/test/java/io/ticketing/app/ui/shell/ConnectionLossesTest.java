@@ -23,17 +23,17 @@ class ConnectionLossesTest {
     private long nowNanos = 1;
     private final Steps steps = new Steps(() -> nowNanos);
     private final ConnectionLosses losses = new ConnectionLosses();
-    private final List<Loss> told = new ArrayList<>();
+    private final List<Loss> reportedLosses = new ArrayList<>();
 
     @Test
-    void aConnectionThatIsBackWithinASecondIsNoNews() {
+    void aConnectionThatIsBackWithinASecondIsNotReported() {
         single(KEYS);
         single(lost("The server closed the connection."));
         passMillis(300);
         single(KEYS);
         passMillis(5_000);
 
-        assertThat(told).isEmpty();
+        assertThat(reportedLosses).isEmpty();
     }
 
     @Test
@@ -45,16 +45,16 @@ class ConnectionLossesTest {
             single(new Signal.Connecting(SINGLE.observer(), attempt));
             passMillis(8_800);
         }
-        assertThat(told).containsExactly(new Loss.LinkLost(Problem.verbatim("Attempt 1 failed.")));
+        assertThat(reportedLosses).containsExactly(new Loss.LinkLost(Problem.verbatim("Attempt 1 failed.")));
 
         single(KEYS);
         single(lost("Again."));
         passMillis(1_000);
-        assertThat(told).hasSize(2);
+        assertThat(reportedLosses).hasSize(2);
     }
 
     @Test
-    void aClusterThatIsOutOfSightIsOneLossAndNotOneForEachNode() {
+    void anUnreachableClusterIsOneLossAndNotOneForEachNode() {
         cluster();
         for (int slot = 0; slot < 3; slot++) {
             node(slot, ClusterObservations.lost(slot, nowNanos));
@@ -62,50 +62,51 @@ class ConnectionLossesTest {
         }
         passMillis(60_000);
 
-        assertThat(told).singleElement().isInstanceOf(Loss.LinkLost.class);
+        assertThat(reportedLosses).singleElement().isInstanceOf(Loss.LinkLost.class);
     }
 
     @Test
-    void aFollowerThatComesBackBeforeTheLeaderIsNoClusterWithoutALeader() {
+    void aFollowerThatReconnectsBeforeTheLeaderCausesNoMissingLeaderNotice() {
         cluster();
         for (int slot = 0; slot < 3; slot++) {
             node(slot, ClusterObservations.lost(slot, nowNanos));
         }
         for (int slot = 2; slot >= 0; slot--) {
             node(slot, ClusterObservations.connected(slot));
-            node(slot, figures(slot));
+            node(slot, statisticsSignal(slot));
             passMillis(100);
         }
         node(0, KEYS);
         passMillis(5_000);
 
-        assertThat(told).isEmpty();
+        assertThat(reportedLosses).isEmpty();
     }
 
     @Test
-    void aNodeThatStaysAwayWhileOthersAreSeenIsToldOnce() {
+    void aNodeThatStaysDownWhileOthersAreSeenIsReportedOnce() {
         cluster();
         for (int attempt = 0; attempt < 20; attempt++) {
             node(2, ClusterObservations.lost(2, nowNanos));
             passMillis(3_200);
         }
 
-        assertThat(told).singleElement().isInstanceOfSatisfying(Loss.NodeLost.class, lost -> assertThat(lost.name())
+        assertThat(reportedLosses).singleElement().isInstanceOfSatisfying(Loss.NodeLost.class, lost -> assertThat(
+                        lost.name())
                 .isEqualTo("n2"));
     }
 
     @Test
-    void aLeaderOutOfReachIsToldAsSuchAndALostMajorityAfterItIsNewsOnce() {
+    void anUnreachableLeaderAndThenALostMajorityAreEachReportedOnce() {
         cluster();
         node(0, ClusterObservations.lost(0, nowNanos));
         passMillis(2_000);
         node(2, ClusterObservations.lost(2, nowNanos));
         for (int term = 6; term < 9; term++) {
-            node(1, ClusterObservations.says(ClusterObservations.follows(-1, term, 10), nowNanos));
+            node(1, ClusterObservations.statisticsSignal(ClusterObservations.follows(-1, term, 10), nowNanos));
             passMillis(2_000);
         }
 
-        assertThat(told)
+        assertThat(reportedLosses)
                 .filteredOn(Loss.NoLeader.class::isInstance)
                 .containsExactly(
                         new Loss.NoLeader(new MissingLeader.Unreachable("n1", "n0")),
@@ -127,16 +128,16 @@ class ConnectionLossesTest {
         steps.reduce(new Action.TargetChosen(ClusterObservations.cluster(), false));
         for (int slot = 0; slot < 3; slot++) {
             node(slot, ClusterObservations.connected(slot));
-            node(slot, figures(slot));
+            node(slot, statisticsSignal(slot));
         }
         node(0, KEYS);
         passMillis(5_000);
-        assertThat(told).isEmpty();
+        assertThat(reportedLosses).isEmpty();
         assertThat(steps.state().link().isLive()).isTrue();
     }
 
-    private Signal figures(int slot) {
-        return ClusterObservations.says(
+    private Signal statisticsSignal(int slot) {
+        return ClusterObservations.statisticsSignal(
                 slot == 0 ? ClusterObservations.leads(0, 3, 10) : ClusterObservations.follows(0, 3, 10), nowNanos);
     }
 
@@ -147,13 +148,13 @@ class ConnectionLossesTest {
     private void take(Action action) {
         steps.reduce(action);
         losses.update(steps.state(), nowNanos);
-        told.addAll(losses.due(nowNanos));
+        reportedLosses.addAll(losses.due(nowNanos));
     }
 
     private void passMillis(long millis) {
         for (long passed = 0; passed < millis; passed += 10) {
             nowNanos += 10_000_000L;
-            told.addAll(losses.due(nowNanos));
+            reportedLosses.addAll(losses.due(nowNanos));
         }
     }
 }

@@ -56,7 +56,7 @@ class ConsoleUiTest {
     }
 
     @Test
-    void theFilterShowsWhatItLetsPass() {
+    void theFilterShowsOnlyMatchingKeys() {
         showKeys();
         robot.clickOn("#key-filter").write("stock");
 
@@ -64,7 +64,7 @@ class ConsoleUiTest {
     }
 
     @Test
-    void aKeyThatIsCutIsWholeUnderThePointerAlsoBesideAnotherHint() throws Exception {
+    void aTruncatedKeyIsShownInFullInItsTooltipEvenBesideAnotherHint() throws Exception {
         String alone = "eu-west/payments/settlement/".repeat(4) + "customer-1001";
         String ofSet = alone.replace("1001", "1002");
         showKeys();
@@ -126,7 +126,7 @@ class ConsoleUiTest {
     }
 
     @Test
-    void aSelectedKeyShowsItsHolderAndQueueAndAsksForIt() {
+    void aSelectedKeyShowsItsHolderAndSubscribesToItsQueue() {
         showKeys();
         select(robot, "order:1");
 
@@ -136,7 +136,7 @@ class ConsoleUiTest {
     }
 
     @Test
-    void anAcquireIsSentAndItsOutcomeTold() {
+    void anAcquireIsSentAndItsOutcomeIsShown() {
         network.acquireOutcome = new AcquireOutcome.Granted(99);
         showKeys();
         robot.clickOn("#rail-actions").clickOn("#acquire-key").write("mine:1").clickOn("#acquire-button");
@@ -149,7 +149,7 @@ class ConsoleUiTest {
     }
 
     @Test
-    void aKeyWithASpaceIsToldWhileItIsTyped() {
+    void aKeyWithASpaceIsFlaggedWhileItIsTyped() {
         showKeys();
         robot.clickOn("#rail-actions").clickOn("#acquire-key").write("a b");
 
@@ -208,7 +208,7 @@ class ConsoleUiTest {
     }
 
     @Test
-    void whenTheSelectedKeyVanishesItsActionsAreOffAndNoNeighbourIsHit() {
+    void whenTheSelectedKeyVanishesItsActionsAreDisabledAndNoNeighbourIsAffected() {
         showKeys();
         select(robot, "order:1");
         network.drop("order:1");
@@ -248,7 +248,7 @@ class ConsoleUiTest {
     }
 
     @Test
-    void aPauseHoldsTheEvents() {
+    void pausingFreezesTheEventList() {
         showKeys();
         network.script(Observed.granted(1, "order:1", 1));
         await().until(() -> isShown(robot, "granted"));

@@ -19,7 +19,9 @@ class DrillReportTest {
     @Tag("clients")
     void theOutageIsShadedAndNamedWhereItWas(@TempDir Path folder) throws Exception {
         String page = ReportHtml.of(
-                List.of(DrillStories.sound()), Instant.parse("2025-12-01T12:00:00.123Z"), DrillReportFormatter.ENGLISH);
+                List.of(DrillStories.withoutViolations()),
+                Instant.parse("2025-12-01T12:00:00.123Z"),
+                DrillReportFormatter.ENGLISH);
 
         String document =
                 new Chromium(folder).open(Files.writeString(folder.resolve("drill.html"), page), "drill-report", 920);

@@ -91,7 +91,7 @@ class EventsUiTest {
     }
 
     @Test
-    void noSpreadsheetComputesAKeyInACopiedEvent(FxRobot robot) throws Exception {
+    void aKeyInACopiedEventCannotActAsASpreadsheetFormula(FxRobot robot) throws Exception {
         console.connectAndAwaitKeys();
         robot.clickOn("#rail-events");
         console.network.script(granted(1, "=1;=2", 1));

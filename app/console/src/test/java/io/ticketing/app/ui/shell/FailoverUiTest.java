@@ -79,7 +79,7 @@ class FailoverUiTest {
     void aLeaderKilledFromTheViewChangesItsLaneAndItsOutageIsMeasuredAndListed() {
         connectToLab();
         robot.clickOn("#fault-sigkill-0");
-        assertThat(drills.lab.asked).containsExactly("sigkill 0");
+        assertThat(drills.lab.calls).containsExactly("sigkill 0");
         long killed = killLeader();
         assertThat(text("#cluster-headline"))
                 .isEqualTo("No grant seen for 1.2 s. None of the nodes that answer knows a leader.");
@@ -106,7 +106,7 @@ class FailoverUiTest {
         lab(Set.of(Fault.SLOW_DISK), List.of(), List.of());
         pass(1, 0, 5, 0, 1, 2);
         robot.clickOn("#fault-slow-disk-0");
-        assertThat(drills.lab.asked).containsExactly("undo slow-disk 0");
+        assertThat(drills.lab.calls).containsExactly("undo slow-disk 0");
     }
 
     @Test
@@ -126,7 +126,7 @@ class FailoverUiTest {
     }
 
     @Test
-    void aRegressionStandsOutAndTwoDrillsLieOverEachOther() {
+    void aRegressionIsHighlightedAndTwoDrillsAreOverlaid() {
         keep(1, 0, 900);
         keep(0, 0, 2_400);
         compare();
@@ -138,7 +138,7 @@ class FailoverUiTest {
     }
 
     @Test
-    void startingALocalClusterSaysThatItTakesAMoment() {
+    void startingALocalClusterShowsThatItTakesAMoment() {
         robot.clickOn("#lab-start-5");
         assertThat(intents).containsExactly(new Intent.StartLocalCluster(5));
         steps.reduce(new Action.SandboxStarting());
@@ -205,7 +205,7 @@ class FailoverUiTest {
 
     private void keep(int daysAgo, long faultNanos, int outageMillis) {
         drills.results()
-                .add(DrillStories.kept(
+                .add(DrillStories.storedRecord(
                         ClusterObservations.NOON_MILLIS - daysAgo * DAY_MILLIS, faultNanos, outageMillis));
         pass(0, NOBODY, 0);
     }
@@ -227,7 +227,7 @@ class FailoverUiTest {
                     Role role = slot == leader ? Role.ROLE_LEADER : Role.ROLE_FOLLOWER;
                     send(
                             slot,
-                            ClusterObservations.says(
+                            ClusterObservations.statisticsSignal(
                                     ClusterObservations.figures(role, leader, leader == 0 ? 1 : 2, at / TENTH)
                                             .setConnections(2),
                                     at));

@@ -130,7 +130,7 @@ final class FakeNetwork implements Network {
         send(new Signal.Events(List.of(events), 0));
     }
 
-    void figures(int connections, long changes) {
+    void sendStatistics(int connections, long changes) {
         send(new Signal.Figures(
                 NodeFigures.newBuilder()
                         .setConnections(connections)

@@ -107,7 +107,7 @@ class GoingBackUiTest {
     }
 
     @Test
-    void twoClicksAndATimeTakeTheWindowBackAndOneClickToNow(FxRobot robot) throws Exception {
+    void twoClicksAndATimeShowTheHistoryAndOneClickReturnsToLive(FxRobot robot) throws Exception {
         console.connect(target);
         awaitKey(Key.of("today"));
 
@@ -136,7 +136,7 @@ class GoingBackUiTest {
     }
 
     @Test
-    void aMinuteAgoIsTwoClicksAwayAndSaysThatTheServerDidNotRun(FxRobot robot) {
+    void aMinuteAgoIsTwoClicksAwayAndShowsThatTheServerWasNotRunning(FxRobot robot) {
         console.connect(target);
         // The menu offers only the times that a connected node can provide, and a node's statistics arrive before the
         // console counts the node as connected.

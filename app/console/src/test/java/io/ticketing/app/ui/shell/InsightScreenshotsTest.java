@@ -58,13 +58,13 @@ class InsightScreenshotsTest {
         robot.type(KeyCode.DOWN, KeyCode.ENTER);
         await().until(() -> robot.lookup("#queue-chart").query().isVisible());
         take("details");
-        seeTheTimeLines();
-        seeTheOtherParts();
+        showTimelines();
+        showOtherParts();
     }
 
     @ParameterizedTest
     @CsvSource({"LIGHT, 1280, 800", "DARK, 1024, 700"})
-    void leasesAreDrawnInThePatternsAndOnTheTimeLine(Settings.Theme theme, int width, int height) throws Exception {
+    void leasesAreDrawnInThePatternsAndOnTheTimeline(Settings.Theme theme, int width, int height) throws Exception {
         console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), theme, width, height));
         suffix = "-" + theme.name().toLowerCase(Locale.ROOT) + "-" + width;
         console.connectAndAwaitKeys();
@@ -80,7 +80,7 @@ class InsightScreenshotsTest {
         take("timeline-overrun");
     }
 
-    private void seeTheTimeLines() throws Exception {
+    private void showTimelines() throws Exception {
         robot.clickOn("#details-timeline")
                 .clickOn("#timeline-zoom-out")
                 .clickOn("#timeline-zoom-out")
@@ -100,7 +100,7 @@ class InsightScreenshotsTest {
         take("timeline-owner");
     }
 
-    private void seeTheOtherParts() throws Exception {
+    private void showOtherParts() throws Exception {
         open("contention");
         take("contention");
         robot.clickOn("#contention-connection");

@@ -129,7 +129,7 @@ class KeysUiTest {
     }
 
     @Test
-    void lettersActOnAKeyThatWasFoundTypeThemselvesNowhereAndTheNextServerStartsClean() {
+    void letterShortcutsActOnTheFoundKeyWithoutBeingTypedAndTheNextServerStartsClean() {
         open(Settings.Theme.LIGHT, 1_280, 800);
         fill();
         robot.type(KeyCode.SLASH);
@@ -169,7 +169,7 @@ class KeysUiTest {
     }
 
     @Test
-    void aNameThatIsTypedStandsBesideKeysAndClientsAndSaysWhomToCall() {
+    void aTypedNameAppearsBesideKeysAndClientsWithItsContact() {
         open(Settings.Theme.LIGHT, 1_280, 800);
         fill();
         addName();
@@ -205,7 +205,7 @@ class KeysUiTest {
     }
 
     @Test
-    void aConsoleStartsInItsSavedSizeAndForceReleaseIsInSightInASmallWindow() throws Exception {
+    void aConsoleStartsInItsSavedSizeAndForceReleaseIsVisibleInASmallWindow() throws Exception {
         Files.writeString(folder.resolve("s.json"), "{version: 3, comfort: {percent: 200}}");
         open(Settings.Theme.DARK, 1_024, 700);
         robot.interact(() -> console.window.switchLanguage(Settings.Language.GERMAN));
@@ -266,7 +266,7 @@ class KeysUiTest {
     @ParameterizedTest
     @CsvSource({"LIGHT, 1280, 800", "DARK, 1024, 700"})
     @Tag("pictures")
-    void theWarningsOfAFileStandAboveTheNamesThatWereRead(Settings.Theme theme, int width, int height)
+    void theWarningsOfAFileAreShownAboveTheNamesThatWereRead(Settings.Theme theme, int width, int height)
             throws Exception {
         open(theme, width, height);
         fill();

@@ -51,13 +51,13 @@ class LanguageUiTest {
                 held("order:1", 12, now + 60 * SECOND, List.of(waiter(8, now - SECOND))),
                 held("stock:A", 1_234_567, now + 60 * SECOND));
         console.network.script(granted(1, "order:1", 12), granted(2, "stock:A", 1_234_567));
-        console.network.figures(13, 1_204);
+        console.network.sendStatistics(13, 1_204);
         await().until(() -> onFx(() -> console.window.keys().shown().size()) == 2);
     }
 
     @AfterEach
     void stop() throws Exception {
-        speak(Language.SYSTEM);
+        switchLanguage(Language.SYSTEM);
         console.close();
     }
 
@@ -74,8 +74,8 @@ class LanguageUiTest {
     }
 
     @Test
-    void shortcutsAreCalledAsOnAGermanKeyboard(FxRobot robot) throws Exception {
-        speak(Language.GERMAN);
+    void shortcutsUseTheKeyNamesOfAGermanKeyboard(FxRobot robot) throws Exception {
+        switchLanguage(Language.GERMAN);
         robot.type(KeyCode.F1);
 
         await().until(() -> robot.lookup(".shortcut-keys").tryQuery().isPresent());
@@ -86,14 +86,14 @@ class LanguageUiTest {
     }
 
     @Test
-    void whatIsSelectedAndTypedStays(FxRobot robot) throws Exception {
+    void selectionAndTypedTextSurviveALanguageSwitch(FxRobot robot) throws Exception {
         onFx(() -> {
             robot.lookup("#key-filter").queryAs(TextField.class).setText("stock");
             console.window.keys().selectedKeyProperty().set(Key.of("stock:A"));
             return null;
         });
         await().until(() -> onFx(() -> console.window.keys().shown().size()) == 1);
-        speak(Language.GERMAN);
+        switchLanguage(Language.GERMAN);
 
         assertThat(onFx(() ->
                         robot.lookup("#key-filter").queryAs(TextField.class).getText()))
@@ -113,11 +113,11 @@ class LanguageUiTest {
         TreeSet<String> left = new TreeSet<>();
         for (String view : console.viewIds()) {
             console.open(view);
-            speak(Language.GERMAN);
+            switchLanguage(Language.GERMAN);
             shown().stream()
                     .filter(text -> english.matches(text) && !german.matches(text))
                     .forEach(left::add);
-            speak(Language.ENGLISH);
+            switchLanguage(Language.ENGLISH);
             shown().stream()
                     .filter(text -> german.matches(text) && !english.matches(text))
                     .forEach(left::add);
@@ -138,7 +138,7 @@ class LanguageUiTest {
         return robot.lookup("#rail-" + id).queryAs(ToggleButton.class);
     }
 
-    private void speak(Language language) throws Exception {
+    private void switchLanguage(Language language) throws Exception {
         onFx(() -> {
             console.window.switchLanguage(language);
             return null;

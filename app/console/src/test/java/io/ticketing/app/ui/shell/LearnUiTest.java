@@ -96,7 +96,7 @@ class LearnUiTest {
     }
 
     @Test
-    void aScenarioIsPredictedRequestByRequestAndCountsWhatWasRight(FxRobot robot) {
+    void aScenarioIsPredictedRequestByRequestAndCountsCorrectGuesses(FxRobot robot) {
         robot.clickOn("#rail-learn")
                 .clickOn("#learn-scenarios")
                 .clickOn("#story-rows")
@@ -112,7 +112,7 @@ class LearnUiTest {
     }
 
     @Test
-    void onesOwnRequestsAreOnTheStageAndStayWhenPredictingBegins(FxRobot robot) {
+    void customRequestsAppearOnTheStageAndStayWhenPredictingBegins(FxRobot robot) {
         robot.clickOn("#rail-learn")
                 .clickOn("#learn-own")
                 .clickOn("#own-ask")
@@ -152,12 +152,12 @@ class LearnUiTest {
     void noRowIsCutAtTwiceTheSize(FxRobot robot) {
         robot.clickOn("#rail-learn").clickOn("#story-rows");
         enlargeInGerman(robot);
-        awaitWholeRows(robot, ".tab-pane .matrix-row");
+        awaitUntruncatedRows(robot, ".tab-pane .matrix-row");
         robot.clickOn("#learn-live");
-        awaitWholeRows(robot, ".matrix-row");
+        awaitUntruncatedRows(robot, ".matrix-row");
     }
 
-    private static void awaitWholeRows(FxRobot robot, String query) {
+    private static void awaitUntruncatedRows(FxRobot robot, String query) {
         await().untilAsserted(() -> assertThat(robot.lookup(query).queryAllAs(Button.class))
                 .hasSize(11)
                 .allMatch(row -> onFx(() -> row.getGraphic().getLayoutBounds().getHeight() <= row.getHeight()
@@ -181,7 +181,7 @@ class LearnUiTest {
 
     @Test
     @Tag("pictures")
-    void everyLessonIsPicturedAtItsEnd(FxRobot robot) throws Exception {
+    void everyLessonIsDrawnAtItsLastStep(FxRobot robot) throws Exception {
         robot.clickOn("#rail-learn");
         for (Scenario lesson : ScenarioFiles.lessons()) {
             robot.interact(() -> {
@@ -213,7 +213,7 @@ class LearnUiTest {
 
     @Test
     @Tag("pictures")
-    void aClassJoinsOnLoopbackAndIsPictured(FxRobot robot) throws Exception {
+    void aClassJoinsOnLoopbackAndIsDrawn(FxRobot robot) throws Exception {
         robot.clickOn("#rail-learn").clickOn("#learn-class").clickOn("#class-start");
         await().until(() -> text(robot, "#class-status").endsWith("for this machine only."));
         HostPort address =

@@ -5,7 +5,7 @@ import static io.ticketing.app.Observed.granted;
 import static io.ticketing.app.Observed.held;
 import static io.ticketing.app.state.ClusterObservations.leads;
 import static io.ticketing.app.state.ClusterObservations.observer;
-import static io.ticketing.app.state.ClusterObservations.says;
+import static io.ticketing.app.state.ClusterObservations.statisticsSignal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.testfx.util.WaitForAsyncUtils.asyncFx;
@@ -48,17 +48,17 @@ class LongNumbersUiTest {
     }
 
     @Test
-    void aLongTokenIsWholeAndTheNextServerGetsTheRoomBack() throws Exception {
+    void aLongTokenIsShownInFullAndTheColumnShrinksForTheNextServer() throws Exception {
         console.connect();
         await().until(() -> !console.network.subscriptions.isEmpty());
         console.network.snapshot(held("order:1", NUMBER, System.nanoTime() + 60 * SECOND));
         console.network.script(granted(1, "order:1", NUMBER));
-        awaitWholeIn(".keys-table");
+        awaitFullNumberIn(".keys-table");
         asyncFx(() -> console.window.keys().selectedKeyProperty().set(Key.of("order:1")))
                 .get();
-        awaitWholeIn(".events-table");
-        awaitWholeIn(".facts");
-        awaitWholeIn(".key-events");
+        awaitFullNumberIn(".events-table");
+        awaitFullNumberIn(".facts");
+        awaitFullNumberIn(".key-events");
         Screenshots.take("keys-long-token", console.window);
 
         console.connectCluster();
@@ -71,14 +71,14 @@ class LongNumbersUiTest {
     }
 
     @Test
-    void aLongTermIsWholeAndPushesNoColumnOut() throws Exception {
+    void aLongTermIsShownInFullAndPushesNoColumnOut() throws Exception {
         console.connectCluster();
         await().until(() -> console.network.asked.size() == 3);
-        console.network.send(observer(0), says(leads(0, NUMBER, 1), System.nanoTime()));
-        awaitWholeIn(".connection-bar");
+        console.network.send(observer(0), statisticsSignal(leads(0, NUMBER, 1), System.nanoTime()));
+        awaitFullNumberIn(".connection-bar");
         asyncFx(() -> console.window.open("nodes")).get();
-        awaitWholeIn(".nodes-table");
-        awaitWholeIn(".leader-changes");
+        awaitFullNumberIn(".nodes-table");
+        awaitFullNumberIn(".leader-changes");
         await().until(asked(() -> table(".nodes-table").getColumns().stream()
                         .mapToDouble(TableColumn::getWidth)
                         .sum()
@@ -86,7 +86,7 @@ class LongNumbersUiTest {
     }
 
     @Test
-    void aLongNoticeIsWholeWithinTheWindowsWidth(FxRobot robot) throws Exception {
+    void aLongNoticeIsShownInFullWithinTheWindowsWidth(FxRobot robot) throws Exception {
         String notice = "The settings file is damaged. ".repeat(7) + NUMBER;
         asyncFx(() -> console.window.showNotice(notice)).get();
         Node bar = robot.lookup(".notification-bar").query();
@@ -98,7 +98,7 @@ class LongNumbersUiTest {
         return (TableView<?>) console.window.lookup(selector);
     }
 
-    private void awaitWholeIn(String selector) {
+    private void awaitFullNumberIn(String selector) {
         await(selector).until(asked(() -> console.window.lookupAll(selector).stream()
                 .anyMatch(LongNumbersUiTest::showsNumber)));
     }

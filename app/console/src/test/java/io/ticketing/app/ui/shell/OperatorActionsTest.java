@@ -156,7 +156,7 @@ class OperatorActionsTest {
     }
 
     @Test
-    void inAReadOnlyProfileFOpensNothing() throws Exception {
+    void pressingFInAReadOnlyProfileOpensNothing() throws Exception {
         connect(new Safeguards(false, true));
         select(robot);
         robot.type(KeyCode.F);
@@ -186,7 +186,7 @@ class OperatorActionsTest {
     }
 
     @Test
-    void aWrongFieldSaysWhyAndTurnsTheButtonOff() throws Exception {
+    void anInvalidFieldShowsTheReasonAndDisablesTheButton() throws Exception {
         connect();
         robot.clickOn("#rail-actions").clickOn("#release-key").write("k");
         robot.clickOn("#release-token").write("0");
@@ -199,7 +199,7 @@ class OperatorActionsTest {
     }
 
     @Test
-    void aServerWithoutObserverPortIsNotSaidToHoldNothing() throws Exception {
+    void aServerWithoutObserverPortIsNotShownAsHoldingNothing() throws Exception {
         console.connect();
         await().until(() -> !console.network.subscriptions.isEmpty());
         console.network.send(new Signal.Lost(

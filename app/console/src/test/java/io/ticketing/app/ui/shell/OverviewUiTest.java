@@ -257,7 +257,7 @@ class OverviewUiTest {
     }
 
     @Test
-    void aFindingThatItsButtonHasEndedStaysBelowAndLeadsBackToItsMoment() {
+    void aFindingResolvedByItsButtonStaysListedAndLeadsBackToItsMoment() {
         open(Settings.Theme.LIGHT, 1_280, 800);
         robot.interact(() -> cardOf("payment:settle").lookup("#finding-step").requestFocus());
         robot.type(KeyCode.SPACE);
@@ -282,7 +282,7 @@ class OverviewUiTest {
     }
 
     @Test
-    void oneClickSavesThePageAndARecordingOfWhatNobodyWatched() throws Exception {
+    void oneClickSavesThePageAndARecordingOfAnUnwatchedPeriod() throws Exception {
         open(Settings.Theme.LIGHT, 1_280, 800);
         name("<script>alert(1)</script>");
         Files.writeString(
@@ -351,7 +351,7 @@ class OverviewUiTest {
 
     @Test
     @Tag("pictures")
-    void threeForcedReleasesEndTheStoryInCalm() throws Exception {
+    void theOverviewIsCalmAfterThreeForcedReleases() throws Exception {
         open(Settings.Theme.LIGHT, 1_280, 800);
         List.of("payment:settle", "refund:batch", "account:alice").forEach(key -> forceRelease(key, "stuck"));
 

@@ -71,7 +71,7 @@ class PaletteUiTest {
     }
 
     @Test
-    void enterBeforeTheKeysAreSearchedGoesToTheFirstThatIsFound(FxRobot robot) {
+    void enterDuringTheKeySearchOpensTheFirstResult(FxRobot robot) {
         open(robot);
         TextField typed = robot.lookup("#palette-typed").query();
         List<PaletteCommand> atOnce = new ArrayList<>();

@@ -135,7 +135,7 @@ class ProfilesUiTest {
     }
 
     @Test
-    void eachServerComesBackAsItWasArranged(FxRobot robot) throws Exception {
+    void eachServersLayoutIsRestored(FxRobot robot) throws Exception {
         save("orders", "", ProfileMarks.NONE);
         save("stock", "", ProfileMarks.NONE);
         open(robot, "orders", 1);

@@ -44,12 +44,12 @@ class RecordingScreenshotsTest {
     @CsvSource({"LIGHT, 1240, 760", "DARK, 1240, 760"})
     @Tag("pictures")
     void aReplayDrawsInBothThemes(Theme theme, double width, double height) throws Exception {
-        whatWasRecordedIsSeenAgainMomentByMoment(theme, width, height);
+        aRecordingIsReplayedMomentByMoment(theme, width, height);
     }
 
     @ParameterizedTest
     @CsvSource("LIGHT, 1000, 640")
-    void whatWasRecordedIsSeenAgainMomentByMoment(Theme theme, double width, double height) throws Exception {
+    void aRecordingIsReplayedMomentByMoment(Theme theme, double width, double height) throws Exception {
         ConsoleFixture console = onFx(() -> new ConsoleFixture(stage, folder.resolve("s.json"), theme, width, height));
         String suffix = theme.name().toLowerCase(Locale.ROOT) + "-" + (int) width;
         try {

@@ -102,7 +102,7 @@ class RefusedIntentsTest {
     }
 
     @Test
-    void aBatchIsOneEntryThatKnowsEachTokenThatItForced() {
+    void aBatchIsOneEntryThatRecordsEachForcedToken() {
         List<SeenLock> locks = List.of(new SeenLock(KEY, 12), new SeenLock(Key.of("order:2"), 13));
         runner.run(new Intent.Connect(ConsoleFixture.TARGET));
         runner.run(new Intent.ForceRelease(new ForceReleaseRequest(locks, "", "")));
@@ -166,7 +166,7 @@ class RefusedIntentsTest {
     }
 
     @Test
-    void whatWasMeantForTheServerShownBeforeIsNotSentToTheNextOne() {
+    void aRequestForThePreviousServerIsNotSentToTheNextOne() {
         Target before = Target.at(new HostPort("10.0.3.9", 5225));
 
         isRefused(ended(Safeguards.NONE, force("").to(Optional.of(before))), "another server");
@@ -176,7 +176,7 @@ class RefusedIntentsTest {
     }
 
     @Test
-    void whatIsMeantForTheServerThatIsConnectedIsSent() {
+    void aRequestForTheConnectedServerIsSent() {
         assertThat(ended(Safeguards.NONE, force("").to(Optional.of(ConsoleFixture.TARGET)))
                         .status())
                 .isInstanceOf(RequestStatus.Released.class);

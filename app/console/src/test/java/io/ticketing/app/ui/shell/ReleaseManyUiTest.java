@@ -69,7 +69,7 @@ class ReleaseManyUiTest {
         return heldBy("shard:" + (10_000 + n), 100 + n, "10.0.4.10:400" + n % 2, (1L << 40) + n, 0, WireVersion.V0_3);
     }
 
-    private void awaitSaid(String id, String words) {
+    private void awaitText(String id, String words) {
         await().untilAsserted(() -> assertThat(onFx(() -> robot.lookup(id)
                         .<Labeled>tryQuery()
                         .map(Labeled::getText)
@@ -84,14 +84,14 @@ class ReleaseManyUiTest {
     }
 
     @Test
-    void allLocksOfAClientGoWithOneReasonAndInProductionWithTheirNumber() throws IOException {
+    void allLocksOfAClientAreReleasedWithOneReasonAndProductionRequiresTheirCount() throws IOException {
         connect(new Safeguards(true, false), 300);
         robot.clickOn("shard:10001").type(KeyCode.F);
-        awaitSaid("#force-client", "All 300 locks");
+        awaitText("#force-client", "All 300 locks");
         UiRobot.settle();
         robot.clickOn("#force-client");
-        awaitSaid("#force-sentence", "Release 300 locks on prod-eu (10.0.3.1:5225)?");
-        awaitSaid("#force-holder", "The holder is gone");
+        awaitText("#force-sentence", "Release 300 locks on prod-eu (10.0.3.1:5225)?");
+        awaitText("#force-holder", "The holder is gone");
         assertThat(robot.lookup("#force-release").queryButton().isDisabled()).isTrue();
 
         robot.clickOn("#force-reason")
@@ -100,7 +100,7 @@ class ReleaseManyUiTest {
                 .write("300")
                 .clickOn("#force-release");
 
-        awaitSaid("#force-sentence", "300 of 300 locks were released.");
+        awaitText("#force-sentence", "300 of 300 locks were released.");
         assertThat(releasedTokens()).hasSize(300).doesNotContain(99L);
         assertThat(new AuditFile(folder.resolve("audit.jsonl")).read().lines())
                 .filteredOn(line ->
@@ -119,12 +119,12 @@ class ReleaseManyUiTest {
                 .type(KeyCode.DOWN)
                 .release(KeyCode.SHIFT);
         robot.press(KeyCode.CONTROL).clickOn("shard:10001").clickOn("alive").release(KeyCode.CONTROL);
-        awaitSaid("#keys-selected", "4 keys are selected");
+        awaitText("#keys-selected", "4 keys are selected");
         robot.clickOn("#action-force-selected");
-        awaitSaid("#force-holder", "For 1 lock the holder is connected.");
+        awaitText("#force-holder", "For 1 lock the holder is connected.");
 
         console.network.change(heldBy("shard:10000", 500, "10.0.4.12:4000", 5, 8, WireVersion.V0_3));
-        awaitSaid("#force-holder", "1 key is not held with the listed token");
+        awaitText("#force-holder", "1 key is not held with the listed token");
         UiRobot.settle();
         robot.clickOn("#force-release");
 
@@ -132,17 +132,17 @@ class ReleaseManyUiTest {
     }
 
     @Test
-    void theKeysOfHoldersThatAreGoneCanBeSelectedAllAtOnceButNotReleasedByStaleData() {
+    void keysOfGoneHoldersCanBeSelectedTogetherButNotReleasedFromStaleData() {
         connect(Safeguards.NONE, 3);
         robot.clickOn("#filter-gone");
         await().until(() -> onFx(() -> console.window.keys().shown().size()) == 3);
         UiRobot.settle();
         robot.clickOn("shard:10001").push(KeyCode.CONTROL, KeyCode.A).type(KeyCode.F);
-        awaitSaid("#force-sentence", "Release 3 locks");
+        awaitText("#force-sentence", "Release 3 locks");
 
         console.network.send(new Signal.Silent(System.nanoTime()));
 
-        awaitSaid("#force-standing", "The data is not live");
+        awaitText("#force-standing", "The data is not live");
         assertThat(robot.lookup("#force-holder").<Labeled>query().getText()).isEmpty();
         assertThat(robot.lookup("#force-release").queryButton().isDisabled()).isTrue();
     }
@@ -152,7 +152,7 @@ class ReleaseManyUiTest {
         connect(Safeguards.NONE, ForceReleaseRequest.MAX_LOCKS);
         robot.clickOn("alive").push(KeyCode.CONTROL, KeyCode.A).type(KeyCode.F);
 
-        awaitSaid("#force-refusal", "You chose 20001 locks, but at most 20000 can be released at once.");
+        awaitText("#force-refusal", "You chose 20001 locks, but at most 20000 can be released at once.");
     }
 
     @Test
@@ -160,7 +160,7 @@ class ReleaseManyUiTest {
         connect(new Safeguards(true, false), 0);
         typeRelease("alive", "99");
 
-        awaitSaid("#force-holder", "The holder is connected.");
+        awaitText("#force-holder", "The holder is connected.");
         assertThat(releasedTokens()).isEmpty();
         robot.clickOn("#force-typed-key").write("alive").clickOn("#force-release");
         await().untilAsserted(() -> assertThat(releasedTokens()).containsExactly(99L));
@@ -171,7 +171,7 @@ class ReleaseManyUiTest {
         console.connectAndAwaitKeys();
         typeRelease("k", "7");
 
-        awaitSaid("#force-standing", "The console cannot see who holds this key.");
+        awaitText("#force-standing", "The console cannot see who holds this key.");
         assertThat(releasedTokens()).isEmpty();
         robot.clickOn("#force-release");
         await().untilAsserted(() -> assertThat(releasedTokens()).containsExactly(7L));

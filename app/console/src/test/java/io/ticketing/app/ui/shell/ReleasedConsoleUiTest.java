@@ -65,7 +65,7 @@ class ReleasedConsoleUiTest {
     }
 
     @Test
-    void aLinkOpensItsSavedServerAsItWasArranged(FxRobot robot) {
+    void aLinkOpensItsSavedServerWithItsSavedLayout(FxRobot robot) {
         ProfileLink link = ((ProfileLink.Parsed.Link) ProfileLink.parse("ticketing://orders/?readonly=yes")).link();
         robot.interact(() -> console.servers.connect(
                 LinkTarget.of(link, console.servers.profilesProperty().get()).orElseThrow(), Tokens.NONE));
@@ -88,7 +88,7 @@ class ReleasedConsoleUiTest {
     }
 
     @Test
-    void digitsAndNamesLeadToWhatTheyShowed(FxRobot robot) {
+    void releasedDigitShortcutsAndViewNamesStillOpenTheSameContent(FxRobot robot) {
         List<String> opened = new ArrayList<>();
         for (int digit = 1; digit <= 9; digit++) {
             robot.push(KeyCode.CONTROL, KeyCode.valueOf("DIGIT" + digit));

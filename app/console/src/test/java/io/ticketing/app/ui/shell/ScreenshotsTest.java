@@ -147,7 +147,7 @@ class ScreenshotsTest {
                 held("payment:77", 5_011, now + 25 * SECOND));
         console.network.script(
                 granted(1, "order:2026-1042", 5_012), granted(2, "stock:A", 5_013), granted(3, "payment:77", 5_011));
-        console.network.figures(13, 1_204);
+        console.network.sendStatistics(13, 1_204);
         await().until(() -> onFx(() -> console.window.keys().shown().size()) == 7);
         onFx(() -> {
             console.window.keys().selectedKeyProperty().set(Key.of("order:2026-1042"));

@@ -10,15 +10,15 @@ class ShortcutsTest {
     private final Locale before = Locale.getDefault();
 
     @AfterEach
-    void speakAsBefore() {
+    void restoreLocale() {
         Locale.setDefault(before);
     }
 
     @Test
-    void theyAreWrittenAsOnTheKeyboardsOfTheLanguage() {
+    void shortcutsUseTheKeyNamesOfTheLanguage() {
         Locale.setDefault(Locale.ENGLISH);
-        assertThat(Shortcuts.ofView(0)).isEqualTo("Ctrl+1");
+        assertThat(Shortcuts.formatViewShortcut(0)).isEqualTo("Ctrl+1");
         Locale.setDefault(Locale.GERMANY);
-        assertThat(Shortcuts.ofView(0)).isEqualTo("Strg+1");
+        assertThat(Shortcuts.formatViewShortcut(0)).isEqualTo("Strg+1");
     }
 }

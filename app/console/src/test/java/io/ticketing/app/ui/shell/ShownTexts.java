@@ -65,7 +65,7 @@ final class ShownTexts {
             table.getColumns().forEach(this::column);
         }
         if (node instanceof Control control) {
-            ofControl(control);
+            collectFromControl(control);
         }
     }
 
@@ -76,7 +76,7 @@ final class ShownTexts {
         }
     }
 
-    private void ofControl(Control control) {
+    private void collectFromControl(Control control) {
         if (control.getTooltip() != null) {
             texts.add(control.getTooltip().getText());
         }

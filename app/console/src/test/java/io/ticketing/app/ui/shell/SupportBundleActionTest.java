@@ -13,29 +13,29 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SupportBundleActionTest {
-    private final List<String> said = new ArrayList<>();
+    private final List<String> notices = new ArrayList<>();
     private final SupportBundleAction action =
-            new SupportBundleAction(SupportBundle.ofThisProgram(), Runnable::run, Runnable::run, said::add);
+            new SupportBundleAction(SupportBundle.ofThisProgram(), Runnable::run, Runnable::run, notices::add);
 
     @TempDir
     private Path folder;
 
     @Test
-    void theBundleTakesThePlaceOfTheFileThatWasChosen() throws IOException {
+    void theBundleReplacesTheChosenFile() throws IOException {
         Path file = Files.writeString(folder.resolve("help.zip"), "an older one");
         action.writeTo(file);
 
         try (ZipFile zip = new ZipFile(file.toFile())) {
             assertThat(zip.getEntry("about.txt")).isNotNull();
         }
-        assertThat(said).singleElement().asString().contains(file.toString(), "without tokens");
+        assertThat(notices).singleElement().asString().contains(file.toString(), "without tokens");
     }
 
     @Test
-    void aPlaceThatCannotBeWrittenIsSaid() {
+    void anUnwritablePathIsReported() {
         Path nowhere = folder.resolve("no-such-folder").resolve("help.zip");
         action.writeTo(nowhere);
 
-        assertThat(said).singleElement().asString().contains(nowhere + " cannot be written");
+        assertThat(notices).singleElement().asString().contains(nowhere + " cannot be written");
     }
 }

@@ -54,7 +54,7 @@ class TextSizeUiTest {
 
     @AfterEach
     void stop() throws Exception {
-        speak(Language.SYSTEM);
+        switchLanguage(Language.SYSTEM);
         // Reset the stage, because later tests reuse it.
         onFx(() -> {
             stage.sizeToScene();
@@ -79,7 +79,7 @@ class TextSizeUiTest {
             throws Exception {
         open(robot, theme, width, height);
         fill();
-        speak(Language.GERMAN);
+        switchLanguage(Language.GERMAN);
         resize(robot, percent);
         Set<String> cut = new TreeSet<>();
         for (String view : console.viewIds()) {
@@ -107,7 +107,7 @@ class TextSizeUiTest {
     }
 
     @Test
-    void keysMakeItLargerAndSmallerAndRowsGrowWithTheText(FxRobot robot) throws Exception {
+    void shortcutsChangeTheTextSizeAndRowsGrowWithTheText(FxRobot robot) throws Exception {
         fill();
         double before =
                 onFx(() -> robot.lookup(".keys-table").queryAs(TableView.class).getFixedCellSize());
@@ -125,7 +125,7 @@ class TextSizeUiTest {
     }
 
     @Test
-    void columnsGrowAsMuchAsTheTextInTheViewThatIsOpenToo(FxRobot robot) throws Exception {
+    void columnsGrowWithTheTextEvenInTheOpenView(FxRobot robot) throws Exception {
         fill();
         TableView<?> table = robot.lookup(".keys-table").query();
         double before = onFx(() -> table.getColumns().getFirst().getWidth());
@@ -165,7 +165,7 @@ class TextSizeUiTest {
     }
 
     @Test
-    void noticesDoNotSlideForThoseWhoWantNoMotion(FxRobot robot) throws Exception {
+    void noticesDoNotSlideWhenMotionIsReduced(FxRobot robot) throws Exception {
         onFx(() -> {
             robot.lookup("#rail-preferences").queryAs(ButtonBase.class).fire();
             return null;
@@ -201,7 +201,7 @@ class TextSizeUiTest {
                 held("stock:A", 5_013, now + 28 * SECOND, List.of(waiter(11, now - 9 * SECOND))),
                 held("payment:77", -2, now + 25 * SECOND));
         console.network.script(granted(1, "order:2026-1042", 5_012), granted(2, "stock:A", 5_013));
-        console.network.figures(13, 1_204);
+        console.network.sendStatistics(13, 1_204);
         await().until(() -> onFx(() -> console.window.keys().shown().size()) == 3);
         onFx(() -> {
             console.window.keys().selectedKeyProperty().set(Key.of("order:2026-1042"));
@@ -234,7 +234,7 @@ class TextSizeUiTest {
         return cut;
     }
 
-    private void speak(Language language) throws Exception {
+    private void switchLanguage(Language language) throws Exception {
         onFx(() -> {
             console.window.switchLanguage(language);
             return null;

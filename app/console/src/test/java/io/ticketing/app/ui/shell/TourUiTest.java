@@ -63,7 +63,7 @@ class TourUiTest {
     }
 
     @Test
-    void everyViewExplainsItsOwnWords(FxRobot robot) {
+    void everyViewExplainsItsOwnTerms(FxRobot robot) {
         Set<List<String>> explained = new HashSet<>();
         for (String view : console.viewIds()) {
             explained.add(onFx(() -> {
@@ -78,7 +78,7 @@ class TourUiTest {
     }
 
     @Test
-    void aClusterOfThisMachineIsAClickAway(FxRobot robot) {
+    void aLocalClusterIsOneClickAway(FxRobot robot) {
         console.network.welcomes = node -> ClusterObservations.welcome(ClusterObservations.slotOf(node));
         robot.clickOn("#server-menu").clickOn("#server-cluster");
         await().until(() -> console.network.subscriptions.size() >= 1);
@@ -87,7 +87,7 @@ class TourUiTest {
 
     @Test
     @Tag("pictures")
-    void theTourGoesThroughRealThingsAndEndsAtTheConnection(FxRobot robot) throws Exception {
+    void theTourVisitsTheRealViewsAndEndsAtTheConnection(FxRobot robot) throws Exception {
         robot.clickOn("#start-tour");
         assertThat(title(robot)).startsWith("Tour, 1 of 12");
         robot.type(KeyCode.SPACE);
@@ -113,7 +113,7 @@ class TourUiTest {
     }
 
     @Test
-    void oneCanGoBackAndLeaveAndComeBackFromThePalette(FxRobot robot) throws Exception {
+    void theTourCanGoBackBeLeftAndBeReopenedFromThePalette(FxRobot robot) throws Exception {
         robot.clickOn("#start-tour").clickOn("#tour-next").clickOn("#tour-back");
         assertThat(title(robot)).startsWith("Tour, 1 of 12");
         robot.type(KeyCode.ESCAPE);
@@ -126,7 +126,7 @@ class TourUiTest {
     }
 
     @Test
-    void theTourSpeaksGermanInTheMiddle(FxRobot robot) throws Exception {
+    void theTourSwitchesToGermanWhileItRuns(FxRobot robot) throws Exception {
         robot.clickOn("#start-tour");
         onFx(() -> {
             console.window.switchLanguage(Language.GERMAN);

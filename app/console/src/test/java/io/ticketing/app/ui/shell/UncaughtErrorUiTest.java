@@ -36,7 +36,7 @@ class UncaughtErrorUiTest {
     }
 
     @Test
-    void anErrorIsANoticeWithItsDetailsToCopyAndTheConsoleGoesOn(FxRobot robot) throws Exception {
+    void anErrorShowsANoticeWithCopyableDetailsAndTheConsoleKeepsRunning(FxRobot robot) throws Exception {
         Platform.runLater(() -> console.window.showError("It broke.", "the details"));
 
         await().until(() -> robot.lookup("Copy details").tryQuery().isPresent());

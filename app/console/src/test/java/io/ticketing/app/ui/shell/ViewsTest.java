@@ -40,7 +40,7 @@ class ViewsTest {
     }
 
     @Test
-    void whatTheOpenViewShowsIsOfferedFirst() {
+    void theOpenViewsExportsAreOfferedFirst() {
         views.setViews(List.of(clock("keys"), clock("waiting"), clock("alarms")));
         views.open("waiting");
 
@@ -48,7 +48,7 @@ class ViewsTest {
     }
 
     @Test
-    void aViewThatIsNotOpenIsExportedAsItIsByThen() {
+    void aViewThatIsNotOpenIsExportedWithCurrentData() {
         views.setViews(List.of(clock("keys"), clock("waiting")));
         views.open("keys");
         views.tick(now);

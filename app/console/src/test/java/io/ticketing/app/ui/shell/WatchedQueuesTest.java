@@ -21,7 +21,7 @@ class WatchedQueuesTest {
     private final FakeNetwork network = new FakeNetwork();
 
     @Test
-    void theWaitQueueOfTheSelectedKeyIsToldAfterConnectingAgainToo() {
+    void theWaitQueueOfTheSelectedKeyIsStillReportedAfterAReconnect() {
         AuditTrail trail = new AuditTrail(_ -> Optional.empty(), InstantSource.system(), "ada", "run", _ -> {});
         try (Store store = new Store(System::nanoTime);
                 IntentRunner runner = new IntentRunner(

@@ -20,14 +20,14 @@ class WindowPlacementTest {
     }
 
     @Test
-    void aWindowOfAMonitorThatIsGoneComesBackWholeOntoTheOneThatIsLeft() {
+    void aWindowOnARemovedMonitorMovesFullyOntoTheRemainingOne() {
         assertThat(WindowPlacement.on(List.of(LAPTOP), ON_MONITOR)).isEqualTo(new Window(0, 25, 1_440, 875, false));
         assertThat(WindowPlacement.on(List.of(LAPTOP), new Window(3_000, 1_200, 800, 600, true)))
                 .isEqualTo(new Window(640, 300, 800, 600, true));
     }
 
     @Test
-    void itComesBackOntoTheNearestOne() {
+    void aWindowMovesToTheNearestMonitor() {
         assertThat(WindowPlacement.on(List.of(LAPTOP, MONITOR), new Window(4_100, 300, 800, 600, false)))
                 .isEqualTo(new Window(3_200, 300, 800, 600, false));
     }

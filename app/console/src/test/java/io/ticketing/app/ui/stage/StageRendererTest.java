@@ -59,7 +59,7 @@ class StageRendererTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"en", "de"})
-    void noLabelOfAnyLessonIsSmallOrCutInWhatControlsAtTwiceTheirSizeLeave(Locale language) {
+    void noLessonLabelIsTooSmallOrTruncatedWhenControlsAreTwiceTheirSize(Locale language) {
         DrawingBuilder builder = new DrawingBuilder(755, 370, 11);
         Locale before = Locale.getDefault();
         Locale.setDefault(language);

@@ -45,7 +45,7 @@ class TimelineViewModelTest {
 
     @Test
     void aKeyHasItsHoldsInTheFirstLaneAndWaitsBelow() {
-        handOn();
+        scriptHandover();
         assertThat(model.showTyped("k", false)).isEmpty();
         show();
         assertThat(model.lanes().count()).as("until single waits are asked for").isOne();
@@ -101,8 +101,8 @@ class TimelineViewModelTest {
     }
 
     @Test
-    void whileItFollowsThePresentIsAtTheEndAndZoomingKeepsItThere() {
-        handOn();
+    void whileFollowingThePresentStaysAtTheEndEvenWhenZooming() {
+        scriptHandover();
         model.showTyped("k", false);
         show();
         model.zoom(0.5, 0.2);
@@ -113,8 +113,8 @@ class TimelineViewModelTest {
     }
 
     @Test
-    void aMovedTimelineStandsStillAndZoomsAroundThePointer() {
-        handOn();
+    void aMovedTimelineStopsFollowingAndZoomsAroundThePointer() {
+        scriptHandover();
         model.showTyped("k", false);
         show();
         model.move(-0.5);
@@ -129,8 +129,8 @@ class TimelineViewModelTest {
     }
 
     @Test
-    void itNeverMovesIntoTheFutureNorZoomsBeyondMillisecondsAndHours() {
-        handOn();
+    void theTimelineNeverMovesIntoTheFutureNorZoomsBeyondMillisecondsAndHours() {
+        scriptHandover();
         model.showTyped("k", false);
         show();
         model.move(3);
@@ -149,7 +149,7 @@ class TimelineViewModelTest {
 
     @Test
     void dataForThePreviousSubjectIsNotShown() {
-        handOn();
+        scriptHandover();
         model.showTyped("k", false);
         show();
         model.show(new Subject.OfKey(Key.of("other")));
@@ -190,8 +190,8 @@ class TimelineViewModelTest {
     }
 
     @Test
-    void aBarIsReadExactlyWithItsOutcome() {
-        handOn();
+    void aBarIsDescribedWithExactValuesAndItsOutcome() {
+        scriptHandover();
         model.showTyped("k", false);
         show();
         TimelineFormatter formatter = new TimelineFormatter(Texts.forPackageOf(TimelineView.class), NameTable.EMPTY);
@@ -214,7 +214,7 @@ class TimelineViewModelTest {
 
     @Test
     void holdsAreDrawnAndExportedWithTheWaits() {
-        handOn();
+        scriptHandover();
         model.showTyped("k", false);
         show();
         TimelineRenderer renderer = new TimelineRenderer(
@@ -235,7 +235,7 @@ class TimelineViewModelTest {
     }
 
     @Test
-    void theAxisHasRoundTimesHoweverFarOneLooks() {
+    void theAxisHasRoundTimesAtEveryZoomLevel() {
         Span minute = new Span(START, 60 * SECOND);
         assertThat(Ticks.of(minute.lengthNanos() / 1_000_000, 1_764_590_465_250L, 10))
                 .extracting(Ticks.Tick::wallMillis)
@@ -300,7 +300,7 @@ class TimelineViewModelTest {
 
     @Test
     void aReleaseFromAnotherHostIsMarkedAndNotCalledForced() {
-        handOn();
+        scriptHandover();
         model.showTyped("k", false);
         show();
         assertThat(drawnTexts(0)).doesNotContain("R*");
@@ -322,7 +322,7 @@ class TimelineViewModelTest {
                 .toList();
     }
 
-    private void handOn() {
+    private void scriptHandover() {
         script.granted(1, 5, "k").after(SECOND).queued(2, "k").after(SECOND).queued(3, "k");
         script.after(SECOND).released(MatrixRow.R1, 1, 5, 3_000, "k").handed(MatrixRow.R1, 2, 6, 5, 2_000, "k");
         script.after(SECOND);

@@ -43,7 +43,7 @@ class WaitGraphViewModelTest {
     }
 
     @Test
-    void aCircleIsMarkedInTheTableAndSaysWhatEndsIt() {
+    void aCycleIsMarkedInTheTableAndShowsWhatEndsIt() {
         scene.keys(START, held("a", 1, 5, 30), held("b", 2, 6, 9));
         script.queued(1, "b").queued(2, "a").queued(3, "a");
         show();
@@ -58,7 +58,7 @@ class WaitGraphViewModelTest {
     }
 
     @Test
-    void thePictureHasABoxForEachPartyAndKeyAndRedArrowsAroundTheCircle() {
+    void thePictureHasABoxForEachPartyAndKeyAndRedArrowsAroundTheCycle() {
         scene.keys(START, held("a", 1, 5, 30), held("b", 2, 6, 9));
         script.queued(1, "b").queued(2, "a").queued(3, "a");
         show();
@@ -122,7 +122,7 @@ class WaitGraphViewModelTest {
     }
 
     @Test
-    void whatOnlySharesConnectionsIsSaidToBePossible() {
+    void aCycleInferredFromSharedConnectionsIsShownAsOnlyPossible() {
         scene.keys(START, held("a", 71, 5, 30), held("b", 81, 6, 30));
         script.queued(72, "b").queued(82, "a");
         show();
@@ -148,7 +148,7 @@ class WaitGraphViewModelTest {
     }
 
     @Test
-    void rowsStayWhileSomebodyPointsAtThem() {
+    void rowsDoNotMoveUnderThePointer() {
         scene.keys(START, held("a", 1, 5, 30));
         script.queued(2, "a");
         show();
@@ -163,7 +163,7 @@ class WaitGraphViewModelTest {
     }
 
     @Test
-    void aLeaseThatHasEndedIsNotCountedBelowNothing() {
+    void anExpiredLeaseDoesNotCountDownBelowZero() {
         scene.keys(START, held("a", 1, 5, 1));
         script.queued(2, "a").after(SECOND);
         show();

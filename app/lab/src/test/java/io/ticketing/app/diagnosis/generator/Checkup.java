@@ -22,8 +22,8 @@ import java.util.stream.Collectors;
  * The warnings and critical problems that the diagnosis reported at each second of a simulated run, the most important
  * first.
  */
-record Checkup(List<Look> looks) {
-    record Look(long atNanos, List<Finding> standing) {}
+record Checkup(List<FindingsAtSecond> looks) {
+    record FindingsAtSecond(long atNanos, List<Finding> activeFindings) {}
 
     /**
      * Diagnoses a simulated run by feeding the servers' updates into the console's state, as the console's connections
@@ -54,13 +54,13 @@ record Checkup(List<Look> looks) {
     }
 
     private static Checkup eachSecond(long endNanos, Insight insight, LongConsumer feedUntil) {
-        List<Look> looks = new ArrayList<>();
+        List<FindingsAtSecond> looks = new ArrayList<>();
         long firstNanos = VirtualTime.START_NANOS
                 + VirtualTime.SECOND
                 + (endNanos - VirtualTime.START_NANOS) % VirtualTime.SECOND;
         for (long atNanos = firstNanos; atNanos <= endNanos; atNanos += VirtualTime.SECOND) {
             feedUntil.accept(atNanos);
-            looks.add(new Look(
+            looks.add(new FindingsAtSecond(
                     atNanos,
                     insight.diagnosis(atNanos).active().stream()
                             .filter(finding -> finding.severity() != Severity.NOTICE)
@@ -72,7 +72,7 @@ record Checkup(List<Look> looks) {
     /** Returns every kind of problem, such as {@code hot-key}, that the diagnosis reported at any time. */
     Set<String> kinds() {
         return looks.stream()
-                .flatMap(look -> look.standing().stream())
+                .flatMap(second -> second.activeFindings().stream())
                 .map(finding -> finding.kind().id())
                 .collect(Collectors.toCollection(TreeSet::new));
     }

@@ -29,7 +29,8 @@ final class DeadHolderStory implements Story {
                 dice.around(dice.scale(0.1, 2)));
         world.note("%d keys like %s, wait %d s", count, keys.apply(0), takeOver.waitSeconds());
         world.afterWarmUp(() -> {
-            IntStream.range(0, count).forEach(number -> crashing.insist(keys.apply(number), 5, lease, _ -> {}));
+            IntStream.range(0, count)
+                    .forEach(number -> crashing.acquireUntilGranted(keys.apply(number), 5, lease, _ -> {}));
             world.after(dice.between(0.5, 20), () -> {
                 crashing.exit();
                 world.troubleBegins();

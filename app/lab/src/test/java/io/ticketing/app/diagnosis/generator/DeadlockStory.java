@@ -28,11 +28,12 @@ final class DeadlockStory implements Story {
             for (int i = 0; i < count; i++) {
                 Program worker = workers.get(i);
                 String next = keys.apply((i + 1) % count);
-                worker.insist(
+                worker.acquireUntilGranted(
                         keys.apply(i),
                         wait,
                         lease,
-                        _ -> worker.after(dice.between(0.02, 0.5), () -> worker.insist(next, wait, lease, _ -> {})));
+                        _ -> worker.after(
+                                dice.between(0.02, 0.5), () -> worker.acquireUntilGranted(next, wait, lease, _ -> {})));
             }
             world.after(1, () -> Fleet.OWN_HOSTS
                     .start(world, dice, dice.oneOf(0, 0, 2, 10))

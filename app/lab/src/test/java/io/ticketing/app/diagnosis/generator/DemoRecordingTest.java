@@ -51,7 +51,7 @@ class DemoRecordingTest {
             assertThat(Checkup.of(recording, recording.endNanos())
                             .looks()
                             .getLast()
-                            .standing())
+                            .activeFindings())
                     .extracting(finding -> finding.kind().id())
                     .containsExactly("replicas-differ");
         } finally {

@@ -12,7 +12,7 @@ final class FullQueueStory implements Story {
     }
 
     @Override
-    public List<String> forerunners() {
+    public List<String> allowedEarlierKinds() {
         return List.of("hot-key");
     }
 

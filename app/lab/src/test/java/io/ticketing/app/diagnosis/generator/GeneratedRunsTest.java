@@ -77,14 +77,16 @@ class GeneratedRunsTest {
                     .as("from a recording: " + which)
                     .isEqualTo(outline(live));
         }
-        assertThat(ofTheServer(sampled)).as("from the history: " + which).isEqualTo(ofTheServer(live));
+        assertThat(kindsWithoutUnreachable(sampled))
+                .as("from the history: " + which)
+                .isEqualTo(kindsWithoutUnreachable(live));
     }
 
     /**
      * Returns the kinds of problem that were diagnosed, except "unreachable", because a server's stored history does
      * not record whether an observer could reach the server.
      */
-    private static List<String> ofTheServer(Checkup checkup) {
+    private static List<String> kindsWithoutUnreachable(Checkup checkup) {
         return checkup.kinds().stream()
                 .filter(kind -> !kind.equals("unreachable"))
                 .toList();
@@ -92,8 +94,8 @@ class GeneratedRunsTest {
 
     private static List<String> outline(Checkup checkup) {
         return checkup.looks().stream()
-                .flatMap(look -> look.standing().stream()
-                        .map(finding -> look.atNanos() + " " + finding.severity() + " "
+                .flatMap(second -> second.activeFindings().stream()
+                        .map(finding -> second.atNanos() + " " + finding.severity() + " "
                                 + finding.kind().id() + " " + finding.subject()))
                 .toList();
     }

@@ -31,7 +31,8 @@ final class HangingHolderStory implements Story {
         hanging.repeatWhile(() -> !hangsNext.get(), job);
         world.afterWarmUp(() -> {
             hangsNext.set(true);
-            hanging.after(3, () -> hanging.insist(key, job.waitSeconds(), lease, _ -> world.troubleBegins()));
+            hanging.after(
+                    3, () -> hanging.acquireUntilGranted(key, job.waitSeconds(), lease, _ -> world.troubleBegins()));
         });
     }
 }

@@ -32,7 +32,7 @@ final class LeakStory implements Story {
         Job job = new Job(keys, 5, lease, dice.around(dice.scale(0.01, 0.5)), dice.arrivals(1 / perSecond));
         world.every(job.pause(), () -> {
             if (world.isInTrouble() && dice.chance(leakedShare)) {
-                dice.oneOf(workers).insist(keys.get(), job.waitSeconds(), lease, _ -> {});
+                dice.oneOf(workers).acquireUntilGranted(keys.get(), job.waitSeconds(), lease, _ -> {});
             } else if (releasedBefore) {
                 dice.oneOf(workers).once(job, () -> {});
             }

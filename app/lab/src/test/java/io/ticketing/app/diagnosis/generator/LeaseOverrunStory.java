@@ -18,7 +18,7 @@ final class LeaseOverrunStory implements Story {
      * until its late release arrives.
      */
     @Override
-    public List<String> forerunners() {
+    public List<String> allowedEarlierKinds() {
         return List.of("hanging-holder");
     }
 
@@ -56,7 +56,7 @@ final class LeaseOverrunStory implements Story {
         };
         worker.after(
                 job.pause().getAsDouble(),
-                () -> worker.insist(
+                () -> worker.acquireUntilGranted(
                         job.keys().get(),
                         job.waitSeconds(),
                         job.leaseSeconds(),

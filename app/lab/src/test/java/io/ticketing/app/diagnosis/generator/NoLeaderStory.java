@@ -10,7 +10,7 @@ final class NoLeaderStory implements Story {
     }
 
     @Override
-    public List<String> forerunners() {
+    public List<String> allowedEarlierKinds() {
         return List.of("node-down");
     }
 

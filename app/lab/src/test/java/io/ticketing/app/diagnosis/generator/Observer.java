@@ -84,7 +84,7 @@ final class Observer {
         private int attempt;
         private long nextTryNanos;
         private long backoffNanos = FIRST_BACKOFF_NANOS;
-        private long heardNanos;
+        private long lastMessageNanos;
         private long figuresDueNanos;
         private long heartbeatDueNanos;
         private boolean isSilent;
@@ -92,7 +92,7 @@ final class Observer {
          * The {@code snapshotGeneration} for which this session has delivered a snapshot of all keys, or -1 if it has
          * not.
          */
-        private int reading = -1;
+        private int snapshotGeneration = -1;
 
         Session(Node node) {
             this.node = node;
@@ -107,11 +107,11 @@ final class Observer {
                 return;
             }
             if (node.route == Node.Route.DROPPED) {
-                hearNothing();
+                handleSilence();
             } else if (node.route == Node.Route.REFUSED || !process.equals(node.process)) {
                 lose(Problem.of("closed.server"));
             } else {
-                heardNanos = arrivedNanos;
+                lastMessageNanos = arrivedNanos;
                 read(process.tap(), reader);
             }
         }
@@ -136,20 +136,20 @@ final class Observer {
             }
         }
 
-        private void hearNothing() {
-            long quietNanos = arrivedNanos - heardNanos;
+        private void handleSilence() {
+            long quietNanos = arrivedNanos - lastMessageNanos;
             if (quietNanos >= GIVE_UP_NANOS) {
                 lose(Problem.of("silent.again", node.observer(), quietNanos / VirtualTime.SECOND));
             } else if (quietNanos >= SILENT_NANOS && !isSilent) {
                 isSilent = true;
-                report(new Signal.Silent(heardNanos));
+                report(new Signal.Silent(lastMessageNanos));
             }
         }
 
         private void lose(Problem problem) {
             connected = null;
             isSilent = false;
-            reading = -1;
+            snapshotGeneration = -1;
             // A server resumes recording its own history as soon as it is back. Only a console backs off before
             // reconnecting.
             nextTryNanos = arrivedNanos + (sampling == Sampling.LIVE ? backoffNanos : 0);
@@ -173,12 +173,12 @@ final class Observer {
         }
 
         private boolean isFollowingKeys() {
-            return reading == store.state().nodes().snapshotGeneration();
+            return snapshotGeneration == store.state().nodes().snapshotGeneration();
         }
 
         private void readKeys(ObserverTap tap, MessageDecoder reader) {
             if (!isFollowingKeys()) {
-                reading = store.state().nodes().snapshotGeneration();
+                snapshotGeneration = store.state().nodes().snapshotGeneration();
                 report(tap.snapshot(reader));
                 return;
             }

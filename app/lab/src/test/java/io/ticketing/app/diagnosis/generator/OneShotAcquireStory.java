@@ -40,7 +40,7 @@ final class OneShotAcquireStory implements Story {
         };
         world.after(job.pause().getAsDouble(), () -> {
             Program acquiring = command.get();
-            acquiring.insist(job.keys().get(), job.waitSeconds(), job.leaseSeconds(), ticket -> {
+            acquiring.acquireUntilGranted(job.keys().get(), job.waitSeconds(), job.leaseSeconds(), ticket -> {
                 acquiring.after(0.02, acquiring::exit);
                 world.after(job.hold().getAsDouble(), () -> release.accept(ticket));
             });

@@ -87,13 +87,14 @@ final class Program {
     }
 
     /** Retries after each timeout until the key is granted. */
-    void insist(String key, int waitSeconds, int leaseSeconds, Consumer<Ticket> granted) {
+    void acquireUntilGranted(String key, int waitSeconds, int leaseSeconds, Consumer<Ticket> granted) {
         acquire(
                 key,
                 waitSeconds,
                 leaseSeconds,
                 granted,
-                () -> after(dice.between(0.05, 0.5), () -> insist(key, waitSeconds, leaseSeconds, granted)));
+                () -> after(
+                        dice.between(0.05, 0.5), () -> acquireUntilGranted(key, waitSeconds, leaseSeconds, granted)));
     }
 
     void acquire(String key, int waitSeconds, int leaseSeconds, Consumer<Ticket> granted, Runnable failed) {

@@ -14,7 +14,7 @@ final class RestartStory implements Story {
     }
 
     @Override
-    public List<String> forerunners() {
+    public List<String> allowedEarlierKinds() {
         return List.of("unreachable");
     }
 

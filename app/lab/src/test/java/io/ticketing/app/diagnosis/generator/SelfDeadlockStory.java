@@ -24,11 +24,12 @@ final class SelfDeadlockStory implements Story {
         world.afterWarmUp(() -> {
             String key = keys.get();
             world.troubleBegins();
-            program.insist(
+            program.acquireUntilGranted(
                     key,
                     wait,
                     lease,
-                    _ -> program.after(dice.scale(0.001, 0.2), () -> program.insist(key, wait, lease, _ -> {})));
+                    _ -> program.after(
+                            dice.scale(0.001, 0.2), () -> program.acquireUntilGranted(key, wait, lease, _ -> {})));
         });
     }
 }

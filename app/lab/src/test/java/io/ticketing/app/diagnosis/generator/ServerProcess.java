@@ -5,8 +5,8 @@ import io.ticketing.protocol.WireVersion;
 import io.ticketing.server.loop.ConnectionInfo;
 import io.ticketing.server.loop.FrontEndCounters;
 import io.ticketing.server.loop.RowCounts;
-import io.ticketing.server.observer.NodeFacts;
 import io.ticketing.server.observer.ObserverTap;
+import io.ticketing.server.observer.RaftStatusSource;
 import io.ticketing.server.observer.StatisticsSource;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,14 +22,14 @@ final class ServerProcess {
     private final FrontEndCounters frontEnd = new FrontEndCounters();
     private final Set<Connection> connections = new LinkedHashSet<>();
 
-    ServerProcess(Setup setup, NodeFacts facts, VirtualTime time, Dice dice) {
+    ServerProcess(Setup setup, RaftStatusSource source, VirtualTime time, Dice dice) {
         id = Long.toHexString(dice.bits());
         ownerOffset = dice.count(1, Integer.MAX_VALUE / 2);
         maxConnections = setup.limits().connections();
         loop = new TableLoop(setup, time);
         RowCounts rows = new RowCounts();
         loop.watch(rows);
-        tap = new ObserverTap(new StatisticsSource(loop, frontEnd, rows, facts));
+        tap = new ObserverTap(new StatisticsSource(loop, frontEnd, rows, source));
     }
 
     String id() {

@@ -11,7 +11,7 @@ import io.ticketing.observer.proto.Welcome;
 import io.ticketing.server.config.LockLimits;
 import io.ticketing.server.lock.Effect;
 import io.ticketing.server.loop.LockWatcher;
-import io.ticketing.server.observer.NodeFacts;
+import io.ticketing.server.observer.RaftStatusSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -67,7 +67,7 @@ final class Service {
 
     void start(Node node) {
         ServerProcess process = new ServerProcess(
-                setup, nodes.size() == 1 ? NodeFacts.SINGLE : figures -> describe(node, figures), time, dice);
+                setup, nodes.size() == 1 ? RaftStatusSource.SINGLE : figures -> describe(node, figures), time, dice);
         process.loop().watch(new LockWatcher() {
             @Override
             public void onEffect(Effect effect, long nowNanos) {

@@ -21,7 +21,7 @@ interface Story {
      * Returns other kinds of problem that also apply to the incident, and that the diagnosis may list first until the
      * correct one appears.
      */
-    default List<String> forerunners() {
+    default List<String> allowedEarlierKinds() {
         return List.of();
     }
 

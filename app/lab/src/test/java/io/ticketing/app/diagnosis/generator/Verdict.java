@@ -23,21 +23,22 @@ record Verdict(Story story, long seed, OptionalDouble foundAfterSeconds, Optiona
         Story story = run.story();
         long troubleNanos = run.troubleNanos().orElse(Long.MAX_VALUE);
         OptionalDouble found = OptionalDouble.empty();
-        for (Checkup.Look look : checkup.looks()) {
-            List<Finding> findings = look.standing().stream()
-                    .filter(finding -> !isAboutTheLostNode(finding, run, look))
+        for (Checkup.FindingsAtSecond second : checkup.looks()) {
+            List<Finding> findings = second.activeFindings().stream()
+                    .filter(finding -> !isAboutTheLostNode(finding, run, second))
                     .toList();
             if (findings.isEmpty()) {
                 continue;
             }
             String first = findings.getFirst().kind().id();
-            boolean isInTrouble = look.atNanos() >= troubleNanos;
+            boolean isInTrouble = second.atNanos() >= troubleNanos;
             if (isInTrouble && story.kinds().contains(first)) {
-                found = OptionalDouble.of(found.orElse((double) (look.atNanos() - troubleNanos) / VirtualTime.SECOND));
-            } else if (look.atNanos() < run.calmUntilNanos()
+                found = OptionalDouble.of(
+                        found.orElse((double) (second.atNanos() - troubleNanos) / VirtualTime.SECOND));
+            } else if (second.atNanos() < run.calmUntilNanos()
                     || found.isPresent()
-                    || !story.forerunners().contains(first)) {
-                return failed(run, describe(look, findings));
+                    || !story.allowedEarlierKinds().contains(first)) {
+                return failed(run, describe(second, findings));
             }
         }
         return story.isHealthy() || found.isPresent()
@@ -47,12 +48,12 @@ record Verdict(Story story, long seed, OptionalDouble foundAfterSeconds, Optiona
                         "not found; "
                                 + describe(
                                         checkup.looks().getLast(),
-                                        checkup.looks().getLast().standing()));
+                                        checkup.looks().getLast().activeFindings()));
     }
 
-    private static boolean isAboutTheLostNode(Finding finding, Run run, Checkup.Look look) {
+    private static boolean isAboutTheLostNode(Finding finding, Run run, Checkup.FindingsAtSecond second) {
         return finding.kind().id().equals("node-down")
-                && look.atNanos() >= run.nodeLostNanos().orElse(Long.MAX_VALUE);
+                && second.atNanos() >= run.nodeLostNanos().orElse(Long.MAX_VALUE);
     }
 
     private static Verdict failed(Run run, String what) {
@@ -60,12 +61,12 @@ record Verdict(Story story, long seed, OptionalDouble foundAfterSeconds, Optiona
         return new Verdict(run.story(), run.seed(), OptionalDouble.empty(), Optional.of(fault));
     }
 
-    private static String describe(Checkup.Look look, List<Finding> findings) {
+    private static String describe(Checkup.FindingsAtSecond second, List<Finding> findings) {
         FindingFormatter formatter = new FindingFormatter(
                 NameTable.EMPTY,
                 new ClockMapping(
-                        look.atNanos(), VirtualTime.wallAt(look.atNanos()).toEpochMilli()));
-        return String.format(Locale.ROOT, "at %.1f s", VirtualTime.secondsAt(look.atNanos()))
+                        second.atNanos(), VirtualTime.wallAt(second.atNanos()).toEpochMilli()));
+        return String.format(Locale.ROOT, "at %.1f s", VirtualTime.secondsAt(second.atNanos()))
                 + (findings.isEmpty() ? " no warning stands" : "")
                 + findings.stream()
                         .map(finding -> "\n    " + finding.severity() + " "

@@ -57,7 +57,7 @@ class WorldTest {
 
     @Test
     @Tag("slow")
-    void withoutTroubleNobodyIsAnsweredBusyOrReleasesTooLate() {
+    void aHealthyRunHasNoBusyRepliesOrLateReleases() {
         for (Story story : Stories.chosen()) {
             Seeds.each(Seeds.first(10), seed -> {
                 Run run = World.play(story, seed, Sampling.HISTORY);

@@ -266,7 +266,7 @@ public final class Blockage {
      * Returns the failed attempts of each client whose latest attempt failed, for at most {@value #MAX_CLIENTS}
      * clients.
      */
-    public Collection<FailedAttempts> failedTries() {
+    public Collection<FailedAttempts> failedAttempts() {
         return Collections.unmodifiableCollection(failed.values());
     }
 

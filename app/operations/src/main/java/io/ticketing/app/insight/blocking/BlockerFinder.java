@@ -133,7 +133,7 @@ public final class BlockerFinder {
         return Objects.requireNonNull(state.holder());
     }
 
-    private ClientSnapshot party(ObservedHolder holder) {
+    private ClientSnapshot snapshotOf(ObservedHolder holder) {
         Client client = holds.clientOf(holder);
         ClientSnapshot snapshot = snapshots.of(client, holder.owner(), holder.connection(), holder.address());
         holders.put(snapshot, client);
@@ -153,7 +153,7 @@ public final class BlockerFinder {
 
     private void addHeld(ReportedKey state) {
         Optional<Blockage> convoy = convoyAt(state);
-        ClientSnapshot snapshot = party(holder(state));
+        ClientSnapshot snapshot = snapshotOf(holder(state));
         if (convoy.isPresent()) {
             snapshot = new ClientSnapshot(
                     snapshot.number(),
@@ -215,7 +215,7 @@ public final class BlockerFinder {
                         .computeIfAbsent(waiter, _ -> new ArrayList<>())
                         .add(wait);
                 if (holder != null) {
-                    waitsFor.computeIfAbsent(waiter, _ -> new LinkedHashSet<>()).add(party(holder));
+                    waitsFor.computeIfAbsent(waiter, _ -> new LinkedHashSet<>()).add(snapshotOf(holder));
                 }
             }
         }

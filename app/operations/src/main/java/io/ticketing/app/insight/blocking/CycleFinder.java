@@ -22,7 +22,7 @@ final class CycleFinder {
 
     private CycleFinder(List<WaitLink> links) {
         for (WaitLink link : links) {
-            if (!isOfOneParty(link)) {
+            if (!isWithinOneClient(link)) {
                 byWaiter.computeIfAbsent(link.waiter().number(), _ -> new ArrayList<>())
                         .add(link);
             }
@@ -32,19 +32,19 @@ final class CycleFinder {
     static List<WaitCycle> find(List<WaitLink> links) {
         List<WaitCycle> cycles = new ArrayList<>();
         for (WaitLink link : links) {
-            if (isOfOneParty(link) && link.isForOwnKey()) {
+            if (isWithinOneClient(link) && link.isForOwnKey()) {
                 cycles.add(new WaitCycle(List.of(link), true, 0));
             }
         }
-        cycles.addAll(new CycleFinder(links).betweenParties());
+        cycles.addAll(new CycleFinder(links).betweenClients());
         return cycles.subList(0, Math.min(MAX_CYCLES, cycles.size()));
     }
 
-    private static boolean isOfOneParty(WaitLink link) {
+    private static boolean isWithinOneClient(WaitLink link) {
         return link.waiter().number() == link.holder().number();
     }
 
-    private List<WaitCycle> betweenParties() {
+    private List<WaitCycle> betweenClients() {
         Set<Integer> possible = onCycles();
         Set<Integer> seen = new HashSet<>();
         List<WaitCycle> cycles = new ArrayList<>();

@@ -48,7 +48,7 @@ public final class WaitGraphBuilder {
         KeyMirror keys = tracker.keys();
         List<WaitLink> links = links(tracker, _ -> true, client -> client, nowNanos);
         List<WaitCycle> cycles =
-                standing(tracker.isCurrent(nowNanos) ? CycleFinder.find(links) : List.of(), keys, nowNanos);
+                persistentCycles(tracker.isCurrent(nowNanos) ? CycleFinder.find(links) : List.of(), keys, nowNanos);
         List<WaitLink> shown = links.stream().limit(MAX_LINKS).toList();
         Collection<Wait> waits = queues.all();
         // A request for several keys is in the queue of each of them.
@@ -137,7 +137,7 @@ public final class WaitGraphBuilder {
                 kept.leaseEndsNanos());
     }
 
-    private List<WaitCycle> standing(List<WaitCycle> found, KeyMirror keys, long nowNanos) {
+    private List<WaitCycle> persistentCycles(List<WaitCycle> found, KeyMirror keys, long nowNanos) {
         Map<List<Long>, Long> next = new HashMap<>();
         List<WaitCycle> standing = new ArrayList<>();
         for (WaitCycle cycle : found) {

@@ -199,8 +199,8 @@ public final class ContentionTracker implements LockListener {
                 .mapToObj(slot -> {
                     long start = nowNanos - coveredNanos + slot * slotNanos;
                     return Math.max(
-                            slots.get(slot).peakWaiting(cameBefore(waiting, start + 1)),
-                            cameBefore(waiting, start + slotNanos));
+                            slots.get(slot).peakWaiting(waitersQueuedBefore(waiting, start + 1)),
+                            waitersQueuedBefore(waiting, start + slotNanos));
                 })
                 .toList();
         EventCounts sum = new EventCounts();
@@ -216,7 +216,7 @@ public final class ContentionTracker implements LockListener {
         return sum.statistics(subject, waits.size(), sinceNanos, seconds, trend);
     }
 
-    private static int cameBefore(List<WaiterGroup> waiting, long nanos) {
+    private static int waitersQueuedBefore(List<WaiterGroup> waiting, long nanos) {
         return waiting.stream()
                 .filter(group -> group.sinceNanos() < nanos)
                 .mapToInt(WaiterGroup::count)

@@ -81,7 +81,7 @@ public final class LockTracker {
         if (changes.missedEvents() > 0) {
             missEvents(changes, nowNanos);
         }
-        changes.events().forEach(this::happened);
+        changes.events().forEach(this::applyEvent);
         if (!changes.events().isEmpty()) {
             lag.eventArrived(lastEventNanos, nowNanos);
         } else if (changes.replaceAll() && events > 0) {
@@ -240,7 +240,7 @@ public final class LockTracker {
                 .forEach(wait -> endUnseen(wait, Math.max(atNanos, wait.sinceNanos())));
     }
 
-    private void happened(ReportedEvent event) {
+    private void applyEvent(ReportedEvent event) {
         if (event.keys().isEmpty()) {
             return;
         }

@@ -34,7 +34,7 @@ public final class PatternTracker implements LockListener {
 
     private final LockTracker tracker;
     private final PatternDetector detector = new PatternDetector();
-    private Map<KeyPattern, PatternActivity> histories = new HashMap<>();
+    private Map<KeyPattern, PatternActivity> activities = new HashMap<>();
     private int groupedVersion;
     private long groupedNanos = Long.MIN_VALUE;
 
@@ -54,17 +54,17 @@ public final class PatternTracker implements LockListener {
     /** Returns the counters of a key's pattern, and creates them if necessary. */
     public PatternActivity of(Key key) {
         KeyPattern pattern = detector.of(key);
-        PatternActivity known = histories.get(pattern);
+        PatternActivity known = activities.get(pattern);
         return known != null
                 ? known
-                : histories.computeIfAbsent(
-                        histories.size() < MAX_PATTERNS ? pattern : OTHERS,
+                : activities.computeIfAbsent(
+                        activities.size() < MAX_PATTERNS ? pattern : OTHERS,
                         own -> new PatternActivity(own, key, tracker.coverage()));
     }
 
     /** Returns a view of the counters of all patterns, in no particular order. */
     public Collection<PatternActivity> all() {
-        return Collections.unmodifiableCollection(histories.values());
+        return Collections.unmodifiableCollection(activities.values());
     }
 
     @Override
@@ -134,7 +134,7 @@ public final class PatternTracker implements LockListener {
 
     @Override
     public void keysReplaced() {
-        histories.values().forEach(activity -> activity.changeHeld(-activity.held()));
+        activities.values().forEach(activity -> activity.changeHeld(-activity.held()));
         for (ReportedKey state : tracker.keys().all().values()) {
             if (state.holder() != null) {
                 heldChanged(state.key(), 1);
@@ -147,20 +147,20 @@ public final class PatternTracker implements LockListener {
      * about once a second.
      */
     public void update(long nowNanos) {
-        boolean isFull = histories.size() >= MAX_PATTERNS && nowNanos > groupedNanos + QUIET_NANOS;
+        boolean isFull = activities.size() >= MAX_PATTERNS && nowNanos > groupedNanos + QUIET_NANOS;
         if (detector.version() != groupedVersion || isFull) {
             regroup(nowNanos);
         }
         if (tracker.keys().isRead() && tracker.keysLeftOut() == 0) {
-            histories.values().forEach(activity -> activity.sampleHeld(nowNanos));
+            activities.values().forEach(activity -> activity.sampleHeld(nowNanos));
         }
     }
 
     private void regroup(long nowNanos) {
         groupedVersion = detector.version();
         groupedNanos = nowNanos;
-        Map<KeyPattern, PatternActivity> before = histories;
-        histories = new HashMap<>();
+        Map<KeyPattern, PatternActivity> before = activities;
+        activities = new HashMap<>();
         if (before.size() >= MAX_PATTERNS) {
             before.values()
                     .removeIf(activity -> activity.held() == 0 && activity.lastUsedNanos() < nowNanos - QUIET_NANOS);
@@ -168,7 +168,7 @@ public final class PatternTracker implements LockListener {
         List<PatternActivity> merged = new ArrayList<>();
         before.forEach((pattern, history) -> {
             if (pattern.equals(OTHERS) || detector.of(history.example()).equals(pattern)) {
-                histories.put(pattern, history);
+                activities.put(pattern, history);
             } else {
                 merged.add(history);
             }
@@ -182,7 +182,7 @@ public final class PatternTracker implements LockListener {
      * order.
      */
     public List<PatternSummary> summaries(TimeWindow window, long nowNanos) {
-        return histories.values().stream()
+        return activities.values().stream()
                 .filter(activity -> activity.held() > 0 || activity.lastUsedNanos() >= nowNanos - window.nanos())
                 .map(history -> history.summary(window, nowNanos))
                 .toList();

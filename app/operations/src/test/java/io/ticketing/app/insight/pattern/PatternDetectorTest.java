@@ -34,13 +34,13 @@ class PatternDetectorTest {
         "nightly, nightly",
         "a::b:, a::b:"
     })
-    void idsAreTakenOutByTheirSpelling(String key, String pattern) {
+    void idsAreRecognisedByTheirForm(String key, String pattern) {
         assertThat(of(key)).isEqualTo(pattern);
         assertThat(new KeyPattern(pattern).matches(Key.of(key))).isTrue();
     }
 
     @Test
-    void manyWordsInOnePlaceAreIdsTooAndEarlierOnesJoinThem() {
+    void manyWordsAtOnePositionBecomeIdsIncludingEarlierWords() {
         assertThat(of("user:alice:profile")).isEqualTo("user:alice:profile");
         int version = detector.version();
 

@@ -19,7 +19,7 @@ import java.util.Set;
  * @param changes the number of state changes since the server started
  * @param isStale whether some changes were not tracked, so that the copy is out of date even after a complete batch
  */
-record RowBatch(
+record KeyChangeBatch(
         Map<Key, KeySnapshot> rows,
         List<Key> gone,
         List<Integer> shards,

@@ -5,9 +5,9 @@ import io.ticketing.observer.proto.Role;
 
 /** Supplies a server's Raft state for its statistics. */
 @FunctionalInterface
-public interface NodeFacts {
+public interface RaftStatusSource {
     /** Describes a single server, which is its own leader and has no replicated state to checksum. */
-    NodeFacts SINGLE = figures -> figures.setRole(Role.ROLE_SINGLE).setLeaderSlot(0);
+    RaftStatusSource SINGLE = figures -> figures.setRole(Role.ROLE_SINGLE).setLeaderSlot(0);
 
     /**
      * Fills in the Raft role, term, leader, log indexes, state checksum and followers. It is called on the lock table's
