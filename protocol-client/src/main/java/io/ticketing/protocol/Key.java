@@ -33,6 +33,10 @@ public final class Key implements Comparable<Key> {
      * @throws IllegalArgumentException with the reason, if the text is not a valid key
      */
     public static Key of(String text) {
+        // Encoding would turn an unpaired surrogate into "?", which names another lock.
+        if (text.codePoints().anyMatch(codePoint -> Character.getType(codePoint) == Character.SURROGATE)) {
+            throw new InvalidValue(KeyProblem.NOT_UTF8.problem());
+        }
         return ofBytes(text.getBytes(StandardCharsets.UTF_8));
     }
 

@@ -1,7 +1,9 @@
 package io.ticketing.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -29,5 +31,11 @@ class KeyTextTest {
     void textWithAnInvalidEscapeIsTakenLiterallyInAField(String typed) {
         assertThat(KeyText.unescaped(typed)).isEmpty();
         assertThat(KeyText.ofField(typed)).isEqualTo(typed);
+    }
+
+    @Test
+    void anUnpairedSurrogateIsRefusedInsteadOfNamingAnotherKey() {
+        assertThatThrownBy(() -> Key.of("a\uD800")).isInstanceOf(IllegalArgumentException.class);
+        assertThat(Key.of("a\uD83D\uDD12").length()).isEqualTo(5);
     }
 }

@@ -91,7 +91,7 @@ final class ClusterChecks {
         if (agreement.isDiverged()) {
             results.failed(
                     STATE,
-                    "Nodes have different states at the same log index:  " + agreement.describeIndexes() + ".",
+                    "Nodes have different states at the same log index: " + agreement.describeIndexes() + ".",
                     "Stop the node that differs, keep its data directory, and report this as a bug.");
         } else if (agreement.lag() > MAX_LAG) {
             results.warned(

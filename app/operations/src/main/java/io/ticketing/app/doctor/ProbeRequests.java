@@ -67,7 +67,7 @@ final class ProbeRequests {
                 case ReleaseOutcome.NotCurrent _, ReleaseOutcome.Released _, ReleaseOutcome.OtherKeySet _ ->
                     diagnosis.passed(step, latency());
                 case ReleaseOutcome.Moved moved ->
-                    diagnosis.passed(step, "redirected to the leader at  " + moved.leader());
+                    diagnosis.passed(step, "redirected to the leader at " + moved.leader());
                 case ReleaseOutcome.Refused(Refusal refusal) -> diagnosis.failed(step, refusal.sentence(), "");
                 case ReleaseOutcome.Unknown unknown ->
                     diagnosis.failed(

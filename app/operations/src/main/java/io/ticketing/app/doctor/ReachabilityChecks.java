@@ -49,7 +49,7 @@ final class ReachabilityChecks {
         } catch (TimeoutException silent) {
             results.failed(
                     NAME,
-                    "The DNS lookup did not finish within  " + timeout.toSeconds() + " s.",
+                    "The DNS lookup did not finish within " + timeout.toSeconds() + " s.",
                     "Check this machine's DNS settings, or use the server's IP address.");
         }
         return List.of();

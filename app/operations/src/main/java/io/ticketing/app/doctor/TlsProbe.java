@@ -88,7 +88,7 @@ final class TlsProbe {
                     "");
         } catch (TimeoutException silent) {
             return failed(
-                    "The TLS handshake did not finish within  " + timeout.toSeconds() + " s.",
+                    "The TLS handshake did not finish within " + timeout.toSeconds() + " s.",
                     "Check whether this port uses TLS, and whether the server is overloaded.");
         } finally {
             var _ = group.shutdownGracefully(0, 0, TimeUnit.SECONDS);

@@ -63,7 +63,7 @@ public final class ForeignLibrary {
     public MemorySegment symbol(String name) {
         return symbols.find(name)
                 .orElseThrow(() ->
-                        new IllegalArgumentException("The system library does not contain the symbol  " + name + "."));
+                        new IllegalArgumentException("The system library does not contain the symbol " + name + "."));
     }
 
     public Function returningNumber(String name, MemoryLayout... arguments) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A saved server or cluster. Its client addresses identify it, and its tokens are stored under them. Instances are
- * immutable and contain no secrets.
+ * immutable and contain no secrets. The settings file stores the components by name, so they must not be renamed.
  *
  * @param folder the folder in which it is listed, with / between levels; empty for the top level
  * @param tokens where its tokens are stored

@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 /**
  * The settings that the console keeps between starts. Instances are immutable and contain no secrets.
  *
+ * <p>The settings file stores the components by name, so they must not be renamed.
+ *
  * @param profiles the saved servers
  * @param theme the light, dark or system theme
  * @param layout the layout for servers whose profile has none of its own
